@@ -1,6 +1,6 @@
-//! A CloudProfile as the server has it before and around validation: defaulting, and
-//! canonicalisation of the legacy fields (`docs/gardener/cloudprofile.md#canonicalization`). What it
-//! drops is in `merge`, with that of NamespacedCloudProfiles. Pure functions from profile to profile.
+//! CloudProfile defaulting and canonicalisation of legacy fields, as performed by the API server
+//! (`docs/gardener/cloudprofile.md#canonicalization`). Pruning of inactive versions is in `merge`,
+//! because it is shared with NamespacedCloudProfiles.
 
 use crate::base::model::cloudprofile::{CloudProfile, Cri, Flavor};
 use crate::base::model::cursor::Spanned;
@@ -8,7 +8,7 @@ use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, Vocabulary, architecture};
 use crate::gardener::merge::{self, DEFAULT_ARCHITECTURE, architecture_only};
 
-/// Fills in what the server's defaulting fills in.
+/// Applies the API server's defaults.
 pub fn default(profile: &mut CloudProfile<'_>) {
     merge::apply_defaults(profile);
     let legacy = profile.machine_capabilities.is_empty();
@@ -42,7 +42,7 @@ pub fn default(profile: &mut CloudProfile<'_>) {
     }
 }
 
-/// A profile as the server stores it after admission: defaulted and canonicalised.
+/// Returns the defaulted and canonicalised profile, as the API server would store it.
 #[must_use]
 pub fn stored<'t>(written: &CloudProfile<'t>) -> CloudProfile<'t> {
     let mut profile = written.clone();
@@ -51,9 +51,9 @@ pub fn stored<'t>(written: &CloudProfile<'t>) -> CloudProfile<'t> {
     profile
 }
 
-/// Keeps the legacy fields in step with the capabilities, or removes capabilities when a profile
-/// goes back to the legacy format. `old_has_vocabulary`: whether the stored object has a
-/// vocabulary; false on create.
+/// Synchronizes the legacy fields with the capabilities, or removes the capabilities when a profile
+/// reverts to the legacy format. `old_has_vocabulary` is true if the stored object defines
+/// capabilities, and false on create.
 pub fn canonicalise<'t>(profile: &mut CloudProfile<'t>, old_has_vocabulary: bool) {
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
     if vocabulary.is_empty() {
@@ -85,7 +85,7 @@ pub fn canonicalise<'t>(profile: &mut CloudProfile<'t>, old_has_vocabulary: bool
     }
 }
 
-/// The first migration: flavors and capabilities from the legacy architectures.
+/// Performs the initial migration, deriving flavors and capabilities from legacy architectures.
 fn migrate(profile: &mut CloudProfile<'_>) {
     for version in profile
         .machine_images
@@ -142,8 +142,8 @@ mod tests {
     use crate::base::model::time::Time;
     use crate::base::source::{Source, Sources};
 
-    /// Reads the `spec` of a CloudProfile, changes it and returns the result: `architectures |
-    /// flavors` of the versions, then `architecture | capabilities` of the machine types.
+    /// Applies `change` to a CloudProfile `spec` and formats the result: `architectures | flavors`
+    /// for each version, then `architecture | capabilities` for each machine type.
     fn after(spec: &str, change: impl FnOnce(&mut CloudProfile<'_>)) -> String {
         let mut sources = Sources::default();
         let text = format!(

@@ -7,8 +7,8 @@ use crate::base::model::cloudprofile::{MachineImageVersion, MachineType};
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
 
-/// The architecture of a machine type: the single value of its defaulted `architecture` capability,
-/// else its legacy field, else unknown.
+/// Returns the architecture of a machine type: the `architecture` capability if it has exactly one
+/// value after defaulting, otherwise the legacy field.
 #[must_use]
 pub fn of_machine_type<'t>(
     machine_type: &MachineType<'t>,
@@ -20,8 +20,9 @@ pub fn of_machine_type<'t>(
     }
 }
 
-/// The architectures of an image version: without flavors all that the vocabulary defines, else
-/// those that its flavors name, else the legacy list. Each once, in the order of the text.
+/// Returns the distinct architectures of an image version in source order. A version without
+/// flavors supports every defined architecture. Otherwise the flavors determine the result, with
+/// the legacy list as a fallback.
 #[must_use]
 pub fn of_version<'t>(
     version: &MachineImageVersion<'t>,
@@ -43,8 +44,9 @@ pub fn of_version<'t>(
     }
 }
 
-/// All architectures of the defaulted flavors of a version, each once; those of the vocabulary
-/// where it has no flavors. The server gives them in no fixed order; here, that of the text.
+/// Returns the distinct architectures of a version's defaulted flavors, or all defined
+/// architectures if it has no flavors. The result is in source order, whereas the API server's
+/// order is unspecified.
 #[must_use]
 pub fn of_flavors<'t>(
     version: &MachineImageVersion<'t>,
@@ -66,8 +68,7 @@ pub fn of_flavors<'t>(
     )
 }
 
-/// The architectures that the flavors of a version name themselves, each once, in the order of the
-/// text.
+/// Returns the distinct architectures that a version's flavors list explicitly, in source order.
 #[must_use]
 pub fn named_by_flavors<'t>(version: &MachineImageVersion<'t>) -> Vec<Spanned<&'t str>> {
     spanned_once_each(

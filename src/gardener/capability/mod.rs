@@ -1,5 +1,5 @@
-//! The capability algebra: pure functions over vocabularies, capabilities and flavors
-//! (`docs/gardener/capabilities.md`). Knows neither files nor findings.
+//! Capability defaulting, compatibility and flavor selection (`docs/gardener/capabilities.md`).
+//! These are pure functions, independent of files and findings.
 
 pub mod architecture;
 mod row;
@@ -16,7 +16,7 @@ pub use select::{
 pub use vocabulary::{ARCHITECTURE, ARCHITECTURES, Definition, Vocabulary, declared_values};
 pub use worker::WorkerRequirements;
 
-/// Names of capabilities that begin with this belong to Gardener.
+/// The capability name prefix reserved for Gardener.
 pub const RESERVED_PREFIX: &str = "gardener-";
 
 // Names from earlier releases.

@@ -14,9 +14,9 @@ pub struct BitLayout<'t> {
     columns: Vec<CapabilityColumn<'t>>,
     /// The index of each capability, cached because lookups are frequent.
     positions: BTreeMap<&'t str, usize>,
-    /// The bits of all values.
+    /// A mask with the bit of every value set.
     all: Vec<u64>,
-    /// The bits of a flavor that leaves out every capability.
+    /// The bits of a flavor that omits every capability.
     bare: Vec<u64>,
 }
 
@@ -24,25 +24,24 @@ pub struct BitLayout<'t> {
 #[derive(Clone, Debug)]
 struct CapabilityColumn<'t> {
     name: &'t str,
-    /// The values, each once, most preferred first.
+    /// The distinct values, most preferred first.
     values: Vec<&'t str>,
     positions: BTreeMap<&'t str, usize>,
     first_bit: usize,
-    /// The capability's bits, word by word.
+    /// The capability's bits as (word index, mask) pairs.
     masks: Vec<(usize, u64)>,
 }
 
-/// A capability map after defaulting. Rows order as binary numbers whose first bit is the most
-/// preferred value of the most significant capability.
+/// A defaulted capability map. Rows compare as binary numbers whose highest bit is the most
+/// preferred value of the highest-priority capability.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CapabilityRow<'t> {
     known: Vec<u64>,
-    /// Values that the vocabulary does not list, sorted: they are never preferred, but match each
-    /// other.
+    /// Undefined values, sorted. They affect compatibility but not preference.
     unknown: Vec<(usize, &'t str)>,
 }
 
-/// Rows of many capability maps, each map made into a row once. Equal rows have one number.
+/// Interns rows, so that each capability map is encoded once and equal rows share an ID.
 #[derive(Debug)]
 pub struct RowCache<'l, 'a, 't> {
     layout: &'l BitLayout<'t>,
@@ -67,7 +66,7 @@ impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
         }
     }
 
-    /// The number of the row of a capability map that lasts: it is compared only once.
+    /// Returns the row ID of a long-lived capability map, caching the result.
     pub fn number(&mut self, map: &'a Capabilities<'t>) -> usize {
         let known = self.numbers.iter().find(|(known, _)| ptr::eq(*known, map));
         if let Some((_, number)) = known {
@@ -78,7 +77,7 @@ impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
         number
     }
 
-    /// The number of the row of any other capability map.
+    /// Returns the row ID of a temporary capability map.
     pub fn add(&mut self, capabilities: &Capabilities<'t>) -> usize {
         let row = self.layout.row(capabilities);
         let known = self.rows.iter().position(|known| *known == row);
@@ -88,7 +87,7 @@ impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
         })
     }
 
-    /// The rows with these numbers.
+    /// Returns the rows with the given IDs.
     #[must_use]
     pub fn of(&self, numbers: &[usize]) -> Vec<CapabilityRow<'t>> {
         let row = |number: &usize| self.rows.get(*number).cloned();
@@ -97,7 +96,7 @@ impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
 }
 
 impl<'t> BitLayout<'t> {
-    /// The layout of a vocabulary. A value that is listed twice has one bit, at its first place.
+    /// Builds the layout. A duplicate value gets one bit, at its first occurrence.
     #[must_use]
     pub fn new(vocabulary: &Vocabulary<'t>) -> Self {
         let mut columns = Vec::new();
@@ -156,13 +155,13 @@ impl<'t> BitLayout<'t> {
         }
     }
 
-    /// How many capabilities there are.
+    /// Returns the number of capabilities.
     #[must_use]
     pub fn capabilities(&self) -> usize {
         self.columns.len()
     }
 
-    /// The name of a capability, by its position in the vocabulary.
+    /// Returns the name of the capability at the given index.
     #[must_use]
     pub fn name(&self, capability: usize) -> &'t str {
         self.columns
@@ -185,14 +184,13 @@ impl<'t> BitLayout<'t> {
         })
     }
 
-    /// The row of a flavor, after defaulting.
+    /// Encodes a flavor, applying defaults.
     #[must_use]
     pub fn row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
         self.filled(self.bare.clone(), capabilities)
     }
 
-    /// The row of a machine type or a worker pool, after defaulting: what it leaves out it does not
-    /// restrict.
+    /// Encodes a machine type or worker pool. Omitted capabilities are unrestricted.
     #[must_use]
     pub fn machine_row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
         self.filled(self.all.clone(), capabilities)
@@ -237,8 +235,8 @@ impl<'t> BitLayout<'t> {
         (0..self.columns.len()).all(|capability| self.shares(capability, &[a, b]))
     }
 
-    /// The capabilities, by position, in which the rows have no value in common, all at once: rows
-    /// that fit pairwise may still have none.
+    /// Returns the indices of the capabilities in which no value is shared by all rows. This can
+    /// happen even if the rows are pairwise compatible.
     #[must_use]
     pub fn clashes(&self, rows: &[&CapabilityRow<'t>]) -> Vec<usize> {
         (0..self.columns.len())
@@ -246,7 +244,7 @@ impl<'t> BitLayout<'t> {
             .collect()
     }
 
-    /// The capabilities, by position, in which two rows do not have the same values.
+    /// Returns the indices of the capabilities in which two rows differ.
     #[must_use]
     pub fn differing(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> Vec<usize> {
         let unknown = |row: &CapabilityRow<'t>, capability| {
@@ -266,7 +264,7 @@ impl<'t> BitLayout<'t> {
         (0..self.columns.len()).filter(differs).collect()
     }
 
-    /// The first value that decides between two rows: the winner lists it and the loser does not.
+    /// Returns the most preferred value that `winner` has and `loser` lacks.
     #[must_use]
     pub fn deciding(
         &self,
@@ -318,14 +316,14 @@ impl CapabilityRow<'_> {
         Self { known, unknown }
     }
 
-    /// The part of the row that preference looks at.
+    /// Returns the bits used for ranking.
     #[must_use]
     pub fn preference(&self) -> &[u64] {
         &self.known
     }
 }
 
-/// The word and mask of a bit; the first bit is the most significant of the first word.
+/// Returns the word index and mask of a bit. Bit 0 is the highest bit of the first word.
 fn place(bit: usize) -> (usize, u64) {
     (bit / 64, 1 << (63 - bit % 64))
 }

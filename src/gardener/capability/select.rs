@@ -1,20 +1,19 @@
-//! Selection: which one of several compatible flavors is taken, step by step, and by the rule that
-//! the operator guide describes instead (`docs/gardener/capabilities.md#selection`).
+//! Selects one of several compatible flavors. Implements both Gardener's algorithm and the
+//! different one described in the operator guide (`docs/gardener/capabilities.md#selection`).
 
 use crate::gardener::capability::row::{Bit, BitLayout, CapabilityRow};
 
-/// Which candidate a selection takes. Numbers are positions in the list of candidates.
+/// The result of flavor selection, as indices into the candidate list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SelectionOutcome {
     Nothing,
     One(usize),
-    /// Selection cannot choose between these flavors: an error at run time that no admission
-    /// reports.
+    /// These flavors are tied. Admission does not detect this, but it fails at run time.
     Ambiguous(Vec<usize>),
 }
 
 impl SelectionOutcome {
-    /// The candidate that is taken, and those that it cannot choose between.
+    /// Returns the selected candidate and the tied candidates.
     #[must_use]
     pub fn parts(&self) -> (Option<usize>, &[usize]) {
         match self {
@@ -25,16 +24,16 @@ impl SelectionOutcome {
     }
 }
 
-/// A selection with its reasons.
+/// A selection result and the steps that led to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlavorSelection<'t> {
     pub compatible: Vec<usize>,
-    /// The eliminations, in order; values that eliminate nobody are left out.
+    /// The elimination steps in order, omitting values that eliminate no candidate.
     pub steps: Vec<EliminationStep<'t>>,
     pub selected: SelectionOutcome,
 }
 
-/// One elimination: some candidates list the value, those that do not drop out.
+/// An elimination step, which drops the candidates that lack a value that others have.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EliminationStep<'t> {
     /// The capability and its value.
@@ -43,7 +42,7 @@ pub struct EliminationStep<'t> {
     pub dropped: Vec<usize>,
 }
 
-/// The outcome alone: the compatible row that is the largest binary number.
+/// Selects the highest-ranked compatible row without recording the steps.
 #[must_use]
 pub fn choose_flavor<'t>(
     layout: &BitLayout<'t>,
@@ -67,7 +66,7 @@ pub fn choose_flavor<'t>(
     outcome(best)
 }
 
-/// The selection with every elimination, as the page walks it.
+/// Selects a flavor and records every elimination step.
 #[must_use]
 pub fn select<'t>(
     layout: &BitLayout<'t>,
@@ -97,8 +96,8 @@ pub fn select<'t>(
     }
 }
 
-/// The order of the operator guide: compare the most preferred value of each candidate, capability
-/// by capability; the first capability in which they differ decides. Gardener does not do so.
+/// Selects a flavor as the operator guide describes, which is not how Gardener behaves. Only each
+/// candidate's most preferred value is compared, and the first capability that differs decides.
 #[must_use]
 pub fn select_as_documented<'t>(
     layout: &BitLayout<'t>,
@@ -108,7 +107,7 @@ pub fn select_as_documented<'t>(
     documented_steps(layout, machine, candidates).selected
 }
 
-/// The selection that the operator guide describes, with every elimination.
+/// Applies the operator guide's algorithm and records every elimination step.
 #[must_use]
 pub fn documented_steps<'t>(
     layout: &BitLayout<'t>,
@@ -122,8 +121,8 @@ pub fn documented_steps<'t>(
     let mut steps = Vec::new();
     let mut decided = None;
     for (at, bit) in layout.bits() {
-        // The first value of a capability that somebody lists is the best of all; the rest of the
-        // capability does not count.
+        // Only the best value offered by any candidate matters, so skip the capability's remaining
+        // values.
         if left.len() < 2 || decided == Some(bit.capability) {
             continue;
         }

@@ -1,8 +1,8 @@
-//! Words in names and versions that stand for traits of machines and images.
+//! Keywords in names and version suffixes that indicate machine or image features.
 
 use std::collections::BTreeSet;
 
-/// Traits that are known to be put into versions.
+/// Feature keywords commonly used in version suffixes.
 const TRAITS: [&str; 33] = [
     "gen1",
     "gen2",
@@ -38,7 +38,7 @@ const TRAITS: [&str; 33] = [
     "fips",
     "accelerated",
 ];
-/// The names of pre-releases. They are not traits, whatever a vocabulary says.
+/// Pre-release labels. These are never features, even if they are defined as capability values.
 const STAGES: [&str; 10] = [
     "alpha",
     "beta",
@@ -52,22 +52,22 @@ const STAGES: [&str; 10] = [
     "deprecated",
 ];
 
-/// A capability that words of names and versions stand for.
+/// A well-known capability that can be inferred from keywords in names and versions.
 #[derive(Debug)]
 pub struct WellKnownCapability {
-    /// Its name.
+    /// The capability name.
     pub name: &'static str,
-    /// Its values, the preferred one first.
+    /// The values, most preferred first.
     pub values: &'static [&'static str],
-    /// The value of what has no such word.
+    /// The value to use when no keyword is present.
     pub plain: &'static str,
-    /// The words, each with its value.
+    /// Pairs of a keyword and the value it implies.
     pub words: &'static [(&'static str, &'static str)],
-    /// The words that mean the same in names of machine types.
+    /// The keywords that also apply to machine type names.
     pub of_machine_types: &'static [&'static str],
 }
 
-/// The capabilities whose words are clear.
+/// The capabilities with unambiguous keywords.
 pub static FAMILIAR: [WellKnownCapability; 6] = [
     WellKnownCapability {
         name: super::ARCHITECTURE,
@@ -135,14 +135,15 @@ pub static FAMILIAR: [WellKnownCapability; 6] = [
     },
 ];
 
-/// The words of a name or a pre-release, in lower case.
+/// Splits a name or pre-release suffix into lowercase words.
 pub fn words(text: &str) -> impl Iterator<Item = String> {
     text.split(|c: char| !c.is_ascii_alphanumeric())
         .filter(|word| !word.is_empty())
         .map(str::to_ascii_lowercase)
 }
 
-/// Whether a word in a pre-release names a trait. `values`: those of a vocabulary, in lower case.
+/// Whether a word in a pre-release suffix indicates a feature. `values` contains the defined
+/// capability values in lowercase.
 #[must_use]
 pub fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
     !STAGES.contains(&word) && (TRAITS.contains(&word) || values.contains(word))

@@ -1,5 +1,4 @@
-//! The vocabulary of a profile: what its capability definitions say once repeated names are
-//! resolved.
+//! A profile's capability definitions (`spec.machineCapabilities`), with duplicates resolved.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,29 +7,29 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::Spanned;
 
-/// The name of the one capability that every vocabulary must define.
+/// The name of the only mandatory capability.
 pub const ARCHITECTURE: &str = "architecture";
-/// The architectures that Gardener knows.
+/// The architectures that Gardener supports.
 pub const ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
 
-/// Capability definitions by name. A repeated name replaces the values of the earlier one, in its
-/// place.
+/// Capability definitions by name. A duplicate overrides the values of the earlier definition but
+/// keeps its position.
 #[derive(Clone, Debug, Default)]
 pub struct Vocabulary<'t> {
     definitions: Vec<Definition<'t>>,
-    /// The position of each name: look-ups are many.
+    /// Definition indices by name, for fast lookups.
     positions: BTreeMap<&'t str, usize>,
 }
 
 /// A capability and its values, most preferred first.
 #[derive(Clone, Debug)]
 pub struct Definition<'t> {
-    /// The name, where it is (last) defined.
+    /// The name, with the span of its last definition.
     pub name: Spanned<&'t str>,
-    /// The values as written, repeated ones included.
+    /// The values as written, including duplicates.
     pub values: Vec<Spanned<&'t str>>,
-    /// The value of a flavor that leaves the capability out; none: all values. A machine type
-    /// always has all.
+    /// The default for flavors that omit the capability, or `None` for all values. Machine types
+    /// always default to all values.
     pub by_default: Option<&'static str>,
     /// The `values` key, or the nearest enclosing one.
     pub values_at: crate::base::source::Span,
@@ -48,7 +47,7 @@ impl<'t> Definition<'t> {
         }
     }
 
-    /// Whether the value is one of the definition's.
+    /// Whether the value is defined.
     #[must_use]
     pub fn has(&self, value: &str) -> bool {
         self.known.contains(value)
@@ -83,7 +82,7 @@ impl<'t> Vocabulary<'t> {
         &self.definitions
     }
 
-    /// The definition of that name.
+    /// Looks up a definition by name.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&Definition<'t>> {
         self.positions
@@ -98,22 +97,21 @@ impl<'t> Vocabulary<'t> {
             .map(|definition| definition.name.value)
     }
 
-    /// The values of the `architecture` capability; none where it is not defined.
+    /// Returns the values of the `architecture` capability, or an empty slice if it is undefined.
     #[must_use]
     pub fn architectures(&self) -> &[Spanned<&'t str>] {
         self.get(ARCHITECTURE)
             .map_or(&[], |definition| &definition.values)
     }
 
-    /// Whether an image version lacks the flavors that it must have where there are several
-    /// architectures.
+    /// Whether an image version has no flavors although multiple architectures make them mandatory.
     #[must_use]
     pub fn lacks_flavors(&self, version: &MachineImageVersion<'_>) -> bool {
         version.capability_flavors.is_empty() && self.architectures().len() > 1
     }
 
-    /// How many image versions lack these flavors, so that the server refuses to create the profile
-    /// and converts them on an update of one without a vocabulary.
+    /// Counts the image versions without mandatory flavors. The API server rejects them on create,
+    /// but converts them when a legacy profile is updated.
     #[must_use]
     pub fn lacking(&self, images: &[MachineImage<'_>]) -> usize {
         images
@@ -123,9 +121,8 @@ impl<'t> Vocabulary<'t> {
             .count()
     }
 
-    /// The values that a capability map has for a capability after defaulting: its own list, also
-    /// an empty one, or all values of the definition. `None` for a capability that the vocabulary
-    /// does not define.
+    /// Returns a capability's values after defaulting: the explicit list (even if empty), otherwise
+    /// all defined values. Returns `None` for an undefined capability.
     #[must_use]
     pub fn defaulted<'a>(
         &'a self,
@@ -142,7 +139,7 @@ impl<'t> Vocabulary<'t> {
     }
 }
 
-/// The values that a capability map itself has for a capability; none where it leaves it out.
+/// Returns a capability's explicit values, or an empty slice if it is omitted.
 #[must_use]
 pub fn declared_values<'a, 't>(
     capabilities: &'a Capabilities<'t>,
@@ -168,11 +165,11 @@ mod tests {
         spanned(values.iter().map(|value| spanned(*value)).collect())
     }
 
-    fn definition<'t>(name: &'t str, of: &[&'t str]) -> CapabilityDefinition<'t> {
+    fn definition<'t>(name: &'t str, names: &[&'t str]) -> CapabilityDefinition<'t> {
         CapabilityDefinition {
             at: Span::default(),
             name: spanned(name),
-            values: values(of),
+            values: values(names),
             by_default: None,
         }
     }

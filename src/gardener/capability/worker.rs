@@ -1,6 +1,6 @@
-//! Worker capabilities (GEP-54, a preview): what a worker pool asks of its image beside what its
-//! machine type does. They are columns after those of the vocabulary, in which flavors that say
-//! nothing have a default (`docs/gardener/shoot.md#worker-capabilities`).
+//! Worker capabilities (GEP-54, preview): image requirements that come from a worker pool rather
+//! than its machine type. They rank below the profile's own capabilities, and each has a default
+//! for flavors that omit it (`docs/gardener/shoot.md#worker-capabilities`).
 
 use crate::base::model::cloudprofile::{
     Capabilities, Capability, CapabilityDefinition, CloudProfile,
@@ -9,15 +9,15 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::shoot::Worker;
 use crate::base::source::Span;
 
-/// A capability that worker pools ask for.
+/// A capability that worker pools can require.
 #[derive(Debug, PartialEq, Eq)]
 pub struct WorkerCapability {
     pub name: &'static str,
-    /// The values, most preferred first: those that may be written.
+    /// The values allowed in a manifest, most preferred first.
     pub values: &'static [&'static str],
-    /// The value of a flavor that leaves the capability out.
+    /// The default for flavors that omit the capability.
     pub by_default: &'static str,
-    /// The type of the profiles that have it; none: all.
+    /// The provider type it applies to, or `None` for all providers.
     pub provider: Option<&'static str>,
 }
 
@@ -25,12 +25,12 @@ const BOOT_TYPE: &str = "gardener-bootType";
 const UPDATE_TYPE: &str = "gardener-updateType";
 const GPU_SUPPORT: &str = "gardener-gpuSupport";
 const TRUSTED_LAUNCH: &str = "openstack-trustedLaunch";
-/// The provider that has trusted launch.
+/// The provider that supports trusted launch.
 const OPENSTACK: &str = "openstack";
-/// No support, as the default of a flavor.
+/// The default flavor value, meaning that the feature is unsupported.
 const NONE: &str = "none";
 
-/// All of them, most significant first.
+/// All worker capabilities, highest priority first.
 pub static WORKER_CAPABILITIES: [WorkerCapability; 4] = [
     WorkerCapability {
         name: BOOT_TYPE,
@@ -58,16 +58,16 @@ pub static WORKER_CAPABILITIES: [WorkerCapability; 4] = [
     },
 ];
 
-/// The GPUs that `gpu` of a machine may name.
+/// The recognized values of a machine's `gpu` field.
 const GPUS: [&str; 3] = ["nvidia", "amd", "intel"];
 
-/// The worker capability of that name in profiles of a type.
+/// Looks up a worker capability by name for a provider type.
 #[must_use]
 pub fn worker_capability(name: &str, profile_type: &str) -> Option<&'static WorkerCapability> {
     of_type(profile_type).find(|capability| capability.name == name)
 }
 
-/// The worker capabilities in profiles of a type, most significant first.
+/// Returns the worker capabilities of a provider type, highest priority first.
 pub fn of_type(profile_type: &str) -> impl Iterator<Item = &'static WorkerCapability> {
     WORKER_CAPABILITIES.iter().filter(move |capability| {
         capability
@@ -76,11 +76,10 @@ pub fn of_type(profile_type: &str) -> impl Iterator<Item = &'static WorkerCapabi
     })
 }
 
-/// Adds the worker capabilities to the vocabulary of a profile that has one; a legacy profile stays
-/// as it is.
+/// Appends the worker capabilities to a profile's definitions. Legacy profiles are unchanged.
 ///
-/// The default of a flavor is one of the values then, also where nobody may write it: so a flavor
-/// that does not support something still fits pools that do not ask for it.
+/// Each definition includes the flavor default, even if manifests may not use that value. This
+/// keeps a flavor without a feature compatible with pools that do not require it.
 pub fn add_to(profile: &mut CloudProfile<'_>) {
     if profile.machine_capabilities.is_empty() {
         return;
@@ -91,7 +90,7 @@ pub fn add_to(profile: &mut CloudProfile<'_>) {
         let default =
             Some(capability.by_default).filter(|value| !capability.values.contains(value));
         let values = capability.values.iter().copied().chain(default);
-        // A capability of the profile itself keeps its rank and its values.
+        // A capability defined by the profile keeps its priority and values.
         let own = profile
             .machine_capabilities
             .value
@@ -120,24 +119,24 @@ pub fn add_to(profile: &mut CloudProfile<'_>) {
     }
 }
 
-/// The capabilities that a worker pool asks of its image.
+/// The capabilities that a worker pool requires of its image.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct WorkerRequirements {
-    /// It is to boot securely.
+    /// Whether secure boot is required.
     pub secure_boot: bool,
-    /// Its nodes are updated in place.
+    /// Whether nodes are updated in place.
     pub in_place: bool,
-    /// The kind of GPU: a known one, or `none` for another; nothing where the pool asks for none.
+    /// The required GPU vendor, if any. An unrecognized vendor maps to `"none"`.
     pub gpu: Option<&'static str>,
-    /// It is to launch trusted (openstack).
+    /// Whether trusted launch is required (OpenStack only).
     pub trusted_launch: bool,
 }
 
 impl WorkerRequirements {
-    /// How many different ones there are.
+    /// The number of possible combinations.
     pub const COUNT: usize = 2 * 2 * 5 * 2;
 
-    /// The demand of a worker pool. `provider_type`: that of its Shoot.
+    /// Derives the requirements of a worker pool, given its Shoot's provider type.
     #[must_use]
     pub fn of(worker: &Worker<'_>, provider_type: &str) -> Self {
         let trusted = |config: &crate::base::model::shoot::ProviderConfig<'_>| {
@@ -158,7 +157,7 @@ impl WorkerRequirements {
         }
     }
 
-    /// The value that a kind of GPU asks for.
+    /// Maps a GPU vendor to its capability value.
     #[must_use]
     pub fn gpu(kind: &str) -> &'static str {
         GPUS.into_iter()
@@ -166,7 +165,7 @@ impl WorkerRequirements {
             .unwrap_or(NONE)
     }
 
-    /// Its values: one for each capability that it asks for.
+    /// Returns the required (capability, value) pairs.
     pub fn values(self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let boot = (
             BOOT_TYPE,
@@ -185,7 +184,7 @@ impl WorkerRequirements {
         [boot, update].into_iter().chain(gpu).chain(trusted)
     }
 
-    /// The value that it asks for in a capability.
+    /// Returns the value required for a capability, if any.
     #[must_use]
     pub fn value(self, capability: &str) -> Option<&'static str> {
         self.values()
@@ -193,7 +192,7 @@ impl WorkerRequirements {
             .map(|(_, value)| value)
     }
 
-    /// The same as a capability map, as if it were written.
+    /// Converts the requirements to an explicit capability map.
     #[must_use]
     pub fn capabilities<'t>(self) -> Capabilities<'t> {
         let spanned = |text: &'static str| Spanned::new(text, Span::default());
@@ -204,7 +203,7 @@ impl WorkerRequirements {
         self.values().map(capability).collect()
     }
 
-    /// Its number, below `COUNT`.
+    /// Returns a unique index below `COUNT`.
     #[must_use]
     pub fn number(self) -> usize {
         let gpu = self.gpu.map_or(0, |kind| {

@@ -1,5 +1,5 @@
-//! Choosing among versions: automatically, and by force
-//! (`docs/gardener/maintenance.md#machine-images`). Knows neither filters nor who asks.
+//! Selects the target version of automatic and forced updates
+//! (`docs/gardener/maintenance.md#machine-images`). Callers filter the candidates first.
 
 use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
@@ -8,28 +8,27 @@ use crate::base::model::version::Version;
 use crate::base::ordering::Order as _;
 use crate::gardener::maintenance::{CandidateSkipReason, ForcedUpdateScope, UpdateScope};
 
-/// A version that may be chosen.
+/// A possible update target.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct UpdateCandidate<'t> {
-    /// Its position, in the list that the caller knows.
+    /// The index in the caller's list.
     pub index: usize,
-    /// The version as the profile writes it.
+    /// The version as written in the profile.
     pub text: &'t str,
     pub number: Version<'t>,
-    /// How it is classified now.
+    /// The current classification.
     pub state: CurrentClassification<'t>,
 }
 
 #[derive(Debug)]
 pub(super) struct InUse<'t> {
     pub number: Version<'t>,
-    /// The comparison that finds versions of the same minor; read once, whatever the number of
-    /// candidates.
+    /// A constraint that matches versions of the same minor, parsed once for all candidates.
     same_minor: NormalisedComparison,
 }
 
 impl<'t> InUse<'t> {
-    /// Reads the version in use; `None` if it is not a version number.
+    /// Parses the current version. Returns `None` if it is invalid.
     pub fn parse(text: &'t str) -> Option<Self> {
         Version::parse(text).map(|number| Self {
             number,
@@ -37,7 +36,7 @@ impl<'t> InUse<'t> {
         })
     }
 
-    /// Whether a version that is not below it is of the same minor.
+    /// Whether `number`, which must not be lower than this version, has the same minor.
     pub fn is_same_minor(&self, number: &Version<'_>) -> bool {
         self.same_minor.admits(number)
     }
@@ -53,7 +52,7 @@ impl UpdateCandidate<'_> {
     }
 }
 
-/// The reason why maintenance does not choose a version automatically; none where it may.
+/// Returns why a version is ineligible for an automatic update, or `None` if it is eligible.
 pub(super) fn skip_reason(
     candidate: &UpdateCandidate<'_>,
     current: &InUse<'_>,
@@ -78,8 +77,8 @@ pub(super) fn skip_reason(
     }
 }
 
-/// The automatic choice: the highest that is not deprecated, else the highest deprecated one; of
-/// equal ones the first.
+/// Selects the automatic update target: the highest non-deprecated version, otherwise the highest
+/// deprecated one. The first entry wins a tie.
 pub(super) fn automatic_target<'c, 't>(
     candidates: &'c [UpdateCandidate<'t>],
     current: &InUse<'_>,
@@ -101,8 +100,8 @@ pub(super) fn automatic_target<'c, 't>(
     highest(false).or_else(|| highest(true))
 }
 
-/// The forced choice: the highest version of the next minor or major that has any. Expired ones
-/// only count where there is no other way, or where without them a minor or major would be skipped.
+/// Selects the forced update target: the highest version of the next available minor or major.
+/// Expired versions are used only as a last resort, or to avoid skipping a minor or major.
 pub(super) fn forced_target<'c, 't>(
     candidates: &'c [UpdateCandidate<'t>],
     current: &InUse<'_>,
@@ -131,7 +130,7 @@ pub(super) fn forced_target<'c, 't>(
         let in_lowest = candidates
             .iter()
             .filter(|candidate| counts(candidate, expired) && group(&candidate.number) == lowest);
-        // The last of equal ones wins.
+        // The last entry wins a tie.
         in_lowest.max_by(|a, b| a.number.cmp_precedence(&b.number))
     };
     let skips = |taken: &UpdateCandidate<'_>| {
@@ -150,8 +149,8 @@ pub(super) fn forced_target<'c, 't>(
         .or_else(|| take(true))
 }
 
-/// The forced choice for Kubernetes: the highest version of exactly the next minor; an expired one
-/// only if there is no other.
+/// Selects the forced Kubernetes upgrade target: the highest version of the consecutive minor. An
+/// expired version is used only as a last resort.
 pub(super) fn next_minor<'c, 't>(
     candidates: &'c [UpdateCandidate<'t>],
     current: &InUse<'_>,

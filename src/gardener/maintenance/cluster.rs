@@ -1,16 +1,16 @@
-//! The part of a Shoot that maintenance looks at.
+//! Extracts the Shoot fields that are relevant to maintenance.
 
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::{AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, PoolImage};
 
-/// The architecture of a pool without one, whose machine type has none either.
+/// The architecture used when neither the pool nor its machine type specifies one.
 const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 impl<'t> Cluster<'t> {
-    /// A Shoot in the form that the server stores. What is still unset counts as its fixed default
-    /// (`docs/gardener/shoot.md#defaulting-by-the-server`); a pool without image or version has
-    /// nothing that could move.
+    /// Converts a stored Shoot. Fields that are still unset get their static defaults
+    /// (`docs/gardener/shoot.md#defaulting-by-the-server`). A pool without an image or version has
+    /// nothing to update.
     #[must_use]
     pub fn new(shoot: &Shoot<'t>) -> Self {
         let auto_update = match shoot.auto_update {

@@ -1,5 +1,4 @@
-//! Maintenance by the profile alone: when versions change, and which leave some pools without a
-//! target.
+//! Finds classification changes and versions without an upgrade path, using only the profile.
 
 use std::collections::BTreeMap;
 
@@ -20,63 +19,63 @@ use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 
-/// A change of a classification.
+/// A change in a version's classification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "JsonTransition")]
 pub struct Transition<'t> {
-    /// The date; it takes effect just after it.
+    /// The change takes effect immediately after this time.
     #[schemars(with = "String")]
     pub date: Time,
-    /// The image; left out for Kubernetes.
+    /// The image name, or `None` for Kubernetes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub image: Option<&'t str>,
     /// The version.
     pub version: &'t str,
-    /// Before.
+    /// The previous classification.
     #[schemars(with = "String")]
     pub from: CurrentClassification<'t>,
-    /// After.
+    /// The new classification.
     #[schemars(with = "String")]
     pub to: CurrentClassification<'t>,
 }
 
-/// A version that expires, and then has no way on for some who run it.
+/// An expiring version that leaves some Shoots without an upgrade path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeadEndVersion<'t> {
     pub on: StuckOn<'t>,
-    /// The date at which it expires; none if it is expired at the start.
+    /// The expiration date, or `None` if the version has already expired.
     pub date: Option<Time>,
-    /// Why there is no way on.
+    /// Why there is no upgrade path.
     pub fault: UpdateFailure,
 }
 
-/// A version that could get stuck.
+/// Identifies the version that has no upgrade path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StuckOn<'t> {
-    /// A Kubernetes version, by position.
+    /// The index of a Kubernetes version.
     Kubernetes(usize),
     Image {
-        /// Position in `Matcher::versions`.
+        /// The index in `Matcher::versions`.
         version: usize,
-        /// The machine types of such pools, by position.
+        /// The machine type indices of the affected pools.
         machines: Vec<usize>,
-        /// The Kubernetes versions of such pools; empty: it does not matter.
+        /// The Kubernetes versions of the affected pools. Empty means any version.
         kubernetes: Vec<&'t str>,
-        /// Only pools that are updated in place: others find a way.
+        /// Whether only pools with in-place updates are affected.
         in_place: bool,
     },
 }
 
-/// Kubernetes versions that all constraints of images treat alike.
+/// A group of Kubernetes versions that satisfy the same kubelet constraints.
 pub(super) struct KubeletGroup<'t> {
-    /// One of them; none where the profile has none.
+    /// A representative version, or `None` if the profile has no Kubernetes versions.
     pub one: Option<&'t str>,
     pub all: Vec<&'t str>,
 }
 
 impl<'t> Maintenance<'_, '_, 't> {
-    /// All changes of classifications from a time on, by date; of one date Kubernetes first, then
-    /// in the order of the profile.
+    /// Returns the classification changes in a time range, sorted by date. Within a date,
+    /// Kubernetes comes first, followed by images in profile order.
     #[must_use]
     pub fn transitions(&self, from: Time, until: Time) -> Vec<Transition<'t>> {
         let profile = self.matcher.profile();
@@ -108,8 +107,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         all
     }
 
-    /// The versions that are expired, or expire later, without a target for some pools: by date,
-    /// then in the order of the profile.
+    /// Returns the expired or expiring versions that leave some pools without an upgrade path,
+    /// sorted by date and then in profile order.
     #[must_use]
     pub fn stuck(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
         let mut stuck = Vec::new();
@@ -142,11 +141,10 @@ impl<'t> Maintenance<'_, '_, 't> {
             return;
         }
         let first = self.matcher.range_of(image).start;
-        let versions = line.expiring.iter().map(|of| first + of.entry);
+        let versions = line.expiring.iter().map(|expiring| first + expiring.entry);
         let in_places = self.in_places(&versions.collect::<Vec<_>>());
         let kubelets = self.kubelets(image);
-        // For each version and fault the machine types and the Kubernetes versions of pools that
-        // meet it.
+        // The affected machine types and Kubernetes versions, per version and failure.
         let mut found: Vec<MachineTypeGroups<'t>> = vec![BTreeMap::new(); line.expiring.len()];
         for kind in self.machine_kinds(image) {
             for in_place in in_places.iter().copied() {
@@ -180,8 +178,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         }
     }
 
-    /// For each group of Kubernetes versions what the ends of all versions bring pools of a machine
-    /// type.
+    /// Computes the outcome of every expiration for a machine type, per Kubernetes version group.
     pub(super) fn ends_of_all(
         &self,
         image: usize,
@@ -193,11 +190,11 @@ impl<'t> Maintenance<'_, '_, 't> {
         let all = (line, line.expiring.as_slice());
         kubelets
             .iter()
-            .map(|of| self.image_ends(image, all, machine, of.one, in_place))
+            .map(|group| self.image_ends(image, all, machine, group.one, in_place))
             .collect()
     }
 
-    /// The ways in which pools on some versions are updated: `true` for in place.
+    /// Returns the update modes to simulate for the given versions (`true` means in place).
     pub(super) fn in_places(&self, versions: &[usize]) -> &'static [bool] {
         let supports = versions.iter().any(|version| {
             let listed = self.matcher.versions()[*version].version;
@@ -207,8 +204,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         if supports { &[false, true] } else { &[false] }
     }
 
-    /// The outcome for a pool of that machine type on that version, with automatic updates; none
-    /// where there can be no such pool.
+    /// Simulates a pool with the given machine type and version, with automatic updates enabled.
+    /// Returns `None` if such a pool cannot exist.
     pub(super) fn ask(
         &self,
         version: usize,
@@ -267,7 +264,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .map(|step| step.outcome)
     }
 
-    /// The usable machine types in groups that all versions of images treat alike.
+    /// Groups the usable machine types that are equivalent for every version of the image.
     pub(super) fn machine_kinds(&self, image: usize) -> Vec<Vec<usize>> {
         let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
         for (index, machine) in self.matcher.machines().iter().enumerate() {
@@ -289,7 +286,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         kinds.into_values().collect()
     }
 
-    /// The profile's Kubernetes versions in groups that all versions of images treat alike.
+    /// Groups the Kubernetes versions that are equivalent for every version of the image.
     pub(super) fn kubelets(&self, image: usize) -> Vec<KubeletGroup<'t>> {
         let mut groups: BTreeMap<Vec<bool>, KubeletGroup<'t>> = BTreeMap::new();
         for listed in self.matcher.profile().kubernetes_versions.iter() {
@@ -318,11 +315,11 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 }
 
-/// Machine types by what their pools meet: only in place or not, the fault, and the Kubernetes
-/// versions of these pools; empty: it does not matter.
+/// Affected machine types, keyed by (in-place only, failure, Kubernetes versions). An empty version
+/// list means any version.
 type MachineTypeGroups<'t> = BTreeMap<(bool, UpdateFailure, Vec<&'t str>), Vec<usize>>;
 
-/// Adds the faults of pools of one kind of machine types, by the Kubernetes versions of these pools.
+/// Records the failures of one machine type group, by Kubernetes version.
 fn meet<'t>(
     found: &mut MachineTypeGroups<'t>,
     kind: &[usize],
@@ -341,10 +338,9 @@ fn meet<'t>(
     }
 }
 
-/// What the end of a version brings pools, with the Kubernetes versions of those pools. They are
-/// empty where all pools get it that can exist: then the Kubernetes version does not matter. `ends`:
-/// for each group of Kubernetes versions those of all versions; `number`: the position of the
-/// version among these.
+/// Groups Kubernetes versions by the outcome of one expiration. The version list is empty if the
+/// outcome applies to every possible pool. `ends` has a list of outcomes per Kubernetes version
+/// group, and `number` is the index of the expiring version in those lists.
 pub(super) fn by_kubernetes<'t, K: Ord>(
     kubelets: &[KubeletGroup<'t>],
     ends: &[Vec<Option<ExpirationOutcome>>],
@@ -360,14 +356,15 @@ pub(super) fn by_kubernetes<'t, K: Ord>(
             found.entry(what).or_default().push(kubelets);
         }
     }
-    let versions = |of: Vec<&KubeletGroup<'t>>| {
-        let all = of.len() == asked;
-        let of = of.into_iter().filter(|_| !all);
-        of.flat_map(|kubelets| kubelets.all.iter().copied())
+    let versions = |groups: Vec<&KubeletGroup<'t>>| {
+        let all = groups.len() == asked;
+        let groups = groups.into_iter().filter(|_| !all);
+        groups
+            .flat_map(|kubelets| kubelets.all.iter().copied())
             .collect()
     };
     found
         .into_iter()
-        .map(|(what, of)| (what, versions(of)))
+        .map(|(what, groups)| (what, versions(groups)))
         .collect_ordered()
 }

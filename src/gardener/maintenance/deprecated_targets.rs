@@ -1,5 +1,4 @@
-//! Deprecated versions by the profile alone: the ones to which automatic updates move pools with a
-//! supported version.
+//! Finds automatic updates from a supported to a deprecated version, using only the profile.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,31 +7,30 @@ use crate::base::model::time::Time;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::maintenance::sweep::{ExpirationOutcome, ExpiringVersion};
 
-/// A deprecated version that automatic updates move to from supported ones; one for each kind of
-/// worker pools that move.
+/// An automatic update from supported versions to a deprecated one, for one group of worker pools.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeprecatedTarget<'t> {
-    /// Position of the image; none for a Kubernetes version.
+    /// The image index, or `None` for Kubernetes.
     pub image: Option<usize>,
-    /// Position of the deprecated version in its list.
+    /// The index of the deprecated version in its list.
     pub to: usize,
-    /// Positions of the supported versions in the same list.
+    /// The indices of the supported versions in the same list.
     pub from: Vec<usize>,
-    /// The worker pools that move, where not all do.
+    /// Restricts which worker pools are affected.
     pub only: AffectedPoolFilter<'t>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AffectedPoolFilter<'t> {
-    /// Those of these machine types, by position; empty: of all.
+    /// The affected machine type indices. Empty means all.
     pub machines: Vec<usize>,
-    /// Those with these Kubernetes versions; empty: with any.
+    /// The affected Kubernetes versions. Empty means all.
     pub kubernetes: Vec<&'t str>,
-    /// Those that are updated in place.
+    /// Whether only pools with in-place updates are affected.
     pub in_place: bool,
 }
 
-/// The worker pools that there can be of a version, and those of them that move.
+/// Tracks the possible worker pools of a version and which of them are updated.
 #[derive(Default)]
 struct PoolCount<'t> {
     machines: BTreeSet<usize>,
@@ -41,8 +39,7 @@ struct PoolCount<'t> {
 }
 
 impl<'t> Maintenance<'_, '_, 't> {
-    /// The deprecated versions that automatic updates move to from supported ones, in the order of
-    /// the profile.
+    /// Returns the automatic updates from supported to deprecated versions, in profile order.
     #[must_use]
     pub fn withdrawn(&self, now: Time) -> Vec<DeprecatedTarget<'t>> {
         let mut found = self.withdrawn_kubernetes(now);
@@ -91,7 +88,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .filter(|index| state(*index) == Classification::Deprecated)
             .filter_map(|index| self.numbers[index])
             .max();
-        // Most profiles have no deprecated version above a supported one, and need no more.
+        // Return early in the common case that no deprecated version is above a supported one.
         let Some(highest) = highest else { return };
         let is_below = |index: usize| self.numbers[index].is_some_and(|number| number < highest);
         let supported: Vec<usize> = range
@@ -117,7 +114,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         for kind in self.machine_kinds(image) {
             for (kubelet, in_place) in kubelets
                 .iter()
-                .flat_map(|of| in_places.iter().map(move |in_place| (of, *in_place)))
+                .flat_map(|group| in_places.iter().map(move |in_place| (group, *in_place)))
             {
                 let all = (&line, asked.as_slice());
                 let ends = self.image_ends(image, all, kind[0], kubelet.one, in_place);
@@ -130,8 +127,8 @@ impl<'t> Maintenance<'_, '_, 't> {
                             .and_then(|outcome| outcome.moves()?.index),
                         ExpirationOutcome::Stays | ExpirationOutcome::Fails(_) => None,
                     };
-                    // Maintenance finds only one of two images with one name; the other has no such
-                    // move.
+                    // If an image name is duplicated, maintenance only updates within the entry
+                    // that it finds.
                     let to = to.filter(|to| {
                         range.contains(to) && state(*to) == Classification::Deprecated
                     });
@@ -146,13 +143,13 @@ impl<'t> Maintenance<'_, '_, 't> {
                 }
             }
         }
-        // One entry holds the versions from which the same worker pools move.
+        // Group the source versions that affect the same worker pools.
         let mut moves: BTreeMap<usize, Vec<(AffectedPoolFilter<'t>, Vec<usize>)>> = BTreeMap::new();
         for (from, (all, moving)) in supported.into_iter().zip(counts) {
             for (to, count) in moving {
                 let (only, groups) = (count.out_of(&all), moves.entry(to).or_default());
                 match groups.iter_mut().find(|(known, _)| *known == only) {
-                    Some((_, of)) => of.push(from - range.start),
+                    Some((_, sources)) => sources.push(from - range.start),
                     None => groups.push((only, vec![from - range.start])),
                 }
             }

@@ -1,4 +1,4 @@
-//! The machine image of a worker pool: the filters, and the choice among what passes them.
+//! Plans a worker pool's machine image update by filtering versions and selecting a target.
 
 use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::Classification;
@@ -13,58 +13,58 @@ use crate::gardener::maintenance::{
 };
 use crate::gardener::matching::{self, IndexedMachineType};
 
-/// The next step for the image of a worker pool.
+/// The planned image update of a worker pool.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImageStep<'t> {
-    /// Position of the image in the profile; none for a pool without an image.
+    /// The image's index in the profile, or `None` if the pool has no image.
     pub image: Option<usize>,
-    /// How the profile has it updated.
+    /// The image's update strategy.
     pub strategy: Strategy,
-    /// Position in `Matcher::versions` of the version in use, where the profile lists it, whether
-    /// it passes the filters or not.
+    /// The index of the current version in `Matcher::versions`, if listed. It is set even if the
+    /// version is filtered out.
     pub current: Option<usize>,
     pub outcome: Outcome<'t>,
 }
 
-/// Why the images of all pools stay as they are, whatever happens to them.
+/// An error that prevents image updates for all pools of a Shoot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImagesFault {
-    /// The profile has no machine type as this pool's, by position.
+    /// The pool at this index uses an unknown machine type.
     UnknownMachineType(usize),
-    /// The profile has no image as this pool's, by position.
+    /// The pool at this index uses an unknown image.
     UnknownImage(usize),
 }
 
-/// The filter that removes a version.
+/// The filter that excludes an image version.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ImageFilter<'t> {
-    /// It does not support the pool's architecture, only these.
+    /// The pool's architecture is unsupported. Contains the supported architectures.
     Architecture(Vec<&'t str>),
-    /// Its flavors are incompatible with the capabilities of the machine type.
+    /// No flavor is compatible with the machine type.
     Capabilities,
-    /// It does not list the pool's container runtime interface.
+    /// The pool's container runtime interface (CRI) is unsupported.
     Cri,
-    /// It lists that without these container runtimes of the pool.
+    /// The CRI is supported, but these container runtimes are not.
     ContainerRuntimes(Vec<&'t str>),
     /// The kubelet does not meet this constraint.
     Kubelet(&'t str),
-    /// The pool is updated in place.
+    /// The version is not a valid in-place update target.
     InPlace(InPlaceFault<'t>),
 }
 
-/// Why a version is none for a pool that is updated in place.
+/// Why a version is not a valid in-place update target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum InPlaceFault<'t> {
-    /// It does not support that.
+    /// The version does not support in-place updates.
     Unsupported,
-    /// It does not say from which version on it can be reached.
+    /// The version specifies no minimum version to update from.
     NoMinimum,
-    /// It can be reached only from this version on.
+    /// The current version is below this minimum.
     BelowMinimum(&'t str),
 }
 
 impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
-    /// Plans the image of a pool; `at`: the position of the pool.
+    /// Plans the image update of the pool at index `at`.
     pub(super) fn image(
         &self,
         at: usize,
@@ -142,8 +142,8 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         self.matcher.versions()[index].version.version().value
     }
 
-    /// The version as a candidate. Text that is not a version is never one; the server admits no
-    /// profile with such.
+    /// Converts a version to a candidate. Returns `None` for an invalid version, which the API
+    /// server would reject anyway.
     fn candidate(&self, index: usize, now: Time) -> Option<UpdateCandidate<'t>> {
         let number = self.numbers[index]?;
         Some(UpdateCandidate {
@@ -154,9 +154,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         })
     }
 
-    /// The first filter that removes a version for a pool. `machine`: its machine type; `in_use`:
-    /// its image; `at_most`: what is not above the version of that; `kubelet`: its Kubernetes
-    /// version.
+    /// Returns the first filter that excludes a version for a pool. `machine`, `in_use` and
+    /// `kubelet` are the pool's machine type, image and Kubernetes version. `at_most` matches
+    /// versions up to the current image version.
     pub(super) fn filter(
         &self,
         index: usize,
@@ -190,7 +190,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 .filter(|wanted| !has(wanted))
                 .collect()
         };
-        // The one of several that lacks least.
+        // If several entries match, use the one with the fewest missing runtimes.
         match version
             .cri
             .iter()
@@ -220,7 +220,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         }
     }
 
-    /// Whether a version admits a kubelet.
+    /// Whether a kubelet version satisfies the image version's constraint.
     pub(super) fn admits(&self, index: usize, kubelet: &Version<'_>) -> bool {
         match &self.constraints[index] {
             KubeletConstraint::Any => true,
@@ -252,9 +252,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         (!reached).then_some(InPlaceFault::BelowMinimum(minimum))
     }
 
-    /// For each version of the image, the reason why maintenance does not choose it for a pool
-    /// automatically. The chosen version has none, and so may others. Empty for a pool whose
-    /// machine type or image is unknown.
+    /// Returns, for each version of the image, why it is ineligible for an automatic update of the
+    /// pool. Eligible versions have no reason, even if they are not selected. The result is empty
+    /// if the pool's machine type or image is unknown.
     #[must_use]
     pub fn explain(
         &self,
@@ -288,20 +288,20 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     }
 }
 
-/// The reason why maintenance does not choose a version automatically.
+/// Why an image version is ineligible for an automatic update.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CandidateExclusion<'t> {
     By(ImageFilter<'t>),
     Aside(CandidateSkipReason),
 }
 
-/// Whether two names of images are one to maintenance.
+/// Whether maintenance treats two image names as equal.
 pub(super) fn same_name(a: &str, b: &str) -> bool {
     a == b || a.to_lowercase() == b.to_lowercase()
 }
 
-/// `passed`: the versions that pass the filters, or of these the ones above some version: no other
-/// can be chosen automatically.
+/// `passed` contains the versions that pass the filters. It may omit versions that are too low to
+/// be automatic update targets.
 fn choose<'t>(
     passed: impl Fn(Option<&Version<'_>>) -> Vec<UpdateCandidate<'t>>,
     in_use: &InUse<'_>,

@@ -1,4 +1,4 @@
-//! Kubernetes versions: the control plane's, and those that worker pools have of their own.
+//! Plans Kubernetes upgrades for the control plane and for worker pools with their own version.
 
 use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::Classification;
@@ -11,16 +11,16 @@ use crate::gardener::maintenance::{
     UpdateMethod, UpdateScope, VersionUpdate,
 };
 
-/// The next step for a Kubernetes version.
+/// The planned update of a Kubernetes version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KubernetesStep<'t> {
-    /// Position of the version in use among the profile's.
+    /// The index of the current version in the profile.
     pub current: Option<usize>,
     pub outcome: Outcome<'t>,
 }
 
 impl<'t> Maintenance<'_, '_, 't> {
-    /// Plans a Kubernetes version by itself.
+    /// Plans the update of a single Kubernetes version in isolation.
     pub(super) fn kubernetes(
         &self,
         version: &'t str,
@@ -52,7 +52,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         KubernetesStep { current, outcome }
     }
 
-    /// The position of a Kubernetes version in the profile, however both write it.
+    /// Finds the index of a Kubernetes version in the profile, comparing normalised versions.
     pub(super) fn listed_kubernetes(&self, version: &str) -> Option<usize> {
         let complete = normalised(version).split('.').count() == 3;
         if let Some(number) = number(version).filter(|_| complete) {
@@ -84,7 +84,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .collect()
     }
 
-    /// Plans the version of a worker pool, next to the new version of the control plane.
+    /// Plans a worker pool's Kubernetes upgrade, capped at the new control plane version.
     pub(super) fn worker_kubernetes(
         &self,
         version: Option<&'t str>,

@@ -1,6 +1,6 @@
-//! The moves of a Shoot's versions in maintenance, with their reasons
-//! (`docs/gardener/maintenance.md`). Pure functions of the Shoot, its profile and *now*; nothing
-//! here prints or judges.
+//! Simulates the version updates of Shoot maintenance (`docs/gardener/maintenance.md`). These are
+//! pure functions of the Shoot, its profile and the reference time, and produce no findings or
+//! output.
 
 mod choose;
 mod cluster;
@@ -31,20 +31,20 @@ pub use plan_cache::PlanCache;
 pub use timeline::{SimulatedWindow, just_after};
 pub use upgrade_paths::UpgradePath;
 
-/// The container runtime interface of a pool that names none.
+/// The default container runtime interface of a worker pool.
 pub const DEFAULT_CRI: &str = "containerd";
 
-/// A Shoot as far as maintenance looks at it, as stored: with everything defaulted.
+/// The defaulted Shoot fields that are relevant to maintenance.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Cluster<'t> {
     /// The Kubernetes version of the control plane.
     pub kubernetes: &'t str,
-    /// The parts that maintenance moves before it must.
+    /// The Shoot's automatic update settings.
     pub auto_update: AutoUpdate,
     pub pools: Vec<MaintainedPool<'t>>,
 }
 
-/// The parts that move to better versions although nothing forces them.
+/// The components for which automatic updates are enabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct AutoUpdate {
     pub kubernetes: bool,
@@ -56,14 +56,14 @@ pub struct MaintainedPool<'t> {
     pub name: &'t str,
     pub machine_type: &'t str,
     pub architecture: &'t str,
-    /// Its image; a Shoot that is stored always has one.
+    /// The machine image. Always set in a stored Shoot.
     pub image: Option<PoolImage<'t>>,
     pub cri: &'t str,
     pub container_runtimes: Vec<&'t str>,
     /// Whether its machines are updated in place.
     pub in_place: bool,
     pub kubernetes: Option<&'t str>,
-    /// The demand on its image, in the preview of worker capabilities.
+    /// The pool's image requirements (worker capabilities preview).
     pub demand: WorkerRequirements,
 }
 
@@ -79,7 +79,7 @@ pub struct PoolImage<'t> {
 pub enum Outcome<'t> {
     Stays(NoUpdateReason),
     Moves(VersionUpdate<'t>),
-    /// It must move and cannot.
+    /// An update is required, but there is no upgrade path.
     Fails {
         cause: UpdateCause<'t>,
         fault: UpdateFailure,
@@ -88,9 +88,9 @@ pub enum Outcome<'t> {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoUpdateReason {
-    /// Nothing forces it to move, and automatic updates are off.
+    /// No update is required, and automatic updates are disabled.
     NotAsked,
-    /// There is no better version.
+    /// No newer eligible version exists.
     UpToDate,
     /// The pool has no version of its own.
     Nothing,
@@ -99,108 +99,107 @@ pub enum NoUpdateReason {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionUpdate<'t> {
     pub to: &'t str,
-    /// How that is classified now; unknown for the control plane's version that a pool gets where
-    /// the profile does not list it.
+    /// The target's current classification. `None` if a pool is capped at a control plane version
+    /// that is missing from the profile.
     pub state: Option<CurrentClassification<'t>>,
-    /// Position of the new version: among the Kubernetes versions, or in `Matcher::versions`.
+    /// The target's index in the Kubernetes versions or in `Matcher::versions`.
     pub index: Option<usize>,
     pub cause: UpdateCause<'t>,
     pub how: UpdateMethod,
 }
 
-/// Why a version is to move.
+/// The reason for an update.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UpdateCause<'t> {
-    /// The server does not know the version, so maintenance forces a move.
+    /// The update is forced because the current version is not found.
     Missing(Absence<'t>),
-    /// The version is expired, so maintenance forces the move.
+    /// The update is forced because the current version has expired.
     Expired,
     Automatic,
 }
 
-/// Why a version does not exist for the server.
+/// Why maintenance does not find the current version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Absence<'t> {
-    /// The profile does not list it.
+    /// The version is not in the profile.
     Unlisted,
-    /// The profile writes the name of the image so, in another case.
+    /// The image name differs in case. Contains the profile's spelling.
     OtherCase(&'t str),
-    /// The profile lists it, and this filter removes it.
+    /// The version is in the profile, but this filter excludes it.
     Filtered(ImageFilter<'t>),
 }
 
-/// How a version was chosen.
+/// How the target version was selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UpdateMethod {
-    /// A better version is within reach.
+    /// An automatic update within the given scope.
     Automatic(UpdateScope),
-    /// By force, as the best of the next minor or major that has any.
+    /// A forced update to the best version of the next available minor or major.
     Forced(ForcedUpdateScope),
-    /// It is the control plane's: no worker pool goes above it.
+    /// Capped at the control plane version, which a worker pool may not exceed.
     Capped,
 }
 
-/// How far an automatic choice reaches.
+/// The scope of an automatic update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum UpdateScope {
-    /// Force leads to the patch versions of the same minor.
+    /// Patch versions of the same minor.
     Minor,
-    /// Force leads to any version of the same major.
+    /// Any version of the same major.
     Major,
     Everything,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ForcedUpdateScope {
-    /// Force leads to the next minor of the same major.
+    /// The next minor of the same major.
     Minor,
     Major,
 }
 
-/// How an image is updated: the `updateStrategy` of the profile.
+/// The `updateStrategy` of a machine image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Strategy {
     /// `patch`
     Patch,
     /// `minor`
     Minor,
-    /// `major`, and whatever else is written.
+    /// `major`, or any unrecognized value.
     Major,
 }
 
-/// Why a version that must move cannot.
+/// Why a forced update fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum UpdateFailure {
-    /// The strategy `patch` forces a pool only to a higher minor of the same major, and there is
-    /// none.
+    /// The `patch` strategy requires a higher minor of the same major, but none exists.
     NoHigherMinor,
-    /// The strategy `minor` forces a pool only to a higher major, and there is none.
+    /// The `minor` strategy requires a higher major, but none exists.
     NoHigherMajor,
-    /// The strategy `major` forces nothing.
+    /// The `major` strategy has no fallback for forced updates.
     CannotForce,
     /// There is no Kubernetes version of the next minor.
     NoNextMinor,
-    /// The version in use is not a version number.
+    /// The current version cannot be parsed.
     NotAVersion,
 }
 
-/// Why a version that passes the filters is not chosen automatically.
+/// Why a version that passes the filters is ineligible for an automatic update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CandidateSkipReason {
-    /// It is in use, or equal to what is.
+    /// Equal to the current version.
     Current,
-    /// It is lower than the one in use.
+    /// Lower than the current version.
     Lower,
     Preview,
     Expired,
-    /// The strategy does not reach it.
+    /// Outside the scope of the update strategy.
     Beyond(UpdateScope),
 }
 
 /// The plan of a maintenance window.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MaintenancePlan<'t> {
-    /// The machine images, pool by pool. If one cannot even be looked up, nothing happens to any.
+    /// The image update of each pool. If the lookup fails for one pool, no image is updated.
     pub images: Result<Vec<ImageStep<'t>>, ImagesFault>,
     /// The control plane's Kubernetes version.
     pub kubernetes: KubernetesStep<'t>,
@@ -208,39 +207,37 @@ pub struct MaintenancePlan<'t> {
     pub workers_kubernetes: Vec<KubernetesStep<'t>>,
 }
 
-/// A profile prepared for questions about maintenance.
+/// A profile indexed for maintenance planning.
 #[derive(Debug)]
 pub struct Maintenance<'m, 'a, 't> {
     matcher: &'m Matcher<'a, 't>,
-    /// The number of each version of the matcher; `None` if it is not a version number.
+    /// The parsed form of each image version in the matcher, or `None` if it is invalid.
     numbers: Vec<Option<Version<'t>>>,
-    /// For each version of the matcher the number, normalised, of the version that in-place updates
-    /// to it start from; none where that is no version.
+    /// The normalised minimum version for in-place updates to each image version, if valid.
     minimums: Vec<Option<Version<'static>>>,
-    /// The number of each Kubernetes version of the profile, normalised; `None` if it is not a
-    /// version number.
+    /// The normalised form of each Kubernetes version, or `None` if it is invalid.
     kubernetes: Vec<Option<Version<'static>>>,
-    /// `spec.kubernetes.versions` as numbers, in the order of the profile.
+    /// The parsed `spec.kubernetes.versions`, in profile order.
     kubernetes_numbers: Vec<Option<Version<'t>>>,
-    /// The first Kubernetes version of each number, normalised, by position.
+    /// Maps each normalised Kubernetes version to the index of its first occurrence.
     kubernetes_by_number: BTreeMap<Version<'static>, usize>,
-    /// For each version of the matcher its constraint on the kubelet.
+    /// The kubelet constraint of each image version.
     constraints: Vec<KubeletConstraint>,
-    /// The first machine type of each name, by position.
+    /// Maps each machine type name to the index of its first occurrence.
     machines: BTreeMap<&'t str, usize>,
 }
 
-/// The constraint of a version on the kubelet.
+/// The kubelet version constraint of an image version.
 #[derive(Debug)]
 enum KubeletConstraint {
     Any,
     Constraint(Constraint),
-    /// It cannot be read: nothing meets it.
+    /// An invalid constraint, which no version satisfies.
     Unreadable,
 }
 
 impl Strategy {
-    /// The strategy that a word names.
+    /// Parses an `updateStrategy` value.
     #[must_use]
     pub fn of(word: Option<&str>) -> Self {
         match word {
@@ -250,7 +247,7 @@ impl Strategy {
         }
     }
 
-    /// How far automatic updates reach, one after the other.
+    /// Returns the scopes that an automatic update tries, in order.
     fn reaches(self) -> impl Iterator<Item = UpdateScope> {
         let wider = match self {
             Self::Patch => None,
@@ -259,8 +256,8 @@ impl Strategy {
         std::iter::once(UpdateScope::Minor).chain(wider)
     }
 
-    /// Where force leads, and the fault where it finds nothing there; only a fault where nothing is
-    /// forced.
+    /// Returns the scope of a forced update and the error to report if it contains no target.
+    /// Returns `Err` if the strategy has no such scope.
     fn forces(self) -> Result<(ForcedUpdateScope, UpdateFailure), UpdateFailure> {
         match self {
             Self::Patch => Ok((ForcedUpdateScope::Minor, UpdateFailure::NoHigherMinor)),
@@ -269,7 +266,7 @@ impl Strategy {
         }
     }
 
-    /// How far automatic updates reach in the end.
+    /// Returns the widest scope of an automatic update.
     #[must_use]
     pub fn reach(self) -> UpdateScope {
         match self {
@@ -290,7 +287,7 @@ impl Strategy {
 }
 
 impl UpdateCause<'_> {
-    /// Whether the version has to move, whatever the Shoot says.
+    /// Whether the update is forced regardless of the Shoot's settings.
     #[must_use]
     pub fn forces(&self) -> bool {
         *self != Self::Automatic
@@ -298,7 +295,7 @@ impl UpdateCause<'_> {
 }
 
 impl<'t> Outcome<'t> {
-    /// The move, if there is one.
+    /// Returns the update, if any.
     #[must_use]
     pub fn moves(&self) -> Option<&VersionUpdate<'t>> {
         match self {
@@ -307,7 +304,7 @@ impl<'t> Outcome<'t> {
         }
     }
 
-    /// Why it is to move; none where it stays.
+    /// Returns the reason for the update, or `None` if no update is attempted.
     #[must_use]
     pub fn cause(&self) -> Option<&UpdateCause<'t>> {
         match self {
@@ -316,7 +313,7 @@ impl<'t> Outcome<'t> {
         }
     }
 
-    /// Whether it must move and cannot.
+    /// Whether a required update has no upgrade path.
     #[must_use]
     pub fn fails(&self) -> bool {
         matches!(self, Self::Fails { .. })
@@ -390,7 +387,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         self.matcher
     }
 
-    /// The machine type of that name; the first of several.
+    /// Returns the first machine type with the given name.
     #[must_use]
     pub fn machine(&self, name: &str) -> Option<&'m IndexedMachineType<'a, 't>> {
         self.machines
@@ -398,10 +395,10 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .map(|index| &self.matcher.machines()[*index])
     }
 
-    /// Plans the images of the worker pools, as if the next window were now.
+    /// Plans the image updates of all worker pools for a maintenance window at `now`.
     ///
     /// # Errors
-    /// Why all of them stay as they are.
+    /// Fails if a pool's machine type or image is unknown, which blocks all image updates.
     pub fn images(
         &self,
         cluster: &Cluster<'t>,
@@ -415,10 +412,10 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .collect()
     }
 
-    /// Plans the next window as if it were now.
+    /// Plans a maintenance window at `now`.
     #[must_use]
     pub fn plan(&self, cluster: &Cluster<'t>, now: Time) -> MaintenancePlan<'t> {
-        // Images come first: they see the kubelet versions of before.
+        // Images are planned first, against the kubelet versions from before the upgrade.
         let images = self.images(cluster, now);
         let kubernetes = self.kubernetes(cluster.kubernetes, cluster.auto_update.kubernetes, now);
         let control_plane = kubernetes
@@ -443,7 +440,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 }
 
 impl<'t> MaintenancePlan<'t> {
-    /// All outcomes for versions.
+    /// Iterates over the outcomes of all versions.
     pub fn outcomes(&self) -> impl Iterator<Item = &Outcome<'t>> {
         let images = self.images.iter().flatten().map(|step| &step.outcome);
         let workers = self.workers_kubernetes.iter().map(|step| &step.outcome);
@@ -471,7 +468,7 @@ impl<'t> MaintenancePlan<'t> {
 }
 
 impl<'t> Cluster<'t> {
-    /// The Shoot after a window.
+    /// Returns the Shoot with the plan applied.
     #[must_use]
     pub fn after(&self, plan: &MaintenancePlan<'t>) -> Self {
         let mut after = self.clone();

@@ -1,5 +1,5 @@
-//! The plans of one moment for many Shoots of one profile. Of 20,000 Shoots few differ in more than
-//! their names, and what does not differ is worked out once.
+//! Caches maintenance plans for one profile and reference time. In a large landscape most Shoots
+//! differ only in their names, so they can share a plan.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -7,8 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
 
-/// The plans for the Shoots of a profile as if the next window were now, each worked out when a
-/// thread first asks.
+/// A thread-safe, lazily filled cache of plans for a maintenance window at the reference time.
 #[derive(Debug)]
 pub struct PlanCache<'t> {
     maintenance: Maintenance<'t, 't, 't>,
@@ -26,7 +25,7 @@ impl<'t> PlanCache<'t> {
         }
     }
 
-    /// The profile that all of them follow from.
+    /// Returns the planner for the profile.
     #[must_use]
     pub fn maintenance(&self) -> &Maintenance<'t, 't, 't> {
         &self.maintenance
@@ -34,7 +33,7 @@ impl<'t> PlanCache<'t> {
 
     /// The plan for a Shoot.
     pub fn of(&self, cluster: &Cluster<'t>) -> Arc<MaintenancePlan<'t>> {
-        // No plan depends on the names of pools.
+        // Pool names do not affect the plan.
         let mut kind = cluster.clone();
         for pool in &mut kind.pools {
             pool.name = "";
@@ -43,7 +42,7 @@ impl<'t> PlanCache<'t> {
         if let Some(plan) = known().get(&kind) {
             return Arc::clone(plan);
         }
-        // Two threads may both work it out; none waits for another.
+        // Compute outside the lock: threads may duplicate work, but do not block each other.
         let plan = Arc::new(self.maintenance.plan(cluster, self.now));
         known().insert(kind, Arc::clone(&plan));
         plan

@@ -1,5 +1,5 @@
-//! The ends of many versions of one list, asked in the order of time: each version moves between few
-//! sorted sets when its classification changes, so that no question looks at all versions.
+//! Computes the outcomes of many expirations in one chronological sweep. Versions move between
+//! sorted sets as their classification changes, so no query has to scan all versions.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,8 +20,8 @@ use crate::gardener::maintenance::{
     UpdateFailure, UpdateScope,
 };
 
-/// A version that expires: its position, the date (none: it is expired at the start), and the first
-/// second of it.
+/// An expiring version: its index, its expiration date (`None` if already expired) and the first
+/// second at which it is expired.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ExpiringVersion {
     pub entry: usize,
@@ -29,28 +29,27 @@ pub(super) struct ExpiringVersion {
     pub at: Time,
 }
 
-/// What the end of a version brings those who run it.
+/// The effect of a version's expiration on the Shoots that use it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ExpirationOutcome {
     Stays,
-    /// The automatic choice, by position.
+    /// An automatic update to the version at this index.
     Moves(usize),
-    /// There is a version that maintenance forces them to; only of pools that are updated in place
-    /// it is not said which.
+    /// A forced update is possible. The target is not computed for pools with in-place updates.
     Forced,
     Fails(UpdateFailure),
 }
 
-/// A list of versions, and how they are classified from a time on.
+/// A version list and its classification changes over time.
 pub(super) struct VersionTimeline<'t> {
-    /// The entries by their numbers; of equal ones the first comes last.
+    /// The entries sorted by version. Equal versions are in reverse list order.
     order: Vec<(Version<'t>, usize)>,
-    /// The place of each entry in the order; none for what is not a version.
+    /// Each entry's index in `order`, or `None` for an invalid version.
     places: Vec<Option<usize>>,
     start: Vec<CurrentClassification<'t>>,
-    /// From when on an entry has another classification.
+    /// Classification changes as (time, entry, new classification).
     changes: Vec<(Time, usize, CurrentClassification<'t>)>,
-    /// What expires, in the order of time.
+    /// The expiring versions in chronological order.
     pub expiring: Vec<ExpiringVersion>,
 }
 
@@ -96,7 +95,8 @@ impl<'t> VersionTimeline<'t> {
         line
     }
 
-    /// The places of numbers from the first on that is not below, as long as they are within.
+    /// Returns the range of `order` that starts at a lower bound and extends while the predicate is
+    /// true.
     fn places(
         &self,
         below: impl Fn(&Version<'t>) -> bool,
@@ -108,22 +108,22 @@ impl<'t> VersionTimeline<'t> {
     }
 }
 
-/// Those of a list that can be chosen, by their classification at one time.
+/// The eligible versions of a list, grouped by their classification at one point in time.
 pub(super) struct CandidateIndex<'l, 't> {
     line: &'l VersionTimeline<'t>,
     fits: Vec<bool>,
     states: Vec<CurrentClassification<'t>>,
-    /// How many of the changes have come.
+    /// The number of changes applied so far.
     changed: usize,
     fresh: BTreeSet<usize>,
     deprecated: BTreeSet<usize>,
     expired: BTreeSet<usize>,
-    /// The lowest place of each minor, of all that fit; and of each major.
+    /// The lowest sorted index of an eligible version per minor. The next field is per major.
     lowest_of_minor: BTreeMap<u64, usize>,
     lowest_of_major: BTreeMap<u64, usize>,
 }
 
-/// What force goes through without leaving out any.
+/// The version component that a forced update must not skip.
 #[derive(Clone, Copy)]
 enum UpgradeGroup {
     Minor,
@@ -140,7 +140,7 @@ impl UpgradeGroup {
 }
 
 impl<'l, 't> CandidateIndex<'l, 't> {
-    /// `fits`: by entry, whether it can be chosen at all.
+    /// `fits` indicates for each entry whether it passes the filters.
     pub fn new(line: &'l VersionTimeline<'t>, fits: Vec<bool>) -> Self {
         let mut crowd = Self {
             line,
@@ -165,7 +165,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         crowd
     }
 
-    /// Lets time pass.
+    /// Applies the classification changes up to the given time.
     pub fn advance(&mut self, to: Time) {
         let line = self.line;
         while let Some((at, entry, state)) = line.changes.get(self.changed)
@@ -206,8 +206,8 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         self.is(entry, Classification::Expired)
     }
 
-    /// The automatic choice of `choose::automatic`. `takes`: whether an entry can follow the one in
-    /// use.
+    /// Equivalent to `choose::automatic_target`. `takes` tests whether an entry is a valid target for the
+    /// current version.
     pub fn automatic(
         &self,
         in_use: &InUse<'_>,
@@ -229,7 +229,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         })
     }
 
-    /// Whether `choose::forced` chooses any.
+    /// Whether `choose::forced_target` would find a target.
     pub fn can_force(
         &self,
         in_use: &InUse<'_>,
@@ -245,7 +245,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
             })
     }
 
-    /// The places of what force may lead to.
+    /// Returns the sorted index range of possible forced update targets.
     fn forceable(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Range<usize> {
         let (major, minor) = (in_use.number.major, in_use.number.minor);
         match next {
@@ -257,7 +257,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         }
     }
 
-    /// The choice of `choose::forced`.
+    /// Equivalent to `choose::forced_target`.
     pub fn forced(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Option<usize> {
         let places = self.forceable(in_use, next);
         let (group, lowest) = match next {
@@ -267,9 +267,10 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         let at = |place: usize| group.of(&self.line.order[place].0);
         let take = |sets: &[&BTreeSet<usize>]| {
             let first = |set: &&BTreeSet<usize>| set.range(places.clone()).next().copied();
-            let of = at(sets.iter().filter_map(first).min()?);
+            let lowest_group = at(sets.iter().filter_map(first).min()?);
             let rest = &self.line.order[places.clone()];
-            let end = places.start + rest.partition_point(|(number, _)| group.of(number) <= of);
+            let end =
+                places.start + rest.partition_point(|(number, _)| group.of(number) <= lowest_group);
             self.highest(sets, places.start..end)
         };
         let skips = |taken: usize| {
@@ -285,7 +286,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
                 });
             let stop = stops.min().unwrap_or(self.line.order.len());
             let between = group.of(&in_use.number) + 1..taken;
-            // Also versions of other majors count where minors are skipped.
+            // The check for skipped minors also considers versions of other majors.
             !between.is_empty() && lowest.range(between).any(|(_, place)| *place < stop)
         };
         let taken = take(&[&self.fresh, &self.deprecated]).filter(|taken| !skips(*taken));
@@ -293,8 +294,8 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         Some(self.line.order[taken?].1)
     }
 
-    /// The place of the highest of some sets in a range; of equal ones the last of the list wins,
-    /// which is the first in this order.
+    /// Returns the sorted index of the highest version in `sets` within `range`. The last list
+    /// entry wins a tie, and it sorts first.
     fn highest(&self, sets: &[&BTreeSet<usize>], range: Range<usize>) -> Option<usize> {
         let last = |set: &&BTreeSet<usize>| set.range(range.clone()).next_back().copied();
         let number = self.line.order[sets.iter().filter_map(last).max()?].0;
@@ -305,7 +306,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         sets.iter().filter_map(first).min()
     }
 
-    /// The choice of `choose::next_minor`.
+    /// Equivalent to `choose::next_minor`.
     pub fn next_minor(&self, in_use: &InUse<'_>) -> Option<usize> {
         let next = (in_use.number.major, in_use.number.minor.checked_add(1)?);
         let of_minor = |number: &Version<'t>| (number.major, number.minor);
@@ -321,14 +322,15 @@ impl<'l, 't> CandidateIndex<'l, 't> {
 }
 
 impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
-    /// The Kubernetes versions of the profile through time.
+    /// Builds the timeline of the profile's Kubernetes versions.
     pub(super) fn kubernetes_line(&self, now: Time, until: Time) -> VersionTimeline<'t> {
         let listed = self.matcher.profile().kubernetes_versions.iter();
         let versions = listed.zip(self.kubernetes_numbers.iter().copied());
         VersionTimeline::new(versions, now, until)
     }
 
-    /// The ends of the Kubernetes versions, in the order of time. One that is forced has its target.
+    /// Returns the outcome of each Kubernetes version's expiration in chronological order. Forced
+    /// updates include their target.
     pub(super) fn kubernetes_ends(
         &self,
         line: &VersionTimeline<'t>,
@@ -348,15 +350,15 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         CandidateIndex::new(line, vec![true; self.kubernetes_numbers.len()])
     }
 
-    /// What a window at the time of the crowd brings a control plane on a version, with automatic
-    /// updates.
+    /// Returns the outcome for a control plane version at the sweep's current time, with automatic
+    /// updates enabled.
     pub(super) fn kubernetes_end(
         &self,
         crowd: &CandidateIndex<'_, 't>,
         entry: usize,
     ) -> ExpirationOutcome {
         let listed = self.matcher.profile().kubernetes_versions.get(entry);
-        let version = listed.map_or("", |of| *of.version);
+        let version = listed.map_or("", |listed| *listed.version);
         let Some(in_use) = InUse::parse(version) else {
             return ExpirationOutcome::Fails(UpdateFailure::NotAVersion);
         };
@@ -373,7 +375,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         }
     }
 
-    /// The versions of an image through time; entries count from the first version of it.
+    /// Builds the timeline of an image's versions. Indices are relative to its first version.
     pub(super) fn image_line(&self, image: usize, now: Time, until: Time) -> VersionTimeline<'t> {
         let versions = self.matcher.range_of(image).map(|index| {
             let listed = self.matcher.versions()[index].version;
@@ -382,8 +384,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         VersionTimeline::new(versions, now, until)
     }
 
-    /// What windows bring pools of a machine type on versions of an image, with automatic updates;
-    /// none where there can be no such pool. `asked`: the versions and times, in the order of time.
+    /// Returns the outcomes for pools of a machine type with automatic updates enabled, or `None`
+    /// where such a pool cannot exist. `asked` lists the image versions and times in chronological
+    /// order.
     pub(super) fn image_ends(
         &self,
         image: usize,
@@ -407,7 +410,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             })
         };
         let machine_type = &self.matcher.machines()[machine];
-        // Of two machine types or images with one name, maintenance finds the first.
+        // If machine type or image names are duplicated, maintenance uses the first.
         let is_first = self.machines.get(*machine_type.machine_type.name) == Some(&machine)
             && images
                 .iter()
@@ -436,7 +439,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 image: None,
                 cri,
                 container_runtimes: Vec::new(),
-                // What can be reached in place depends on the version in use.
+                // In-place eligibility depends on the current version, so it is checked separately.
                 in_place: false,
                 kubernetes: None,
                 demand: WorkerRequirements {

@@ -1,5 +1,4 @@
-//! Maintenance over time: when an answer changes, from the dates in the profile, and what repeated
-//! windows lead to.
+//! Simulates maintenance over time, across the profile's lifecycle dates and consecutive windows.
 
 use std::collections::BTreeSet;
 
@@ -9,11 +8,10 @@ use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
 
-/// A window that was thought through.
+/// A simulated maintenance window.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SimulatedWindow<'t> {
-    /// The date in the profile that it follows; none for those at the start. What starts then has
-    /// begun just after it.
+    /// The lifecycle date immediately before this window, or `None` for the initial windows.
     pub date: Option<Time>,
     pub at: Time,
     pub cluster: Cluster<'t>,
@@ -21,9 +19,8 @@ pub struct SimulatedWindow<'t> {
 }
 
 impl<'t> Maintenance<'_, '_, 't> {
-    /// The dates at which something changes that maintenance of a Shoot looks at: of Kubernetes
-    /// versions, and of the versions of its images. Only those whose effect lies in a range of
-    /// time, both ends included.
+    /// Returns the lifecycle dates of the Kubernetes versions and the Shoot's images that take
+    /// effect within the inclusive time range.
     #[must_use]
     pub fn dates(&self, cluster: &Cluster<'_>, from: Time, until: Time) -> BTreeSet<Time> {
         let profile = self.matcher.profile();
@@ -48,8 +45,8 @@ impl<'t> Maintenance<'_, '_, 't> {
             .collect_ordered()
     }
 
-    /// The outcome of a window for the Shoot as it is, at every time in a range: the answer at its
-    /// start, and one for each date at which the answer changes.
+    /// Plans a window for the unmodified Shoot at the start of the range and at every date that
+    /// changes the outcome.
     #[must_use]
     pub fn timeline(
         &self,
@@ -76,9 +73,9 @@ impl<'t> Maintenance<'_, '_, 't> {
         windows
     }
 
-    /// Windows, one after the other at one time, until nothing moves; the last one moves nothing.
-    /// Versions only rise (but for a worker pool that falls in with its control plane), so there is
-    /// an end.
+    /// Simulates consecutive windows at a fixed time, ending with the first one that updates
+    /// nothing. This terminates because versions only increase, except when a pool is capped at the
+    /// control plane version.
     #[must_use]
     pub fn settle(&self, cluster: &Cluster<'t>, at: Time) -> Vec<SimulatedWindow<'t>> {
         let mut windows = Vec::new();
@@ -100,9 +97,9 @@ impl<'t> Maintenance<'_, '_, 't> {
         windows
     }
 
-    /// The same at the start of a range and after every date in it, each time with the Shoot as it
-    /// then is. Windows that move nothing are left out, unless they are the first, or fail in
-    /// another way than the one before.
+    /// Simulates consecutive windows at the start of the range and after each lifecycle date,
+    /// carrying updates forward. A window without updates is included only if it is the first or
+    /// fails differently from the previous one.
     #[must_use]
     pub fn settle_over(
         &self,
@@ -133,8 +130,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         windows
     }
 
-    /// The first date after a time at which a window moves something of the Shoot as it is, or
-    /// fails.
+    /// Returns the next date at which maintenance would update the Shoot or fail.
     #[must_use]
     pub fn next_news(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
         self.dates(cluster, after, Time::MAX)
@@ -145,8 +141,8 @@ impl<'t> Maintenance<'_, '_, 't> {
             })
     }
 
-    /// More windows than can move something: each version in use rises through the versions of its
-    /// list at most.
+    /// Returns an upper bound on the number of windows with updates. At worst, each component steps
+    /// through every version in its list.
     fn most_moves(&self, cluster: &Cluster<'_>) -> usize {
         let versions =
             self.matcher.versions().len() + self.matcher.profile().kubernetes_versions.len() + 2;
@@ -154,15 +150,15 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 }
 
-/// The first second at which what starts at a date has begun: a stage counts once its start is
-/// strictly in the past.
+/// Returns the first second at which a lifecycle stage applies: its start must be strictly in the
+/// past.
 #[must_use]
 pub fn just_after(date: Time) -> Time {
     Time::from_unix(date.unix().saturating_add(1))
 }
 
-/// When a version is expired for the first time in a range: the date, none for the start, and the
-/// first second of it.
+/// Finds a version's first expiration in a range. Returns the date (`None` if already expired) and
+/// the first second at which it is expired.
 pub(super) fn expiry(
     version: &ExpirableVersion<'_>,
     now: Time,

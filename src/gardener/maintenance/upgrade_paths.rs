@@ -1,4 +1,4 @@
-//! Where maintenance moves who runs a version once that is expired, by the profile alone.
+//! Computes the upgrade paths of expiring versions, using only the profile.
 
 use std::collections::BTreeMap;
 
@@ -7,23 +7,23 @@ use crate::gardener::maintenance::Maintenance;
 use crate::gardener::maintenance::dead_ends::by_kubernetes;
 use crate::gardener::maintenance::sweep::ExpirationOutcome;
 
-/// A move that the end of a version brings.
+/// An update triggered by a version's expiration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UpgradePath<'t> {
-    /// When the version expires; none if it is expired at the start.
+    /// The expiration date, or `None` if the version has already expired.
     pub date: Option<Time>,
     pub to: &'t str,
-    /// The machine types of the pools that move there, by position; none for Kubernetes.
+    /// The machine type indices of the affected pools. Empty for Kubernetes upgrades.
     pub machines: Vec<usize>,
-    /// The Kubernetes versions of these pools; empty: it does not matter.
+    /// The Kubernetes versions of the affected pools. Empty means any version.
     pub kubernetes: Vec<&'t str>,
 }
 
-/// The machine types of pools, by the target and by the Kubernetes versions of those who move there.
+/// Machine type indices, keyed by update target and the pools' Kubernetes versions.
 type MachineTypesByTarget<'t> = BTreeMap<(usize, Vec<&'t str>), Vec<usize>>;
 
 impl<'t> Maintenance<'_, '_, 't> {
-    /// The moves of who runs the Kubernetes versions that expire in a range of time, by position.
+    /// Returns the upgrade paths of Kubernetes versions that expire in the range, by version index.
     #[must_use]
     pub fn ways_of_kubernetes(&self, now: Time, until: Time) -> Vec<Option<UpgradePath<'t>>> {
         let listed = &self.matcher.profile().kubernetes_versions;
@@ -43,8 +43,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         ways
     }
 
-    /// The moves of pools that run the versions of an image and are not updated in place, by
-    /// version in the order of the image.
+    /// Returns the upgrade paths of an image's versions in profile order, ignoring in-place
+    /// updates.
     #[must_use]
     pub fn ways_of_image(&self, image: usize, now: Time, until: Time) -> Vec<Vec<UpgradePath<'t>>> {
         let range = self.matcher.range_of(image);

@@ -1,5 +1,4 @@
-//! The answer to a whole question: machine types and image versions of a profile, folded into
-//! groups of equal ones.
+//! Evaluates a compatibility query, grouping equivalent machine types and image versions.
 
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,101 +14,101 @@ use crate::gardener::matching::{
     regions_without_machine_type,
 };
 
-/// The architecture of a worker whose machine type has none that can be determined.
+/// The worker architecture used when the machine type's architecture is unknown.
 const DEFAULT_ARCHITECTURE: &str = "amd64";
 
-/// A question about a profile.
+/// A compatibility query resolved against a profile.
 #[derive(Clone, Debug)]
 pub struct MatchRequest<'q> {
-    /// Which side the question names.
+    /// Whether the query specifies machine types, images or both.
     pub asked: QueriedSide,
-    /// The machine types, by position.
+    /// The machine type indices.
     pub machines: Vec<usize>,
-    /// The images, by their position in the profile.
+    /// The image indices.
     pub images: Vec<usize>,
-    /// The versions of these images, by position.
+    /// The indices of the selected versions of these images.
     pub versions: Vec<usize>,
-    /// The version, or the beginning of one, that a Shoot would have; none or empty: any.
+    /// The version or version prefix that a Shoot would specify. `None` or empty means any.
     pub version: Option<&'q str>,
-    /// The regions of the question: machine types that are available in other ones form groups of
-    /// their own. None: nothing depends on regions.
+    /// The queried regions. Machine types with different regional availability are grouped
+    /// separately. If empty, regions are ignored.
     pub regions: &'q [&'q str],
-    /// The time that decides which versions are active.
+    /// The reference time for version classifications.
     pub now: Time,
 }
 
-/// Which side a question names, so that the answer lists the other.
+/// The side that a query specifies. The result lists the other side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QueriedSide {
-    /// Both: the pairs matter, whether they fit or not.
+    /// Both sides: list every pair, compatible or not.
     Pairs,
-    /// Machine types: the images that fit them matter.
+    /// Machine types: list the compatible images.
     MachineType,
-    /// Images: the machine types that they fit matter.
+    /// Images: list the compatible machine types.
     Image,
 }
 
-/// The answer to a question.
+/// The result of a compatibility query.
 #[derive(Debug)]
 pub struct MatchResults<'m, 'a, 't> {
-    /// Which side the question names.
+    /// Whether the query specifies machine types, images or both.
     pub asked: QueriedSide,
-    /// The time that decides which versions are active.
+    /// The reference time for version classifications.
     pub now: Time,
-    /// The machine types, in groups of equal ones.
+    /// Groups of equivalent machine types.
     pub machines: Vec<MachineGroup<'m, 'a, 't>>,
 }
 
-/// Machine types with the same capabilities, written or left out alike.
+/// Machine types with identical explicit and omitted capabilities.
 #[derive(Debug)]
 pub struct MachineGroup<'m, 'a, 't> {
-    /// The machine types, by position, in the order of the profile.
+    /// The machine type indices, in profile order.
     pub machines: Vec<usize>,
-    /// Whether they are usable; a Shoot with another is refused.
+    /// Whether the machine types are usable. Shoots with an unusable type are rejected.
     pub usable: bool,
-    /// The images, in the order of the profile.
+    /// The result for each image, in profile order.
     pub images: Vec<ImageAnswer<'m, 'a, 't>>,
-    /// The image and version of a Shoot that names no image.
+    /// The default image and version for a Shoot that specifies no image.
     pub default: Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault>,
 }
 
-/// Machine types and an image.
+/// The result for one machine type group and one image.
 #[derive(Debug)]
 pub struct ImageAnswer<'m, 'a, 't> {
-    /// The position of the image in the profile.
+    /// The image's index in the profile.
     pub image: usize,
-    /// Its versions, in groups of equal ones; the group with the newest one first.
+    /// Groups of equivalent versions, newest first.
     pub groups: Vec<VersionGroup>,
-    /// The versions that a new worker pool can use now, the newest first.
+    /// The versions currently available to a new worker pool, newest first.
     pub fitting: Vec<usize>,
-    /// The version of a Shoot that names the image without one.
+    /// The default version for a Shoot that specifies only the image name.
     pub default: Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault>,
 }
 
-/// Versions of an image with the same flavors, written or left out alike.
+/// Versions of an image whose flavors have identical explicit and omitted capabilities.
 #[derive(Clone, Debug)]
 pub struct VersionGroup {
-    /// The versions, by position; the newest first.
+    /// The version indices, newest first.
     pub versions: Vec<usize>,
-    /// Whether admission would let the machine types use them, were they active.
+    /// The admission result for these versions, assuming that they are active.
     pub verdict: PairVerdict,
 }
 
-/// The answer of admission for a machine type and an image version, whatever the time.
+/// The admission result for a machine type and an image version, ignoring the version's lifecycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PairVerdict {
-    /// The capabilities and the architecture fit.
+    /// The capabilities and architecture are compatible.
     Fits,
-    /// The capabilities (in the legacy format: the architectures) do not fit.
+    /// The capabilities (or, in the legacy format, the architectures) are incompatible.
     Incompatible,
-    /// The machine type has no single architecture: every worker pool of it is refused.
+    /// The machine type has no unique architecture, so every pool that uses it is rejected.
     UnknownArchitecture,
-    /// The capabilities fit, but the version does not support the machine type's architecture.
+    /// The capabilities are compatible, but the version lacks the machine type's architecture.
     OtherArchitecture,
 }
 
 impl<'a, 't> Matcher<'a, 't> {
-    /// The classification of a version at a time.
+    /// Returns a version's classification at `now`.
     #[must_use]
     pub fn current(&self, version: usize, now: Time) -> CurrentClassification<'t> {
         self.versions()[version]
@@ -118,7 +117,7 @@ impl<'a, 't> Matcher<'a, 't> {
             .classification_at(now)
     }
 
-    /// The answer of admission for a pair, whatever the time.
+    /// Returns the admission result for a pair, ignoring the version's lifecycle.
     #[must_use]
     pub fn verdict(
         &self,
@@ -128,7 +127,8 @@ impl<'a, 't> Matcher<'a, 't> {
         Self::verdict_of(self.answer(machine, version), machine, version)
     }
 
-    /// The same for a worker pool; outside the preview a pool asks for nothing.
+    /// Returns the admission result for a pair and a worker pool. Pool requirements apply only in
+    /// the worker capabilities preview.
     #[must_use]
     pub fn verdict_for(
         &self,
@@ -159,7 +159,7 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 }
 
-/// Answers a question.
+/// Evaluates a compatibility query.
 ///
 /// ```
 /// use cpcap::effective;
@@ -271,7 +271,7 @@ fn machine_group<'m, 'a, 't>(
     }
 }
 
-/// Groups of equal machine types, in the order of their first ones.
+/// Groups equivalent machine types, in order of first occurrence.
 fn machine_groups<'a, 't>(
     matcher: &Matcher<'a, 't>,
     origins: ValueOrigins<'a, 't>,
@@ -297,11 +297,11 @@ fn machine_groups<'a, 't>(
 
 /// The versions of an image.
 struct ImageVersions {
-    /// All versions, the newest first.
+    /// All versions, newest first.
     all: Vec<usize>,
-    /// Groups of equal versions, in the order of their newest ones.
+    /// Groups of equivalent versions, ordered by their newest member.
     groups: Vec<Vec<usize>>,
-    /// For each of `all` its group.
+    /// The group index of each entry in `all`.
     group_of: Vec<usize>,
 }
 
@@ -367,7 +367,7 @@ fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize
     groups
 }
 
-/// Sorts versions of one image, by position: the newest first, those that are no versions last.
+/// Sorts an image's version indices newest first, with invalid versions last.
 fn newest_first(matcher: &Matcher<'_, '_>, versions: &mut [usize]) {
     let number =
         |index: &usize| version::Version::parse(matcher.versions()[*index].version.version().value);

@@ -1,6 +1,5 @@
-//! The bastion that a provider's extension works out from a profile: which machine type, image and
-//! version, how each was chosen, and where that ends. Which artifact it gets in a region, the
-//! provider's look-up says.
+//! Models how a provider extension selects the machine type, image and version of a bastion host.
+//! The provider lookup then resolves the regional image reference.
 
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -14,26 +13,25 @@ use crate::base::model::version;
 use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
 
-/// The bastion of a profile, as far as cpcap knows it. A position in the profile stands for each
-/// thing.
+/// The result of bastion selection, which may be partial. Entries are identified by index.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BastionSelection<'t> {
-    /// The architectures that make a smaller machine type preferable; none: any does.
+    /// The architectures for which a smaller machine type is preferred. Empty means any.
     pub wanted: BTreeSet<&'t str>,
-    /// The machine type, by its position in the profile.
+    /// The selected machine type.
     pub machine: Option<BastionChoice>,
-    /// The image, by its position in the profile.
+    /// The selected image.
     pub image: Option<BastionChoice>,
-    /// The version, by its position among all versions.
+    /// The selected version, indexed across all images.
     pub version: Option<BastionChoice>,
-    /// The fault that ends the choice; none: the choice ends at a bastion.
+    /// The error that stopped the selection, if any.
     pub fault: Option<NoBastion<'t>>,
 }
 
-/// The choice for a part of the bastion, with its reason.
+/// A selected profile entry and the reason for selecting it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BastionChoice {
-    /// The position in the profile of what Gardener chooses.
+    /// The entry's index in the profile.
     pub index: usize,
     /// The reason for the choice.
     pub by: BastionChoiceReason,
@@ -42,68 +40,68 @@ pub struct BastionChoice {
 /// The reason for the choice of a bastion's machine type or image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum BastionChoiceReason {
-    /// `spec.bastion` names it.
+    /// Specified in `spec.bastion`.
     Name,
-    /// It is the first machine type that may be taken.
+    /// The first eligible machine type.
     FirstUsable,
-    /// It has fewer CPUs than those before it.
+    /// Has fewer CPUs than the preceding candidates.
     FewestCpus,
-    /// It is the first image with a version that may be taken.
+    /// The first image with an eligible version.
     FirstFitting,
-    /// It is the highest version that may be taken.
+    /// The highest eligible version.
     Highest,
 }
 
-/// Why there is no bastion.
+/// Why bastion selection fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoBastion<'t> {
-    /// `spec.bastion` names a machine type that the profile lacks.
+    /// `spec.bastion` specifies an unknown machine type.
     UnknownMachineType(&'t str),
-    /// The machine type that `spec.bastion` names has no architecture that can be determined.
+    /// The architecture of the machine type in `spec.bastion` cannot be determined.
     NoArchitecture,
-    /// No machine type is usable and has an architecture that can be determined.
+    /// There is no usable machine type with a known architecture.
     NoMachineType,
-    /// `spec.bastion` names an image that the profile lacks.
+    /// `spec.bastion` specifies an unknown image.
     UnknownImage(&'t str),
-    /// No image has a version that is supported and fits the machine type.
+    /// No image has a supported version that is compatible with the machine type.
     NoImage,
-    /// `spec.bastion` names a version that the image lacks.
+    /// `spec.bastion` specifies an unknown image version.
     UnknownVersion(&'t str),
-    /// The version that `spec.bastion` names is something else than supported now; its position
-    /// among all versions.
+    /// The version in `spec.bastion` is not currently classified as supported. Contains its index
+    /// across all images.
     UnsupportedVersion(usize),
-    /// No version of the image that `spec.bastion` names is supported and fits the machine type.
+    /// The image in `spec.bastion` has no supported version compatible with the machine type.
     NoVersion,
 }
 
-/// The reason why Gardener does not choose a version for a machine type.
+/// Why an image version is ineligible for the bastion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VersionExclusion<'t> {
-    /// It is something else than supported now.
+    /// The version is not currently classified as supported.
     Classified(CurrentClassification<'t>),
-    /// The machine type and the version do not fit.
+    /// The version is incompatible with the machine type.
     Verdict(PairVerdict),
-    /// Its text is not a version number, so it has no order.
+    /// The version cannot be parsed, so it cannot be ranked.
     NotAVersion,
 }
 
-/// The reason why Gardener does not choose a machine type.
+/// Why a machine type is not selected for the bastion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MachineExclusion {
-    /// The profile says that it is not usable.
+    /// It is marked as unusable.
     Unusable,
     /// Its architecture cannot be determined.
     NoArchitecture,
-    /// One that was chosen before does not have more CPUs.
+    /// It has at least as many CPUs as an earlier candidate.
     NotSmaller,
-    /// Its architecture is not among the wanted ones.
+    /// No eligible image version supports its architecture.
     NotWanted,
-    /// It was chosen, and a smaller one after it.
+    /// It was superseded by a later, smaller machine type.
     Replaced,
 }
 
 impl BastionSelection<'_> {
-    /// The version as the extension passes it on: three numbers, whatever the profile has.
+    /// Returns the version as the extension formats it, always with three components.
     #[must_use]
     pub fn version_text(&self, matcher: &Matcher<'_, '_>) -> Option<String> {
         let text = *matcher.versions()[self.version?.index].version.version();
@@ -114,7 +112,7 @@ impl BastionSelection<'_> {
     }
 }
 
-/// Works out the bastion of a profile.
+/// Selects the bastion's machine type, image and version.
 #[must_use]
 pub fn select_bastion<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BastionSelection<'t> {
     let mut bastion = BastionSelection::default();
@@ -201,8 +199,7 @@ fn fill<'t>(
     Ok(())
 }
 
-/// The reason why Gardener does not choose a version, by its position among all, for a machine
-/// type.
+/// Returns why the version at the given index is ineligible for a machine type.
 #[must_use]
 pub fn version_exclusion<'t>(
     matcher: &Matcher<'_, 't>,
@@ -210,13 +207,13 @@ pub fn version_exclusion<'t>(
     version: usize,
     now: Time,
 ) -> Option<VersionExclusion<'t>> {
-    let of = &matcher.versions()[version];
+    let candidate = &matcher.versions()[version];
     let current = matcher.current(version, now);
     if current != Classification::Supported {
         return Some(VersionExclusion::Classified(current));
     }
-    match matcher.verdict(machine, of) {
-        PairVerdict::Fits if version::Version::parse(*of.version.version()).is_none() => {
+    match matcher.verdict(machine, candidate) {
+        PairVerdict::Fits if version::Version::parse(*candidate.version.version()).is_none() => {
             Some(VersionExclusion::NotAVersion)
         }
         PairVerdict::Fits => None,
@@ -224,8 +221,7 @@ pub fn version_exclusion<'t>(
     }
 }
 
-/// The reason why Gardener passes each machine type where the profile names none; nothing for the
-/// chosen one.
+/// Returns why automatic selection skips each machine type, or `None` for the selected one.
 #[must_use]
 pub fn machine_exclusions(
     machines: &[IndexedMachineType<'_, '_>],
@@ -277,8 +273,8 @@ fn smallest(
     Some(BastionChoice { index, by })
 }
 
-/// The architectures of the versions that may serve: classified and supported; of the image and
-/// version that are named, or of all.
+/// Collects the architectures of versions explicitly classified as supported, restricted to the
+/// image and version in `spec.bastion` if set.
 fn wanted<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
     let named = matcher
         .profile()
@@ -308,7 +304,7 @@ fn is_classified(version: &MachineImageVersion<'_>, now: Time) -> bool {
         && version.expirable.classification_at(now) == Classification::Supported
 }
 
-/// The highest of the versions that fit; of equal ones the first.
+/// Returns the highest eligible version. The first entry wins a tie.
 fn highest(
     matcher: &Matcher<'_, '_>,
     versions: Range<usize>,

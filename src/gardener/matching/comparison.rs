@@ -1,5 +1,4 @@
-//! A machine type beside the flavors of an image version, capability by capability, with where each
-//! value comes from.
+//! Compares a machine type with an image version's flavors, tracking the origin of each value.
 
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::capability::{
@@ -9,69 +8,67 @@ use crate::gardener::matching::{
     CapabilityValues, IndexedImageVersion, IndexedMachineType, Matcher, ValuesOrigin,
 };
 
-/// A pair side by side.
+/// A side-by-side comparison of a machine type and an image version.
 #[derive(Clone, Debug)]
 pub struct CapabilityComparison<'t> {
-    /// The capabilities in the order of the vocabulary; in the legacy format the architecture
-    /// alone.
+    /// The capability names in definition order. Legacy profiles have only the architecture.
     pub capabilities: Vec<&'t str>,
     /// The values of the machine type for each capability.
     pub machine: Vec<ComparedValues<'t>>,
-    /// The demand of the worker pool for each capability, where there is a pool (a preview).
+    /// The worker pool's required value for each capability, if a pool is given (preview).
     pub worker: Option<Vec<Option<&'static str>>>,
-    /// The flavors. In the legacy format one, which stands for the version; none where the version
-    /// lists none.
+    /// The version's flavors, which may be empty. A legacy version is represented as one flavor.
     pub flavors: Vec<FlavorSide<'t>>,
-    /// The selection among the flavors.
+    /// The result of flavor selection.
     pub selection: FlavorSelection<'t>,
-    /// The selection that the operator guide describes, where it ends differently.
+    /// The result of the operator guide's algorithm, if it differs.
     pub documented: Option<FlavorSelection<'t>>,
 }
 
 /// The values of one side for one capability.
 pub type ComparedValues<'t> = CapabilityValues<'t>;
 
-/// A flavor beside the machine type.
+/// One flavor's part of a comparison.
 #[derive(Clone, Debug)]
 pub struct FlavorSide<'t> {
     /// The values for each capability.
     pub values: Vec<ComparedValues<'t>>,
-    /// Whether the two have no value in common, for each capability.
+    /// For each capability, whether the flavor shares no value with the machine type.
     pub clashes: Vec<bool>,
 }
 
 impl FlavorSide<'_> {
-    /// Whether the flavor fits the machine type.
+    /// Whether the flavor is compatible with the machine type.
     #[must_use]
     pub fn fits(&self) -> bool {
         !self.clashes.contains(&true)
     }
 }
 
-/// The criterion of an elimination.
+/// The criterion applied in an elimination step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TieBreak {
-    /// The best value that a flavor still in the running has for the capability.
+    /// The capability's most preferred value among the remaining flavors.
     Preferred,
-    /// A further value: those that stay list a better one, too. The operator guide does not count
-    /// these.
+    /// A secondary value: the remaining flavors also share a better one. The operator guide ignores
+    /// secondary values.
     Breadth,
 }
 
-/// The sources of the values on both sides: written values, beside those that the server fills in.
+/// Distinguishes explicit capability values from those set by the API server.
 #[derive(Clone, Copy, Debug)]
 pub struct ValueOrigins<'a, 't> {
     written: &'a CloudProfile<'t>,
 }
 
 impl<'a, 't> ValueOrigins<'a, 't> {
-    /// `written`: the profile of the matcher before the server changed it.
+    /// `written` is the matcher's profile before defaulting and canonicalisation.
     #[must_use]
     pub fn new(written: &'a CloudProfile<'t>) -> Self {
         Self { written }
     }
 
-    /// The values of the machine type at a position, for each capability.
+    /// Returns the values of the machine type at `index`, per capability.
     #[must_use]
     pub fn machine(self, matcher: &Matcher<'a, 't>, index: usize) -> Vec<ComparedValues<'t>> {
         let machine = &matcher.machines()[index];
@@ -92,7 +89,7 @@ impl<'a, 't> ValueOrigins<'a, 't> {
         })
     }
 
-    /// The values of each flavor of the version at a position, for each capability.
+    /// Returns the values of the version at `index`, per flavor and capability.
     #[must_use]
     pub fn flavors(self, matcher: &Matcher<'a, 't>, index: usize) -> Vec<Vec<ComparedValues<'t>>> {
         let version = &matcher.versions()[index];
@@ -149,7 +146,7 @@ fn sides<'t>(
 }
 
 impl<'a, 't> Matcher<'a, 't> {
-    /// A machine type beside a version; both by position.
+    /// Compares the machine type and version at the given indices.
     #[must_use]
     pub fn compare(
         &self,
@@ -198,7 +195,7 @@ impl<'a, 't> Matcher<'a, 't> {
         }
     }
 
-    /// The criterion of an elimination among the flavors of a version.
+    /// Classifies an elimination step of a version's flavor selection.
     #[must_use]
     pub fn tie_break(
         &self,
@@ -212,7 +209,7 @@ impl<'a, 't> Matcher<'a, 't> {
         else {
             return TieBreak::Preferred;
         };
-        // The remaining ones agree on every better value.
+        // The remaining flavors agree on every more preferred value.
         let better = self
             .layout()
             .bits()

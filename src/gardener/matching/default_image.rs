@@ -1,5 +1,4 @@
-//! The image version that a worker pool gets when the Shoot leaves it out
-//! (`docs/gardener/shoot.md#default-image`).
+//! Defaults the image and version of a worker pool (`docs/gardener/shoot.md#default-image`).
 
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
@@ -8,70 +7,70 @@ use crate::base::release::{Behavior, GardenerRelease};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 
-/// The request of a pool.
+/// The worker pool settings that affect image defaulting.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ImageRequest<'w> {
-    /// The image's name; none: any.
+    /// The image name, or `None` for any image.
     pub image: Option<&'w str>,
-    /// A version or the beginning of one; none or empty: any.
+    /// A version or version prefix. `None` or empty means any.
     pub version: Option<&'w str>,
     /// The architecture of the worker pool, after defaulting.
     pub architecture: &'w str,
     /// Whether the pool is updated in place.
     pub in_place: bool,
-    /// Further demands of the pool, in the preview of worker capabilities.
+    /// Additional pool requirements (worker capabilities preview).
     pub demand: Option<WorkerRequirements>,
 }
 
-/// The version of a pool that names no whole version.
+/// The result of defaulting a pool's image version.
 #[derive(Debug)]
 pub enum DefaultImageVersion<'m, 'a, 't> {
-    /// This version, chosen among the candidates.
+    /// A version was selected from the candidates.
     Chosen {
-        /// The version that the server picks.
+        /// The version selected by the API server.
         version: &'m IndexedImageVersion<'a, 't>,
-        /// Nothing better than a deprecated version fits.
+        /// Whether all candidates are deprecated.
         only_deprecated: bool,
-        /// How many versions there were to choose from.
+        /// The number of candidates.
         candidates: usize,
     },
     /// The version is kept as written, whether it exists or not.
     Kept,
 }
 
-/// Why a pool gets no version: the server refuses the Shoot.
+/// Why image defaulting fails, causing the API server to reject the Shoot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DefaultFault {
     /// The profile has no images.
     NoImages,
-    /// There is no image of that name.
+    /// The image name is unknown.
     NoSuchImage,
-    /// No image has a version that fits.
+    /// No image has a compatible version.
     NoImageFits,
-    /// The version is neither a whole version nor the beginning of one.
+    /// The value is neither a full version nor a version prefix.
     NotAVersion,
-    /// The image was picked, but none of its versions can be a default.
+    /// The selected image has no version that is eligible as a default.
     NoCandidate {
-        /// The name of the image that the server picks.
+        /// The name of the selected image.
         image: String,
-        /// How many of its versions fit and are in preview: those are only ever taken by name.
+        /// The number of compatible preview versions, which must be requested explicitly.
         preview: usize,
     },
 }
 
-/// The beginning of a version: a major and maybe a minor number.
+/// A version prefix, consisting of a major and an optional minor version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct VersionPrefix {
-    /// The major number; none: any.
+    /// The major version, or `None` for any.
     pub major: Option<u64>,
-    /// The minor number; none: any.
+    /// The minor version, or `None` for any.
     pub minor: Option<u64>,
 }
 
 impl VersionPrefix {
-    /// Reads the beginning of a version: any number of parts other than three. The first part
-    /// counts, and of exactly two also the second. An empty part restricts nothing. `None` where a
-    /// part that counts is not all digits.
+    /// Parses a version prefix, which has any number of components except three. The first is the
+    /// major version; the second is used only if there are exactly two. An empty component matches
+    /// anything. Returns `None` if a used component is not numeric.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let parts: Vec<&str> = text.split('.').collect();
@@ -91,14 +90,14 @@ impl VersionPrefix {
         })
     }
 
-    /// Whether a text has parts that the server ignores: only the first of more than three parts
-    /// counts.
+    /// Whether the API server ignores part of the prefix. With more than three components, it uses
+    /// only the first.
     #[must_use]
     pub fn drops_parts(text: &str) -> bool {
         text.split('.').count() > 3
     }
 
-    /// Whether a version begins so.
+    /// Whether a version has this prefix.
     #[must_use]
     pub fn matches(self, version: &version::Version<'_>) -> bool {
         self.major.is_none_or(|major| version.major == major)
@@ -106,11 +105,11 @@ impl VersionPrefix {
     }
 }
 
-/// The version that the server would fill in. `machine`: the machine type, where the profile has
-/// it.
+/// Returns the version that the API server would default to. `machine` is `None` if the machine
+/// type is not in the profile.
 ///
 /// # Errors
-/// Where the server refuses the Shoot instead.
+/// Fails if the API server would reject the Shoot.
 pub fn default_image<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
     machine: Option<&IndexedMachineType<'a, 't>>,
@@ -136,7 +135,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         version.architectures.contains(&wanted.architecture)
     };
     let compatible = |version: &IndexedImageVersion<'a, 't>| {
-        // Without a vocabulary there are no capabilities to compare.
+        // Legacy profiles have no capabilities to compare.
         matcher.vocabulary().is_empty()
             || machine.is_none_or(|machine| {
                 let answer = wanted.demand.map_or_else(
@@ -203,7 +202,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
             {
                 continue;
             }
-            // The first of equal versions counts.
+            // The first entry wins a tie.
             if best.is_none_or(|best| candidate.0 > best.0) {
                 best = Some(candidate);
             }

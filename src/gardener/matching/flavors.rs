@@ -1,34 +1,33 @@
-//! What becomes of each flavor of a version: the machine types that get it, and those that it fits
-//! and that get another one.
+//! Determines which compatible machine types select a flavor and which prefer a different one.
 
 use super::{IndexedImageVersion, Matcher, PairVerdict};
 use crate::gardener::capability::{Bit, CapabilityRow, SelectionOutcome};
 
-/// A flavor of a version, and the machine types that it fits.
+/// The selection outcomes for the machine types that are compatible with a flavor.
 #[derive(Clone, Debug, Default)]
 pub struct FlavorUse<'t> {
-    /// The machine types that get it, by position.
+    /// The indices of the machine types that select this flavor.
     pub wins: Vec<usize>,
-    /// The machine types that it fits and that get another flavor, by that one.
+    /// The machine types that select a different flavor, grouped by that flavor.
     pub loses: Vec<OutrankedFlavor<'t>>,
-    /// The machine types that it fits and for which selection cannot choose, by the flavors between
-    /// which it cannot: this one and others, or others that are preferred to it.
+    /// The machine types with an ambiguous selection, grouped by the tied flavors. The tie either
+    /// includes this flavor or outranks it.
     pub ties: Vec<(Vec<usize>, Vec<usize>)>,
 }
 
-/// The machine types that get another flavor.
+/// Machine types that select a different flavor.
 #[derive(Clone, Debug)]
 pub struct OutrankedFlavor<'t> {
-    /// The flavor that they get, by position.
+    /// The index of the selected flavor.
     pub winner: usize,
-    /// The preferred value that it lists and the other one does not.
+    /// The preferred value that only the selected flavor has.
     pub deciding: Option<Bit<'t>>,
-    /// These machine types, by position.
+    /// The machine type indices.
     pub machines: Vec<usize>,
 }
 
 impl<'a, 't> Matcher<'a, 't> {
-    /// What becomes of a flavor, by position. Machine types that no Shoot can have do not count.
+    /// Returns the selection outcomes of a flavor, ignoring machine types that no Shoot can use.
     #[must_use]
     pub fn flavor_use(
         &self,
@@ -49,7 +48,7 @@ impl<'a, 't> Matcher<'a, 't> {
                 SelectionOutcome::Nothing => {}
                 SelectionOutcome::One(winner) if *winner == flavor => found.wins.push(at),
                 SelectionOutcome::One(winner) => {
-                    match found.loses.iter_mut().find(|of| of.winner == *winner) {
+                    match found.loses.iter_mut().find(|loss| loss.winner == *winner) {
                         Some(known) => known.machines.push(at),
                         None => found.loses.push(OutrankedFlavor {
                             winner: *winner,
@@ -62,7 +61,7 @@ impl<'a, 't> Matcher<'a, 't> {
                     }
                 }
                 SelectionOutcome::Ambiguous(tied) => {
-                    match found.ties.iter_mut().find(|(of, _)| of == tied) {
+                    match found.ties.iter_mut().find(|(flavors, _)| flavors == tied) {
                         Some((_, machines)) => machines.push(at),
                         None => found.ties.push((tied.clone(), vec![at])),
                     }
@@ -72,7 +71,7 @@ impl<'a, 't> Matcher<'a, 't> {
         found
     }
 
-    /// The flavor of a version with a row, by position: the one at `near` if it has it.
+    /// Finds the index of a flavor with the given row, preferring the one at `near`.
     #[must_use]
     pub fn flavor_with(
         &self,

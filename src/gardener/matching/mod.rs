@@ -1,6 +1,5 @@
-//! The images that fit the machine types of a profile, the flavor that wins, and why: the one
-//! answer that `lint`, `match` and `table` share. Legacy profiles get the answers of the legacy
-//! rules through the same types.
+//! Image and machine type compatibility and flavor selection, shared by `lint`, `match` and
+//! `table`. Legacy profiles use the same types but follow the legacy rules.
 
 mod answers;
 mod bastion;
@@ -43,7 +42,7 @@ pub use names::{NamePattern, VersionPattern};
 pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
 pub use regions::regions_without_machine_type;
 
-/// A profile prepared for matching. Everything that does not depend on a pair is worked out once.
+/// A profile indexed for matching, with per-machine-type and per-version data precomputed.
 #[derive(Debug)]
 pub struct Matcher<'a, 't> {
     profile: &'a CloudProfile<'t>,
@@ -51,76 +50,75 @@ pub struct Matcher<'a, 't> {
     layout: BitLayout<'t>,
     machines: Vec<IndexedMachineType<'a, 't>>,
     versions: Vec<IndexedImageVersion<'a, 't>>,
-    /// One of each kind of machine type, by position in `machines`.
+    /// One representative of each machine type class, as an index into `machines`.
     machine_classes: Vec<usize>,
-    /// One of each kind of version, by position in `versions`.
+    /// One representative of each version class, as an index into `versions`.
     version_classes: Vec<usize>,
-    /// Whether a kind of machine type and a kind of version fit, and which flavor wins: by version
-    /// class, then machine class. Worked out when a version is first asked about: a run may look at
-    /// few of many.
+    /// Match results by version class, then machine type class. Computed lazily, because a run may
+    /// need only a few versions.
     answers: Vec<OnceLock<Vec<PairCompatibility>>>,
-    /// The same for what worker pools may ask for, by its number and version class; empty outside
-    /// the preview.
+    /// Match results by worker requirement index, then version class. Empty unless the preview is
+    /// enabled.
     for_workers: Vec<Vec<OnceLock<Vec<PairCompatibility>>>>,
-    /// The worker pool that all answers are about, if there is one.
+    /// The worker pool requirements applied to all queries, if any.
     demand: Option<WorkerRequirements>,
 }
 
 /// A machine type of a profile, prepared for comparison.
 #[derive(Debug)]
 pub struct IndexedMachineType<'a, 't> {
-    /// The machine type as the profile has it.
+    /// The profile entry.
     pub machine_type: &'a MachineType<'t>,
-    /// The number among the machine types with its name, from 1.
+    /// The 1-based occurrence number among machine types with this name.
     pub nth: usize,
     /// Its capabilities after defaulting.
     pub row: CapabilityRow<'t>,
-    /// Its architecture, where it can be determined.
+    /// The architecture, if it can be determined.
     pub architecture: Option<&'t str>,
-    /// Machine types of one class differ in nothing that matters here.
+    /// The equivalence class. Machine types in one class have identical match results.
     pub class: usize,
 }
 
 /// A version of an image.
 #[derive(Debug)]
 pub struct IndexedImageVersion<'a, 't> {
-    /// The image that has the version.
+    /// The image that the version belongs to.
     pub image: &'a MachineImage<'t>,
-    /// Position of the image in the profile.
+    /// The image's index in the profile.
     pub image_index: usize,
-    /// The version as the profile has it.
+    /// The profile entry.
     pub version: &'a MachineImageVersion<'t>,
-    /// Position of the version in the image.
+    /// The version's index in the image.
     pub version_index: usize,
-    /// The number among the versions with its name in images with its image's name, from 1.
+    /// The 1-based occurrence number among entries with this image name and version.
     pub nth: usize,
     /// Its flavors after defaulting.
     pub flavors: Vec<CapabilityRow<'t>>,
     /// The architectures that the version supports.
     pub architectures: Vec<&'t str>,
-    /// Versions of one class have the same flavors in the same order (in the legacy format: the
-    /// same architectures).
+    /// The equivalence class. Versions in one class have the same flavors in the same order, or the
+    /// same architectures in the legacy format.
     pub class: usize,
 }
 
-/// The short answer for a pair.
+/// The match result for a machine type and an image version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PairCompatibility {
-    /// Whether the version fits the machine type: some flavor does, or there are none.
+    /// Whether the version has a compatible flavor or no flavors at all.
     pub compatible: bool,
-    /// The flavor that wins, by position; `Nothing` where none fits or there are none.
+    /// The selected flavor, or `Nothing` if there is no compatible flavor.
     pub selected: SelectionOutcome,
-    /// The flavor that would win by the rule of the operator guide.
+    /// The flavor that the operator guide's algorithm would select.
     pub documented: SelectionOutcome,
 }
 
-/// The long answer for a pair.
+/// The detailed explanation of a match result.
 #[derive(Clone, Debug)]
 pub struct MatchExplanation<'t> {
-    /// The clashes of each flavor; none where it fits. In the legacy format, and for a version
-    /// without flavors, one entry for the version.
+    /// The conflicts of each flavor, empty if it is compatible. A legacy version or a version
+    /// without flavors has a single entry.
     pub flavors: Vec<Vec<CapabilityConflict<'t>>>,
-    /// The selection among the flavors, step by step.
+    /// The flavor selection steps.
     pub selection: FlavorSelection<'t>,
 }
 
@@ -133,34 +131,33 @@ pub struct CapabilityConflict<'t> {
     pub machine: CapabilityValues<'t>,
     /// The values of the flavor.
     pub flavor: CapabilityValues<'t>,
-    /// The demand of the worker pool, where it has one.
+    /// The value required by the worker pool, if any.
     pub worker: Option<&'static str>,
 }
 
 /// The values that one side has for a capability.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CapabilityValues<'t> {
-    /// The values, in the order of their origin.
+    /// The values in source order.
     pub values: Vec<&'t str>,
-    /// Whether the profile writes the values down.
+    /// Whether the values are explicit, defaulted or converted.
     pub origin: ValuesOrigin,
-    /// The bytes of the list, or of the definition that gave the default.
+    /// The span of the list, or of the definition that supplied the default.
     pub span: Span,
 }
 
 /// Where the values of a capability come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ValuesOrigin {
-    /// The profile writes the values down.
+    /// Set explicitly in the profile.
     Written,
-    /// Left out: all values of the definition count; in the legacy format, the default
-    /// architecture.
+    /// Defaulted to all defined values, or to the default architecture in the legacy format.
     Defaulted,
-    /// Taken from the legacy architectures when the profile got its vocabulary.
+    /// Converted from legacy architectures during the migration to capabilities.
     Converted,
 }
 
-/// The number of entries with a name so far, with this one.
+/// Records an occurrence of `name` and returns the updated count.
 pub(crate) fn nth<K: Ord>(known: &mut BTreeMap<K, usize>, name: K) -> usize {
     let number = known.entry(name).or_default();
     *number += 1;
@@ -168,8 +165,7 @@ pub(crate) fn nth<K: Ord>(known: &mut BTreeMap<K, usize>, name: K) -> usize {
 }
 
 impl<'a, 't> Matcher<'a, 't> {
-    /// Prepares a profile. It must be in the form that the server stores: defaulted and
-    /// canonicalised.
+    /// Indexes a profile, which must already be defaulted and canonicalised.
     #[must_use]
     pub fn new(profile: &'a CloudProfile<'t>) -> Self {
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
@@ -239,8 +235,8 @@ impl<'a, 't> Matcher<'a, 't> {
         }
     }
 
-    /// Prepares a profile that has the worker capabilities in its vocabulary, to be asked what fits
-    /// which worker pool.
+    /// Indexes a profile for worker pool queries. Its definitions must include the worker
+    /// capabilities.
     #[must_use]
     pub fn with_workers(profile: &'a CloudProfile<'t>) -> Self {
         let mut matcher = Self::new(profile);
@@ -250,7 +246,7 @@ impl<'a, 't> Matcher<'a, 't> {
         matcher
     }
 
-    /// Makes every further answer about a worker pool, if there is one.
+    /// Applies a worker pool's requirements to all subsequent queries.
     #[must_use]
     pub fn asked_by(mut self, demand: Option<WorkerRequirements>) -> Self {
         if let Some(demand) = demand {
@@ -263,19 +259,19 @@ impl<'a, 't> Matcher<'a, 't> {
         self
     }
 
-    /// The profile that the answers are about.
+    /// Returns the underlying profile.
     #[must_use]
     pub fn profile(&self) -> &'a CloudProfile<'t> {
         self.profile
     }
 
-    /// The vocabulary; empty for a legacy profile.
+    /// Returns the capability definitions, which are empty for a legacy profile.
     #[must_use]
     pub fn vocabulary(&self) -> &Vocabulary<'t> {
         &self.vocabulary
     }
 
-    /// The worker pool that all answers are about, if there is one.
+    /// The worker pool requirements applied to all queries, if any.
     #[must_use]
     pub fn demand(&self) -> Option<WorkerRequirements> {
         self.demand
@@ -287,19 +283,19 @@ impl<'a, 't> Matcher<'a, 't> {
         &self.layout
     }
 
-    /// The machine types, in the order of the profile.
+    /// Returns the machine types in profile order.
     #[must_use]
     pub fn machines(&self) -> &[IndexedMachineType<'a, 't>] {
         &self.machines
     }
 
-    /// The image versions, in the order of the profile.
+    /// Returns the image versions in profile order.
     #[must_use]
     pub fn versions(&self) -> &[IndexedImageVersion<'a, 't>] {
         &self.versions
     }
 
-    /// Where the versions of an image stand in `versions`.
+    /// Returns the index range of an image's versions in `versions`.
     #[must_use]
     pub fn range_of(&self, image: usize) -> Range<usize> {
         let start = self
@@ -311,19 +307,19 @@ impl<'a, 't> Matcher<'a, 't> {
         start..end
     }
 
-    /// How many classes of machine types there are.
+    /// Returns the number of machine type classes.
     #[must_use]
     pub fn machine_classes(&self) -> usize {
         self.machine_classes.len()
     }
 
-    /// How many classes of versions there are.
+    /// Returns the number of version classes.
     #[must_use]
     pub fn version_classes(&self) -> usize {
         self.version_classes.len()
     }
 
-    /// The answer for a pair.
+    /// Matches a machine type against an image version.
     #[must_use]
     pub fn answer(
         &self,
@@ -333,7 +329,7 @@ impl<'a, 't> Matcher<'a, 't> {
         self.answer_of_classes(machine.class, version.class)
     }
 
-    /// The answer for a pair of classes.
+    /// Matches a machine type class against a version class.
     #[must_use]
     pub fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
         let answers = self.answers[version].get_or_init(|| {
@@ -346,7 +342,8 @@ impl<'a, 't> Matcher<'a, 't> {
         &answers[machine]
     }
 
-    /// The answer for a pair and a worker pool; outside the preview a pool asks for nothing.
+    /// Matches a pair for a worker pool. Pool requirements apply only in the worker capabilities
+    /// preview.
     #[must_use]
     pub fn answer_for(
         &self,
@@ -369,7 +366,7 @@ impl<'a, 't> Matcher<'a, 't> {
         &answers[machine.class]
     }
 
-    /// The reasons for an answer.
+    /// Explains a match result.
     #[must_use]
     pub fn reasons(
         &self,
@@ -379,7 +376,7 @@ impl<'a, 't> Matcher<'a, 't> {
         self.reasons_of(&machine.row, machine, version, self.demand)
     }
 
-    /// The reasons for an answer about a worker pool.
+    /// Explains a match result for a worker pool.
     #[must_use]
     pub fn reasons_for(
         &self,
@@ -455,7 +452,7 @@ impl<'a, 't> Matcher<'a, 't> {
         }
     }
 
-    /// The values of a capability map after defaulting, with where they come from.
+    /// Returns a capability's defaulted values and their origin.
     #[must_use]
     pub fn values(
         &self,
@@ -496,7 +493,7 @@ impl<'a, 't> Matcher<'a, 't> {
         }
     }
 
-    /// The same of a flavor, which may have a default of its own for what it leaves out.
+    /// Returns a flavor's values and their origin, applying any flavor-specific default.
     #[must_use]
     pub fn flavor_values(
         &self,
@@ -508,19 +505,19 @@ impl<'a, 't> Matcher<'a, 't> {
             (values.origin, self.by_default(capability))
         {
             values.values = vec![default];
-            // It is this one value, and not all: as if it were written.
+            // The default is a single value rather than all values, so treat it as explicit.
             values.origin = ValuesOrigin::Written;
         }
         values
     }
 
-    /// The value of a flavor that leaves out a capability, where that is not every value.
+    /// Returns the capability's flavor-specific default, if it has one.
     #[must_use]
     pub fn by_default(&self, capability: &str) -> Option<&'static str> {
         self.vocabulary.get(capability)?.by_default
     }
 
-    /// In the legacy format the architecture decides alone.
+    /// Checks for an architecture conflict, the only kind in the legacy format.
     fn legacy_clash(
         &self,
         machine: &IndexedMachineType<'a, 't>,
@@ -551,7 +548,7 @@ impl<'a, 't> Matcher<'a, 't> {
         self.work_out_for(&machine.row, machine, version, self.demand)
     }
 
-    /// `row`: what machine type and worker pool have in common.
+    /// `row` is the intersection of the machine type's and the worker pool's capabilities.
     fn work_out_for(
         &self,
         row: &CapabilityRow<'t>,
@@ -571,8 +568,8 @@ impl<'a, 't> Matcher<'a, 't> {
             };
         }
         let selected = choose_flavor(&self.layout, row, flavors);
-        // A version without flavors fits every machine type, but supports nothing that a pool asks
-        // for beyond the defaults.
+        // A version without flavors is compatible with every machine type, but offers only the
+        // default worker capabilities.
         let bare = || {
             demand.is_none()
                 || self

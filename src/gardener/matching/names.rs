@@ -1,11 +1,11 @@
-//! Names as a user gives them: exact ones, globs, and versions or the beginnings of versions.
+//! User-supplied patterns: exact names, globs, versions and version prefixes.
 
 use glob::Pattern;
 
 use crate::base::model::version::Version;
 use crate::gardener::matching::VersionPrefix;
 
-/// A name, or a glob over names.
+/// An exact name or a glob.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NamePattern {
     text: String,
@@ -13,10 +13,10 @@ pub struct NamePattern {
 }
 
 impl NamePattern {
-    /// Reads a name or a glob.
+    /// Parses a name or a glob.
     ///
     /// # Errors
-    /// When it has the signs of a glob, but is none.
+    /// Fails if the text contains glob metacharacters but is not a valid glob.
     pub fn parse(text: &str) -> Result<Self, String> {
         let glob = if text.contains(['*', '?', '[']) {
             Some(
@@ -38,21 +38,20 @@ impl NamePattern {
         &self.text
     }
 
-    /// Whether it may name several things.
+    /// Whether the pattern is a glob.
     #[must_use]
     pub fn is_glob(&self) -> bool {
         self.glob.is_some()
     }
 
-    /// Whether the pattern names this thing.
+    /// Whether the pattern matches `name`.
     #[must_use]
     pub fn matches(&self, name: &str) -> bool {
         self.text == name || self.glob.as_ref().is_some_and(|glob| glob.matches(name))
     }
 }
 
-/// A version, the beginning of one as a Shoot may write it (`1592`, `v1592.9`), or a glob over
-/// versions.
+/// A version, a version prefix as allowed in a Shoot (`1592`, `v1592.9`), or a glob.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionPattern {
     name: NamePattern,
@@ -61,14 +60,14 @@ pub struct VersionPattern {
 }
 
 impl VersionPattern {
-    /// Reads a version, the beginning of one, or a glob.
+    /// Parses a version, a version prefix or a glob.
     ///
     /// # Errors
-    /// When it has the signs of a glob, but is none.
+    /// Fails if the text contains glob metacharacters but is not a valid glob.
     pub fn parse(text: &str) -> Result<Self, String> {
         let name = NamePattern::parse(text)?;
         let bare = text.strip_prefix('v').unwrap_or(text);
-        // Three parts are a version, and not the beginning of one.
+        // Three components form a full version, not a prefix.
         let prefix = if name.is_glob() || bare.split('.').count() == 3 {
             None
         } else {
@@ -104,14 +103,14 @@ impl VersionPattern {
         self.name.text()
     }
 
-    /// Whether it is a glob, which no Shoot can have.
+    /// Whether the pattern is a glob, which is not valid in a Shoot.
     #[must_use]
     pub fn is_glob(&self) -> bool {
         self.name.is_glob()
     }
 
-    /// The versions of one image that the pattern names, by position. A version with exactly this
-    /// text wins over longer ones.
+    /// Returns the indices of the matching versions. An exact match takes precedence over prefix
+    /// matches.
     #[must_use]
     pub fn among(&self, versions: &[&str]) -> Vec<usize> {
         let positions = |wanted: &dyn Fn(&str) -> bool| {

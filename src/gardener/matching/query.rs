@@ -1,44 +1,44 @@
-//! The names of a user's question, looked up in a profile.
+//! Resolves the patterns of a query against a profile.
 
 use std::collections::BTreeSet;
 
 use crate::gardener::matching::{Matcher, NamePattern, QueriedSide, VersionPattern};
 
-/// The things to ask about: machine types, images, or both; maybe only some versions.
+/// A query for machine types, images or both, optionally restricted to some versions.
 #[derive(Clone, Debug, Default)]
 pub struct Query {
-    /// The machine types; none: all.
+    /// The machine type patterns. Empty means all.
     pub machine_types: Vec<NamePattern>,
-    /// The images; none: all.
+    /// The image patterns. Empty means all.
     pub images: Vec<NamePattern>,
-    /// The versions; none: all.
+    /// The version patterns. Empty means all.
     pub versions: Vec<VersionPattern>,
 }
 
-/// The things of a profile that a query names, by position, in the order of the profile. The first
-/// of several things with one name counts, as it does for the server.
+/// The indices of the entries that match a query, in profile order. For duplicate names the first
+/// entry is used, as in the API server.
 #[derive(Clone, Debug, Default)]
 pub struct ResolvedQuery {
-    /// The positions of the machine types.
+    /// The machine type indices.
     pub machines: Vec<usize>,
-    /// The positions of the images.
+    /// The image indices.
     pub images: Vec<usize>,
-    /// The versions of these images.
+    /// The indices of the matching versions of these images.
     pub versions: Vec<usize>,
-    /// The names that the profile does not have.
+    /// The patterns without a match.
     pub missing: BTreeSet<UnmatchedName>,
 }
 
-/// A name, glob or version that names nothing in a profile.
+/// A pattern that matches nothing in a profile.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnmatchedName {
-    /// The kind of thing that it should name.
+    /// The kind of entry that was searched for.
     pub what: QueriedKind,
     /// The name, glob or version as the user wrote it.
     pub text: String,
 }
 
-/// The kind of a named thing.
+/// A kind of profile entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QueriedKind {
     /// An entry of `spec.machineTypes`.
@@ -50,7 +50,7 @@ pub enum QueriedKind {
 }
 
 impl Query {
-    /// Which side the query names.
+    /// Returns whether the query specifies machine types, images or both.
     #[must_use]
     pub fn asked(&self) -> QueriedSide {
         match (self.machine_types.is_empty(), self.images.is_empty()) {
@@ -60,7 +60,7 @@ impl Query {
         }
     }
 
-    /// The version that a Shoot could have: the one that is named, where it is the only one.
+    /// Returns the queried version if there is exactly one and a Shoot could specify it.
     #[must_use]
     pub fn version(&self) -> Option<&str> {
         match &self.versions[..] {
@@ -69,13 +69,13 @@ impl Query {
         }
     }
 
-    /// Whether all that is named is named exactly: then there is one machine type.
+    /// Whether the query specifies a single machine type by its exact name.
     #[must_use]
     pub fn names_one_machine_type(&self) -> bool {
         matches!(&self.machine_types[..], [one] if !one.is_glob())
     }
 
-    /// Looks the names up in a profile.
+    /// Resolves the patterns against a profile.
     #[must_use]
     pub fn look_up(&self, matcher: &Matcher<'_, '_>) -> ResolvedQuery {
         let mut missing = BTreeSet::new();
@@ -133,7 +133,7 @@ impl Query {
             }
         }
         named.versions = versions.into_iter().collect();
-        // An image that has none of the versions is not asked about.
+        // Drop images without a matching version.
         named.images.retain(|image| {
             named
                 .versions
@@ -178,7 +178,7 @@ fn among(
 }
 
 impl<'t> Matcher<'_, 't> {
-    /// All names of some kind, in the order of the profile.
+    /// Returns the names of all entries of one kind, in profile order.
     #[must_use]
     pub fn names(&self, what: QueriedKind) -> Vec<&'t str> {
         match what {

@@ -1,9 +1,10 @@
-//! The zones that have a machine type.
+//! Regional availability of machine types.
 
 use crate::base::model::cloudprofile::{CloudProfile, Region};
 use crate::base::model::cursor::Spanned;
 
-/// The regions where no zone has a machine type. A region without zones does not count.
+/// Returns the regions in which a machine type is unavailable in every zone. Regions without zones
+/// are ignored.
 pub fn regions_without_machine_type<'p, 't>(
     profile: &'p CloudProfile<'t>,
     machine_type: &'p str,

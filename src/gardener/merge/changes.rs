@@ -1,4 +1,4 @@
-//! The changes of a NamespacedCloudProfile to its parent: by name, never by position.
+//! Computes how a NamespacedCloudProfile changes its parent, matching entries by name.
 
 use std::collections::BTreeMap;
 
@@ -9,31 +9,31 @@ use crate::gardener::merge::{EntryProvenance, MergeProvenance};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OverrideKind {
-    /// The parent has none of that name.
+    /// The entry does not exist in the parent.
     Added,
-    /// The parent's, with something of the NamespacedCloudProfile.
+    /// The parent's entry is partially overridden.
     Adjusted,
-    /// The parent's is replaced whole.
+    /// The parent's entry is replaced entirely.
     Replaced,
 }
 
-/// A field that differs. Where one side has none, it is new, or lost.
+/// A changed field. A missing value on one side means that it was added or removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldChange {
     /// The path in the entry, such as `storage.size`.
     pub field: String,
     pub from: Option<Json>,
-    /// The value of the result.
+    /// The merged value.
     pub to: Option<Json>,
 }
 
-/// An entry of a list that the NamespacedCloudProfile names.
+/// A list entry specified by the NamespacedCloudProfile.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EntryOverride {
-    /// Its name, or its version.
+    /// The entry's name or version.
     pub name: String,
     pub how: OverrideKind,
-    /// The fields that differ from the parent's entry; none for an added one.
+    /// The fields that differ from the parent's entry. Empty for an added entry.
     pub fields: Vec<FieldChange>,
     /// The versions of an image.
     pub versions: Vec<EntryOverride>,
@@ -42,37 +42,36 @@ pub struct EntryOverride {
 /// The addition to the CA bundle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CaBundleAddition {
-    /// How many certificates are added.
+    /// The number of added certificates.
     pub added: usize,
-    /// How many the parent has.
+    /// The number of certificates in the parent.
     pub parent: usize,
-    /// Whether the two texts run into each other ([`run_together`]).
+    /// Whether concatenation corrupts the bundle (see [`run_together`]).
     pub torn: bool,
 }
 
-/// Whether two bundles run into each other where one follows the other: the parent's has no final
-/// line end, so its last line and the first one of the other become one, and the certificates there
-/// can no longer be read.
+/// Whether concatenating two CA bundles corrupts them. If the parent's bundle lacks a trailing
+/// newline, two lines are joined and the adjacent certificates become unreadable.
 #[must_use]
 pub fn run_together(parent: &str, child: &str) -> bool {
     let first = child.lines().next().unwrap_or_default();
     !parent.is_empty() && !parent.ends_with('\n') && !first.trim_ascii().is_empty()
 }
 
-/// All that a NamespacedCloudProfile changes of its parent.
+/// All changes that a NamespacedCloudProfile makes to its parent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProfileOverrides {
-    /// The lists of the spec in which something changes, by the path of the list.
+    /// The changed lists of the spec, by path.
     pub lists: Vec<(&'static str, Vec<EntryOverride>)>,
     pub limits: Vec<FieldChange>,
     pub bundle: Option<CaBundleAddition>,
-    /// Kubernetes versions that the parent does not have, and that merging ignores.
+    /// Kubernetes versions that the merge ignores because they are not in the parent.
     pub ignored: Vec<String>,
 }
 
 impl ProfileOverrides {
-    /// Compares what the controller writes with what an object that adds nothing would get.
-    /// `kubernetes`: the Kubernetes versions that the NamespacedCloudProfile names.
+    /// Compares the merged spec with that of an empty NamespacedCloudProfile. `kubernetes` lists
+    /// the Kubernetes versions in the NamespacedCloudProfile.
     #[must_use]
     pub fn new<'n>(
         alone: &Map<String, Json>,
@@ -157,7 +156,7 @@ fn key<'j>(entry: &'j Json, key: &str) -> &'j str {
     entry.get(key).and_then(Json::as_str).unwrap_or_default()
 }
 
-/// The entries by name; of several with one name the last, as in merging.
+/// Indexes entries by key. The last duplicate wins, as in the merge.
 fn by_key<'j>(list: &'j [Json], key: &str) -> BTreeMap<&'j str, &'j Json> {
     list.iter()
         .map(|entry| (self::key(entry, key), entry))
@@ -250,7 +249,7 @@ fn without_versions(image: &Json) -> Json {
     image
 }
 
-/// The fields in which two values differ; lists are compared whole.
+/// Collects the fields that differ between two values. Lists are compared atomically.
 fn differences(
     path: &str,
     before: Option<&Json>,

@@ -1,4 +1,4 @@
-//! A NamespacedCloudProfile in the format of its parent.
+//! Converts a NamespacedCloudProfile to its parent's format.
 
 use crate::base::model::cloudprofile::{
     Capability, CloudProfile, Flavor, MachineImageVersion, MachineType,
@@ -8,8 +8,8 @@ use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, Vocabulary, architecture};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
-/// Brings a NamespacedCloudProfile into the format of its parent: that of capabilities where the
-/// parent has a vocabulary, else the legacy one.
+/// Converts a NamespacedCloudProfile to the capability format if the parent defines capabilities,
+/// and to the legacy format otherwise.
 pub fn convert_to_parent_format<'t>(profile: &mut CloudProfile<'t>, vocabulary: &Vocabulary<'t>) {
     let versions = profile
         .machine_images
@@ -77,7 +77,7 @@ fn legacy_machine_type(machine_type: &mut MachineType<'_>) {
     machine_type.capabilities.value.clear();
 }
 
-/// The capability map that says no more than an architecture.
+/// Builds an `architecture` capability with a single value.
 pub(crate) fn architecture_only(architecture: Spanned<&str>) -> Capability<'_> {
     let span = architecture.span;
     Capability {

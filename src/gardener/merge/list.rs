@@ -1,5 +1,4 @@
-//! Merging lists by key: the parent's order is kept, what is new is appended, and whose each entry
-//! is is written down.
+//! Merges lists by key, keeping the parent's order, appending new entries and recording origins.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,36 +7,36 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::ordering::CollectOrdered as _;
 
-/// Whose an entry of the merged result is.
+/// The origin of a merged entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EntryProvenance {
-    /// The parent's alone.
+    /// Defined only in the parent.
     Parent,
-    /// The NamespacedCloudProfile's alone.
+    /// Defined only in the NamespacedCloudProfile.
     Child,
-    /// The parent's, with something of the NamespacedCloudProfile: an expiration date, an update
-    /// strategy, versions.
+    /// Defined in the parent, with an expiration date, update strategy or versions from the
+    /// NamespacedCloudProfile.
     Adjusted,
-    /// The NamespacedCloudProfile's, in place of the parent's with the same key.
+    /// Defined in the NamespacedCloudProfile, replacing the parent's entry with the same key.
     Replaced,
 }
 
-/// An entry of a list of the merged result.
+/// The provenance of a merged list entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MergedEntry {
     pub source: EntryProvenance,
-    /// Whether its legacy architectures were filled in by merging.
+    /// Whether the merge defaulted the legacy architectures.
     pub filled: bool,
 }
 
-/// An image of the merged result.
+/// The provenance of a merged image.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImageEntry {
     pub source: EntryProvenance,
     pub versions: Vec<MergedEntry>,
 }
 
-/// Whose the entries of a merged profile are, list by list and in the order of the lists.
+/// The provenance of all entries, in lists parallel to those of the merged profile.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MergeProvenance {
     /// `kubernetes.versions`
@@ -57,14 +56,14 @@ impl MergedEntry {
 }
 
 impl EntryProvenance {
-    /// The entry took something over.
+    /// Marks the entry as partially overridden.
     fn adjust(&mut self) {
         if *self == Self::Parent {
             *self = Self::Adjusted;
         }
     }
 
-    /// The entry was replaced whole.
+    /// Marks the entry as replaced.
     fn replace(&mut self) {
         if *self != Self::Child {
             *self = Self::Replaced;
@@ -72,22 +71,21 @@ impl EntryProvenance {
     }
 }
 
-/// Merges one list into another, entry by entry. Of several entries of the parent with one key the
-/// last wins, in the place of the first; a later entry of the child merges into the result of an
-/// earlier one.
+/// Merges one list into another by key. For duplicates in the parent, the last entry wins and takes
+/// the position of the first. Duplicates in the child are applied cumulatively.
 fn merge<'c, 't: 'c, T: Clone + 'c, S>(
     list: &mut Vec<T>,
     child: &'c [T],
     key: impl Fn(&T) -> &'t str,
     sources: &mut Vec<S>,
-    of: impl Fn(&T, EntryProvenance) -> S,
+    provenance: impl Fn(&T, EntryProvenance) -> S,
     mut combine: impl FnMut(&mut T, &mut S, &'c T),
     append: bool,
 ) {
     last_of_each(list, &key);
     *sources = list
         .iter()
-        .map(|entry| of(entry, EntryProvenance::Parent))
+        .map(|entry| provenance(entry, EntryProvenance::Parent))
         .collect();
     let mut places: BTreeMap<&str, usize> = list
         .iter()
@@ -103,7 +101,7 @@ fn merge<'c, 't: 'c, T: Clone + 'c, S>(
             None if append => {
                 places.insert(key(entry), list.len());
                 list.push(entry.clone());
-                sources.push(of(entry, EntryProvenance::Child));
+                sources.push(provenance(entry, EntryProvenance::Child));
             }
             None => {}
         }
@@ -125,8 +123,8 @@ fn last_of_each<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {
     }
 }
 
-/// `child`: none where it has no `spec.kubernetes`. Then nothing is merged, and repeated entries of
-/// the parent stay.
+/// Merges the Kubernetes versions. `child` is `None` if `spec.kubernetes` is unset, in which case
+/// the parent's list is unchanged, including duplicates.
 pub(super) fn kubernetes<'t>(
     list: &mut Vec<ExpirableVersion<'t>>,
     child: Option<&[ExpirableVersion<'t>]>,
@@ -158,7 +156,7 @@ pub(super) fn machine_images<'t>(
     child: &[MachineImage<'t>],
     sources: &mut MergeProvenance,
 ) {
-    let of = |image: &MachineImage<'t>, source| ImageEntry {
+    let provenance = |image: &MachineImage<'t>, source| ImageEntry {
         source,
         versions: vec![MergedEntry::new(source); image.versions.len()],
     };
@@ -180,7 +178,7 @@ pub(super) fn machine_images<'t>(
                     .iter_mut()
                     .for_each(|version| version.source = EntryProvenance::Child);
             } else {
-                // The effect of an earlier entry of the same name stays.
+                // Preserve the changes made by an earlier entry with the same name.
                 for (now, before) in entry
                     .versions
                     .iter_mut()
@@ -196,7 +194,7 @@ pub(super) fn machine_images<'t>(
         child,
         |image| image.name.value,
         &mut sources.machine_images,
-        of,
+        provenance,
         combine,
         true,
     );
@@ -229,7 +227,7 @@ fn versions<'t>(
     );
 }
 
-/// Whether an override has something that makes it replace the parent's version whole.
+/// Whether an override sets a field that makes it replace the parent's version entirely.
 #[must_use]
 pub fn says_more_than_a_date(version: &MachineImageVersion<'_>) -> bool {
     let text = |text: Option<&str>| text.is_some_and(|text| !text.is_empty());

@@ -1,10 +1,9 @@
-//! A NamespacedCloudProfile and its parent: what the server makes of each before it looks at both,
-//! and what it merges them into (`docs/gardener/namespacedcloudprofile.md`). Pure functions;
-//! nothing here judges.
+//! Prepares a NamespacedCloudProfile (the child) and merges it into its parent
+//! (`docs/gardener/namespacedcloudprofile.md`). These are pure functions and perform no validation.
 //!
-//! A merged profile is a CloudProfile whose values stand in two texts: spans of the parent's text
-//! are marked ([`crate::base::source::Span::elsewhere`]), and [`MergeProvenance`] says for every entry whose it
-//! is.
+//! A merged profile is a CloudProfile with values from two manifests. Spans in the parent's
+//! manifest are marked with [`crate::base::source::Span::elsewhere`], and [`MergeProvenance`]
+//! records the origin of each entry.
 
 mod changes;
 mod convert;
@@ -29,20 +28,20 @@ use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion};
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::{Vocabulary, architecture};
 
-/// The architecture of everything that names none.
+/// The architecture used when none is specified.
 pub const DEFAULT_ARCHITECTURE: &str = "amd64";
 
-/// A parent and a NamespacedCloudProfile, merged.
+/// The result of merging a NamespacedCloudProfile into its parent.
 #[derive(Clone, Debug)]
 pub struct MergeResult<'t> {
-    /// The profile as the controller writes it to `status.cloudProfileSpec`, as far as cpcap reads
-    /// it; the CA bundle is the parent's alone.
+    /// The modelled fields of `status.cloudProfileSpec`. The CA bundle contains only the parent's
+    /// certificates.
     pub profile: CloudProfile<'t>,
     pub sources: MergeProvenance,
 }
 
-/// Merges a NamespacedCloudProfile, in the format of its parent ([`convert_to_parent_format()`]), into the parent,
-/// defaulted and canonicalised.
+/// Merges a NamespacedCloudProfile into its defaulted and canonicalised parent. The child must
+/// already be in the parent's format (see [`convert_to_parent_format()`]).
 #[must_use]
 pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut merged = overlay(parent, child);
@@ -50,7 +49,7 @@ pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeRe
     merged
 }
 
-/// The same without defaults.
+/// Merges the profiles without applying defaults.
 #[must_use]
 pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut profile = parent.clone();
@@ -84,7 +83,7 @@ pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> Merge
     MergeResult { profile, sources }
 }
 
-/// The merged result of a parent and an object that adds nothing.
+/// Merges an empty NamespacedCloudProfile into the parent.
 #[must_use]
 pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
     let (mut profile, mut sources) = (parent.clone(), MergeProvenance::default());
@@ -96,7 +95,8 @@ pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
     MergeResult { profile, sources }
 }
 
-/// The last step of merging: legacy architectures are filled in, also those of the parent.
+/// Defaults the legacy architectures of all entries, including the parent's, as the last merge
+/// step.
 fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvenance) {
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
     for (machine_type, entry) in profile
@@ -105,7 +105,7 @@ fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvena
         .iter_mut()
         .zip(&mut sources.machine_types)
     {
-        // A capability whose only value is an empty text says nothing either.
+        // A capability whose only value is the empty string is treated as unset.
         let determined = architecture::of_machine_type(machine_type, &vocabulary)
             .filter(|name| !name.is_empty());
         if determined.is_none() || machine_type.architecture.is_none() {

@@ -1,5 +1,4 @@
-//! The preparation of a profile by the server: defaulting, and dropping versions that are not
-//! active.
+//! Models the API server's preparation step, which applies defaults and drops inactive versions.
 
 use std::collections::BTreeSet;
 
@@ -11,29 +10,28 @@ use crate::base::ordering::CollectOrdered as _;
 
 #[derive(Clone, Copy, Debug)]
 pub enum PreviousState<'a, 't> {
-    /// The stored object is unknown: the new one counts as written.
+    /// The stored object is unknown, so the new object is used as written.
     Unknown,
-    /// Nothing: the object is created.
+    /// There is no stored object: this is a create request.
     Nothing,
     /// The stored object after defaulting.
     Stored(&'a CloudProfile<'t>),
 }
 
-/// What preparation drops of a profile. Positions are those of the profile as written.
+/// The entries dropped during preparation, as indices into the original profile.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DroppedVersions {
-    /// Kubernetes versions that are not active.
+    /// Inactive Kubernetes versions.
     pub kubernetes: Vec<usize>,
-    /// Image versions that are not active: image, version.
+    /// Inactive image versions, as (image, version) indices.
     pub versions: Vec<(usize, usize)>,
-    /// Images of a NamespacedCloudProfile without versions and update strategy; an empty one counts
-    /// as none.
+    /// NamespacedCloudProfile images with no versions and an unset or empty update strategy.
     pub images: Vec<usize>,
 }
 
 impl DroppedVersions {
-    /// What a create drops of a CloudProfile: Kubernetes versions that are not active, and expired
-    /// image versions. Those that are not available yet stay.
+    /// Finds the entries dropped when a CloudProfile is created: inactive Kubernetes versions and
+    /// expired image versions. Image versions that are not yet available are kept.
     #[must_use]
     pub fn on_create(profile: &CloudProfile<'_>, now: Time) -> Self {
         Self::unless(profile, |image, version| {
@@ -45,8 +43,8 @@ impl DroppedVersions {
         })
     }
 
-    /// What the server drops of a NamespacedCloudProfile: versions that are not active and were not
-    /// stored before, and images that say nothing.
+    /// Finds the entries dropped from a NamespacedCloudProfile: newly added inactive versions and
+    /// empty images.
     #[must_use]
     pub fn of_namespaced(
         profile: &CloudProfile<'_>,
@@ -56,7 +54,11 @@ impl DroppedVersions {
         let stored = StoredVersionIndex::new(before);
         let mut dropped = Self::unless(profile, |image, version| stored.keeps(image, version, now));
         for (at, image) in profile.machine_images.iter().enumerate() {
-            let until = |last: usize| dropped.versions.partition_point(|(of, _)| *of < last);
+            let until = |last: usize| {
+                dropped
+                    .versions
+                    .partition_point(|(image_index, _)| *image_index < last)
+            };
             let is_empty = image.versions.len() == until(at + 1) - until(at);
             let strategy = image.update_strategy;
             if is_empty && strategy.is_none_or(str::is_empty) {
@@ -66,7 +68,8 @@ impl DroppedVersions {
         dropped
     }
 
-    /// The versions that are not kept. `keeps`: by image; none for Kubernetes.
+    /// Collects the versions for which `keeps` is false. Its image argument is `None` for
+    /// Kubernetes.
     fn unless(
         profile: &CloudProfile<'_>,
         keeps: impl Fn(Option<&str>, &ExpirableVersion<'_>) -> bool,
@@ -87,7 +90,7 @@ impl DroppedVersions {
         dropped
     }
 
-    /// Takes it away from the profile.
+    /// Removes the dropped entries from the profile.
     pub fn take_from(&self, profile: &mut CloudProfile<'_>) {
         remove(
             &mut profile.kubernetes_versions.value,
@@ -105,19 +108,19 @@ impl DroppedVersions {
         );
     }
 
-    /// Whether versions are among it.
+    /// Whether any version is dropped.
     #[must_use]
     pub fn has_versions(&self) -> bool {
         !self.kubernetes.is_empty() || !self.versions.is_empty()
     }
 
-    /// The positions of the versions: of the image, none for Kubernetes, and in its list.
+    /// Returns the (image, version) index pairs. The image is `None` for Kubernetes.
     pub fn positions(&self) -> impl Iterator<Item = (Option<usize>, usize)> {
         let kubernetes = self.kubernetes.iter().map(|index| (None, *index));
         kubernetes.chain(self.versions.iter().map(|(at, index)| (Some(*at), *index)))
     }
 
-    /// The versions of a profile as written, in the order of its text.
+    /// Returns the dropped versions of the original profile, in source order.
     pub fn versions_of<'p, 't>(
         &self,
         written: &'p CloudProfile<'t>,
@@ -140,7 +143,7 @@ impl DroppedVersions {
     }
 }
 
-/// Removes positions from a list.
+/// Removes the elements at the given indices.
 pub(super) fn remove<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize>) {
     let gone: BTreeSet<usize> = positions.collect_ordered();
     let mut at = 0..;
@@ -150,22 +153,22 @@ pub(super) fn remove<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize
 /// A version that preparation drops.
 #[derive(Clone, Copy, Debug)]
 pub struct DroppedVersion<'p, 't> {
-    /// The position and the name of its image; none for a Kubernetes version.
+    /// The image's index and name, or `None` for Kubernetes.
     pub image: Option<(usize, &'t str)>,
-    /// Its position in its list.
+    /// The index in the version list.
     pub index: usize,
     pub version: &'p ExpirableVersion<'t>,
 }
 
 impl DroppedVersion<'_, '_> {
-    /// The path of its list.
+    /// Returns the field path of the version list.
     #[must_use]
     pub fn list(&self) -> FieldPath {
         version_list(self.image.map(|(at, _)| at))
     }
 }
 
-/// The path of the versions of an image by position, or of Kubernetes.
+/// Returns the field path of an image's versions, or of the Kubernetes versions for `None`.
 #[must_use]
 pub fn version_list(image: Option<usize>) -> FieldPath {
     match image {
@@ -176,7 +179,7 @@ pub fn version_list(image: Option<usize>) -> FieldPath {
     }
 }
 
-/// Fills in what the server fills in: machine types and volume types are usable.
+/// Defaults `usable` to true for machine types and volume types, as the API server does.
 pub fn apply_defaults(profile: &mut CloudProfile<'_>) {
     for usable in profile
         .machine_types
@@ -196,7 +199,7 @@ pub fn apply_defaults(profile: &mut CloudProfile<'_>) {
     }
 }
 
-/// The versions that were stored before, by image; none for Kubernetes.
+/// The previously stored versions, keyed by image name (`None` for Kubernetes).
 struct StoredVersionIndex<'a> {
     all: bool,
     versions: BTreeSet<(Option<&'a str>, &'a str)>,

@@ -1,4 +1,4 @@
-//! The merged result as JSON, with everything that a profile's text holds and rules do not read.
+//! Renders a merged profile as JSON, including the fields that the typed model omits.
 
 use serde_json::{Map, Value as Json};
 
@@ -11,16 +11,16 @@ use crate::base::source::Span;
 use crate::base::yaml::{NodeId, Tree};
 use crate::gardener::merge::MergeResult;
 
-/// An object in its file, before any decoding.
+/// An undecoded object in a manifest.
 #[derive(Clone, Copy, Debug)]
 pub struct RawObject<'a> {
-    /// The tree that it stands in.
+    /// The syntax tree that contains the object.
     pub tree: &'a Tree<'a>,
     pub node: NodeId,
 }
 
-/// The `status.cloudProfileSpec` that the controller writes, without `providerConfig`. `parent` and
-/// `child` are the merged objects; entry by entry, [`MergeResult::sources`] says whose the result is.
+/// Renders `status.cloudProfileSpec` without `providerConfig`. `parent` and `child` are the merge
+/// inputs, and [`MergeResult::sources`] records which one each entry comes from.
 #[must_use]
 pub fn render(
     merged: &MergeResult<'_>,
@@ -46,8 +46,8 @@ pub fn render(
     spec
 }
 
-/// The `status.cloudProfileSpec` of an object that adds nothing: the parent with its architectures
-/// filled in ([`super::alone`]).
+/// Renders the `status.cloudProfileSpec` of an empty NamespacedCloudProfile: the parent with
+/// defaulted architectures (see [`super::alone`]).
 #[must_use]
 pub fn render_alone(parent: &MergeResult<'_>, raw: RawObject<'_>) -> Map<String, Json> {
     lists(&parent.profile, raw, raw)
@@ -59,10 +59,12 @@ fn lists(
     parent: RawObject<'_>,
     child: RawObject<'_>,
 ) -> Map<String, Json> {
-    // The server's spec is a struct, which is there also where nobody wrote it.
-    let mut spec = type_at(&["spec"]).map_or_else(Map::new, |of| match parent.spec() {
-        Some(node) => canonical::object_to_json(parent.tree, node, of, SerializationPurpose::Print),
-        None => canonical::left_out(of, SerializationPurpose::Print),
+    // The spec is a Go struct, so it is serialized even if the manifest omits it.
+    let mut spec = type_at(&["spec"]).map_or_else(Map::new, |schema_type| match parent.spec() {
+        Some(node) => {
+            canonical::object_to_json(parent.tree, node, schema_type, SerializationPurpose::Print)
+        }
+        None => canonical::left_out(schema_type, SerializationPurpose::Print),
     });
     spec.remove("providerConfig");
     SpecRenderer { parent, child }.lists(profile, &mut spec);
@@ -74,7 +76,7 @@ impl RawObject<'_> {
         self.tree.get(self.node, "spec").map(|entry| entry.value)
     }
 
-    /// A field of the spec that is set.
+    /// Returns a spec field if it is set.
     pub(crate) fn field(self, name: &str) -> Option<NodeId> {
         let node = self.tree.get(self.spec()?, name)?.value;
         (self.tree.value(node) != crate::base::yaml::NodeValue::Null).then_some(node)
@@ -97,8 +99,8 @@ fn type_at(path: &[&str]) -> Option<&'static Type> {
     schema::root("CloudProfile")?.at(path)
 }
 
-/// A key of merging is what was meant, also where strict decoding refuses it: `version: 1.30`
-/// without quotes.
+/// Restores the intended merge key even if strict decoding rejects it, as with an unquoted
+/// `version: 1.30`.
 fn meant(map: &mut Map<String, Json>, name: &str, key: &str) {
     put(map, name, Some(Json::from(key)));
 }
@@ -151,14 +153,14 @@ impl SpecRenderer<'_> {
                 profile
                     .machine_types
                     .iter()
-                    .map(|of| self.machine_type(of))
+                    .map(|machine_type| self.machine_type(machine_type))
                     .collect(),
             ),
         );
         let volume_types: Vec<Json> = profile
             .volume_types
             .iter()
-            .map(|of| self.volume_type(of))
+            .map(|volume_type| self.volume_type(volume_type))
             .collect();
         put(
             spec,
@@ -169,7 +171,7 @@ impl SpecRenderer<'_> {
         );
     }
 
-    /// An entry as written, in the text that it stands in.
+    /// Renders an entry as written in its source manifest.
     fn written(&self, at: Span, node: Option<NodeId>, path: &[&str]) -> Map<String, Json> {
         let raw = if at.is_elsewhere() {
             self.parent
@@ -177,8 +179,8 @@ impl SpecRenderer<'_> {
             self.child
         };
         let written = node.zip(type_at(path));
-        written.map_or_else(Map::new, |(node, of)| {
-            canonical::object_to_json(raw.tree, node, of, SerializationPurpose::Print)
+        written.map_or_else(Map::new, |(node, schema_type)| {
+            canonical::object_to_json(raw.tree, node, schema_type, SerializationPurpose::Print)
         })
     }
 
@@ -225,7 +227,7 @@ impl SpecRenderer<'_> {
         );
         meant(&mut map, "version", *version.version());
         put(&mut map, "expirationDate", date(&version.expirable));
-        // The written object says more than the prepared one.
+        // The manifest may contain fields that preparation removed.
         if version.cri.is_empty() {
             map.remove("cri");
         } else if !map.contains_key("cri") {
@@ -261,24 +263,32 @@ impl SpecRenderer<'_> {
         Json::Object(map)
     }
 
-    fn machine_type(&self, of: &MachineType<'_>) -> Json {
-        let mut map = self.written(of.at, of.node, &["spec", "machineTypes"]);
-        meant(&mut map, "name", *of.name);
-        put(&mut map, "usable", of.usable.map(Json::from));
-        put(&mut map, "architecture", of.architecture.map(Json::from));
+    fn machine_type(&self, machine_type: &MachineType<'_>) -> Json {
+        let mut map = self.written(
+            machine_type.at,
+            machine_type.node,
+            &["spec", "machineTypes"],
+        );
+        meant(&mut map, "name", *machine_type.name);
+        put(&mut map, "usable", machine_type.usable.map(Json::from));
+        put(
+            &mut map,
+            "architecture",
+            machine_type.architecture.map(Json::from),
+        );
         put(
             &mut map,
             "capabilities",
-            (!of.capabilities.is_empty())
-                .then(|| canonical::capabilities_to_json(&of.capabilities)),
+            (!machine_type.capabilities.is_empty())
+                .then(|| canonical::capabilities_to_json(&machine_type.capabilities)),
         );
         Json::Object(map)
     }
 
-    fn volume_type(&self, of: &VolumeType<'_>) -> Json {
-        let mut map = self.written(of.at, of.node, &["spec", "volumeTypes"]);
-        meant(&mut map, "name", *of.name);
-        put(&mut map, "usable", of.usable.map(Json::from));
+    fn volume_type(&self, volume_type: &VolumeType<'_>) -> Json {
+        let mut map = self.written(volume_type.at, volume_type.node, &["spec", "volumeTypes"]);
+        meant(&mut map, "name", *volume_type.name);
+        put(&mut map, "usable", volume_type.usable.map(Json::from));
         Json::Object(map)
     }
 }

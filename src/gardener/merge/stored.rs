@@ -1,4 +1,4 @@
-//! The object itself as the server stores it.
+//! Renders a NamespacedCloudProfile as the API server stores it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,9 +9,8 @@ use crate::base::model::schema;
 use crate::gardener::merge::prepare::remove;
 use crate::gardener::merge::{DroppedVersions, RawObject};
 
-/// A NamespacedCloudProfile as JSON, defaulted, and without what preparation took away. `dropped`
-/// is none for an object that is not prepared: only preparation makes lists without elements
-/// absent.
+/// Renders a defaulted NamespacedCloudProfile as JSON, without the dropped entries. If `dropped` is
+/// `None`, preparation is skipped and empty lists are kept.
 #[must_use]
 pub fn stored(
     object: RawObject<'_>,
@@ -43,7 +42,7 @@ fn default(spec: &mut Map<String, Json>) {
     }
 }
 
-/// Takes away what preparation takes away, and with it lists without elements.
+/// Removes the dropped entries and empty lists.
 fn prepare(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
     if let Some(kubernetes) = spec.get_mut("kubernetes").and_then(Json::as_object_mut)
         && let Some(versions) = list_of(kubernetes, "versions")
@@ -70,7 +69,7 @@ fn prepare(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
         };
         remove(versions, gone.get(&index).into_iter().flatten().copied());
         if versions.is_empty() {
-            // The field is printed where it is unset.
+            // This field is serialized even when unset.
             image.insert("versions".to_owned(), Json::Null);
         }
     }

@@ -9,12 +9,12 @@ use crate::base::model::schema;
 use crate::base::release::{Behavior, GardenerRelease};
 use crate::gardener::merge::RawObject;
 
-/// A field that needs a verb of its own.
+/// A field that requires a custom RBAC verb.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verb {
     /// The field of `spec`.
     pub field: &'static str,
-    /// The verb on `namespacedcloudprofiles`, as the server checks it: all in lower case.
+    /// The verb on `namespacedcloudprofiles`, in lowercase as the API server checks it.
     pub name: &'static str,
 }
 
@@ -57,12 +57,12 @@ impl Verb {
     }
 }
 
-/// The verbs that creating an object needs, or updating the stored one.
+/// Returns the verbs required to create or update an object.
 #[must_use]
 pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
     let (new, old) = (spec(new), old.map(spec));
     let needs = |verb: &Verb| match &old {
-        // An empty list is not set.
+        // An empty list is treated as unset.
         None => new
             .get(verb.field)
             .is_some_and(|value| value.as_array().is_none_or(|items| !items.is_empty())),
@@ -71,14 +71,20 @@ pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
     Verb::ALL.into_iter().filter(needs).collect()
 }
 
-/// The spec as the server reads it.
+/// Returns the spec as decoded by the API server.
 fn spec(object: RawObject<'_>) -> Map<String, Json> {
     let node = object
         .tree
         .get(object.node, "spec")
         .map(|entry| entry.value);
-    let of = schema::root("NamespacedCloudProfile").and_then(|root| root.at(&["spec"]));
-    node.zip(of).map_or_else(Map::new, |(node, of)| {
-        canonical::object_to_json(object.tree, node, of, SerializationPurpose::Compare)
-    })
+    let schema_type = schema::root("NamespacedCloudProfile").and_then(|root| root.at(&["spec"]));
+    node.zip(schema_type)
+        .map_or_else(Map::new, |(node, schema_type)| {
+            canonical::object_to_json(
+                object.tree,
+                node,
+                schema_type,
+                SerializationPurpose::Compare,
+            )
+        })
 }

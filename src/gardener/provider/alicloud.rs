@@ -1,5 +1,5 @@
-//! alicloud: an image for each region; the legacy format is always for amd64
-//! (`docs/gardener/providers/alicloud.md`). There is no `WorkerConfig`.
+//! The alicloud provider (`docs/gardener/providers/alicloud.md`). Images are regional, and the
+//! legacy format always implies amd64. There is no `WorkerConfig`.
 
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
@@ -86,7 +86,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
     );
 }
 
-/// The first mapping of the region, also one that names nothing.
+/// Returns the first mapping for the region, even if its image ID is empty.
 fn direct<'a, 't>(entry: &'a ProviderVersion<'t>, region: &str) -> Option<FlavorCandidate<'a, 't>> {
     let mapping = entry
         .regions

@@ -1,4 +1,4 @@
-//! aws: an AMI for each region, and for each architecture or flavor in it
+//! The aws provider, with one AMI per region and architecture or flavor
 //! (`docs/gardener/providers/aws.md`).
 
 use serde_json::{Map, Value as Json};
@@ -69,7 +69,7 @@ static REGIONAL: RegionalProvider = RegionalProvider {
     compares_legacy_children: true,
 };
 
-/// An architecture that counts as none at all.
+/// A placeholder architecture that is treated as unset.
 const IGNORED: &str = "ignore";
 
 fn ignored_architectures<'t>(config: &mut ProviderImages<'t>, _: Cursor<'t>) {
@@ -126,11 +126,12 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut 
     }
 }
 
-/// Decoding fills in the architecture of a region mapping of the legacy format, and drops the text
-/// `ignore` everywhere.
+/// Mirrors decoding, which defaults the architecture of legacy region mappings and removes `ignore`
+/// from all mappings.
 fn defaulted_regions(version: &mut Map<String, Json>) {
-    fn regions(of: &mut Map<String, Json>) -> impl Iterator<Item = &mut Map<String, Json>> {
-        of.get_mut("regions")
+    fn regions(entry: &mut Map<String, Json>) -> impl Iterator<Item = &mut Map<String, Json>> {
+        entry
+            .get_mut("regions")
             .and_then(Json::as_array_mut)
             .into_iter()
             .flatten()

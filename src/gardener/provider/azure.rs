@@ -1,5 +1,5 @@
-//! azure: an image for each version, architecture and kind of networking, or for each flavor, named
-//! by one of four fields and without regions (`docs/gardener/providers/azure.md`).
+//! The azure provider (`docs/gardener/providers/azure.md`). Images are global and referenced by one
+//! of four fields. There is one image per flavor, or per version, architecture and networking mode.
 
 use std::collections::BTreeSet;
 
@@ -100,21 +100,21 @@ pub static PROVIDER: Provider = Provider {
     },
 };
 
-/// The fields that name an image. Of several the controllers take the first in this order.
+/// The image reference fields, in the controllers' order of precedence.
 const IDS: &[&str] = &[
     "urn",
     "communityGalleryImageID",
     "sharedGalleryImageID",
     "id",
 ];
-/// How many machines share a point of failure, by region.
+/// The fields with the fault and update domain counts per region.
 const DOMAINS: [&str; 2] = ["countFaultDomains", "countUpdateDomains"];
 
-/// The capability that says whether a network interface is accelerated.
+/// The capability for accelerated networking.
 pub const NETWORKING: &str = "azure-networking";
-/// A value of it: interfaces are accelerated.
+/// The capability value for accelerated network interfaces.
 pub const ACCELERATED: &str = "accelerated";
-/// A value of it: interfaces are not.
+/// The capability value for non-accelerated network interfaces.
 pub const BASIC: &str = "basic";
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
@@ -172,7 +172,7 @@ fn structure<'t>(
     faults: &mut WebhookErrors<'t>,
 ) {
     let version = entry.version;
-    // The server names a field that there is not.
+    // The webhook reports a field path that does not exist.
     let (image, flavors) = (path.field("image"), path.field("capabilityFlavors"));
     if !mapping.has_vocabulary() {
         if !version.flavors.is_empty() {
@@ -231,7 +231,7 @@ fn structure<'t>(
     }
 }
 
-/// The fields that name the image of an entry or flavor, which begins at `at`.
+/// Validates the image reference fields of the entry or flavor at `at`.
 fn references<'t>(
     references: &[ImageReference<'t>],
     at: Span,
@@ -283,7 +283,7 @@ fn references<'t>(
     }
 }
 
-/// Whether an identifier has the parts of one in a gallery of this kind; it begins with a slash.
+/// Whether `id` is a well-formed image ID for this gallery kind, including the leading slash.
 fn in_gallery(id: &str, kind: &str) -> bool {
     let parts: Vec<&str> = id.split('/').collect();
     parts.len() == 7 && value_formats::same_in_any_case(parts[1], kind)
@@ -301,7 +301,7 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut Webh
     child.versions(faults, |version, faults| {
         let group = entries::group(&version.core);
         if !mapping.has_vocabulary() {
-            // A new version of an image that the parent has is let through.
+            // The webhook accepts a new version of an image that exists in the parent.
             if !child.parent_has_image(version.core.of().image) {
                 entries::missing_listed(version, &group, faults);
             }
@@ -319,16 +319,21 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut Webh
             known.excess(child, entry.of(), entry.version, faults);
         }
     });
-    for (of, version) in child
-        .own_versions()
-        .filter(|(of, _)| mapping.has_vocabulary() && in_flavors.contains(&(of.image, of.version)))
-    {
-        // The last entry, where the first with flavors counts for what is missing.
+    for (version_id, version) in child.own_versions().filter(|(version_id, _)| {
+        mapping.has_vocabulary() && in_flavors.contains(&(version_id.image, version_id.version))
+    }) {
+        // This check uses the last entry, whereas the check for missing flavors uses the first
+        // entry with flavors.
         if let Some(last) = mapping
-            .image(of.image)
-            .and_then(|mapped| mapped.last(of.version))
+            .image(version_id.image)
+            .and_then(|mapped| mapped.last(version_id.version))
         {
-            child.excess_flavors(of, &mapping.core_flavors(version), &last.flavors, faults);
+            child.excess_flavors(
+                version_id,
+                &mapping.core_flavors(version),
+                &last.flavors,
+                faults,
+            );
         }
     }
 }
@@ -350,12 +355,12 @@ fn only_in_parent<'t>(config: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     }
 }
 
-/// The machine types of a child's part must be its own.
+/// Checks that a child's `providerConfig` lists only machine types that the child defines.
 fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
     let names = |types: &[MachineType<'t>]| {
         types
             .iter()
-            .map(|of| *of.name)
+            .map(|entry| *entry.name)
             .collect_ordered::<BTreeSet<_>>()
     };
     let (of_parent, own) = (
@@ -368,7 +373,7 @@ fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut Webho
         .config
         .machine_types
         .iter()
-        .map(|of| of.name)
+        .map(|entry| entry.name)
         .enumerate()
     {
         let path = path.index(index);
@@ -389,15 +394,15 @@ fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut Webho
     }
 }
 
-/// Prints the merged machine types.
+/// Renders the merged machine types.
 fn machine_types_of(
     part: &mut Map<String, Json>,
     merged: &ProviderImages<'_>,
     _: &ProviderConfigSection<'_>,
 ) {
-    let machine_type = |of: &config::MachineType<'_>| match of.accelerated_networking.value {
-        Some(accelerated) => json!({"name": *of.name, "acceleratedNetworking": accelerated}),
-        None => json!({"name": *of.name}),
+    let machine_type = |entry: &config::MachineType<'_>| match entry.accelerated_networking.value {
+        Some(accelerated) => json!({"name": *entry.name, "acceleratedNetworking": accelerated}),
+        None => json!({"name": *entry.name}),
     };
     if !merged.machine_types.is_empty() {
         part.insert(
@@ -417,15 +422,15 @@ fn accelerated_networking<'t>(
 ) -> bool {
     let vocabulary = Vocabulary::new(&core.machine_capabilities);
     if vocabulary.is_empty() {
-        let marked = |of: &config::MachineType<'_>| {
-            *of.name == *machine_type.name && of.accelerated_networking.value == Some(true)
+        let marked = |entry: &config::MachineType<'_>| {
+            *entry.name == *machine_type.name && entry.accelerated_networking.value == Some(true)
         };
         let image = declared_values(&artifact.capabilities, NETWORKING)
             .iter()
             .any(|value| value.value == ACCELERATED);
         return image && config.machine_types.iter().any(marked);
     }
-    // Without the capability in the vocabulary nobody gets it.
+    // Accelerated networking is disabled unless the capability is defined.
     let has = |capabilities: &Capabilities<'t>| {
         vocabulary
             .defaulted(capabilities, NETWORKING)
@@ -434,8 +439,7 @@ fn accelerated_networking<'t>(
     has(&artifact.capabilities) && has(&machine_type.capabilities)
 }
 
-/// The first entry with flavors decides; otherwise there is one flavor for each architecture and
-/// kind of networking.
+/// Uses the first entry with flavors, or derives one flavor per architecture and networking mode.
 fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     if let Some(entry) = entries::first_with_flavors(entries) {
         return Some(derive::verbatim(&entry.flavors));
@@ -445,7 +449,7 @@ fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> 
         .iter()
         .filter(|entry| !entry.references.is_empty())
         .filter(|entry| seen.insert((entry.architecture(), accelerated(entry))));
-    // Accelerated images are for every kind of networking, which needs no mention.
+    // Accelerated images support every networking mode, so the capability can be omitted.
     let flavor = |entry: &&ProviderVersion<'t>| {
         let networking = (!accelerated(entry)).then(|| networking(entry, &[BASIC]));
         let capabilities = [architecture_only(entries::architecture(entry))]
@@ -485,7 +489,7 @@ fn accelerated(entry: &ProviderVersion<'_>) -> bool {
     entry.accelerated_networking.value == Some(true)
 }
 
-/// The capability that `acceleratedNetworking` of the legacy format stands for.
+/// Builds the capability equivalent of the legacy `acceleratedNetworking` field.
 fn networking<'t>(entry: &ProviderVersion<'t>, values: &[&'static str]) -> Capability<'t> {
     let at = entry.accelerated_networking.span;
     let values = values

@@ -1,5 +1,4 @@
-//! The flavors that a look-up may choose among, made from the entries of `providerConfig` in
-//! either format.
+//! Builds image lookup candidates from `providerConfig` entries in either format.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -11,23 +10,23 @@ use crate::base::yaml::strings_equal;
 use crate::gardener::capability::RowCache;
 use crate::gardener::provider::config::{ImageReference, ProviderVersion, RegionMapping};
 
-/// A flavor that may be chosen.
+/// A candidate flavor in an image lookup.
 #[derive(Clone, Debug)]
 pub struct FlavorCandidate<'a, 't> {
     pub capabilities: Cow<'a, Capabilities<'t>>,
-    /// The artifact of all regions.
+    /// The global image references.
     pub references: &'a [ImageReference<'t>],
-    /// The artifact of the region; it counts before the others.
+    /// The regional mapping, which takes precedence over global references.
     pub region: Option<&'a RegionMapping<'t>>,
-    /// `skipMarketplaceAgreement` of azure.
+    /// Azure's `skipMarketplaceAgreement`.
     pub skip_marketplace_agreement: Option<bool>,
-    /// The position in `capabilityFlavors`; none in the legacy format.
+    /// The index in `capabilityFlavors`, or `None` in the legacy format.
     pub flavor: Option<usize>,
     pub at: Span,
 }
 
 impl<'a, 't> FlavorCandidate<'a, 't> {
-    /// The number of its row.
+    /// Returns the candidate's row ID.
     pub fn number(&self, rows: &mut RowCache<'_, 'a, 't>) -> usize {
         match &self.capabilities {
             Cow::Borrowed(map) => rows.number(map),
@@ -36,8 +35,8 @@ impl<'a, 't> FlavorCandidate<'a, 't> {
     }
 }
 
-/// The flavors of an entry in the new format, each with the artifact of the region; `without`: also
-/// those that have none there.
+/// Converts an entry's flavors to candidates for a region. If `without` is true, flavors with no
+/// mapping for the region are included.
 pub fn flavors<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: Option<&str>,
@@ -59,7 +58,7 @@ pub fn flavors<'a, 't>(
     }
 }
 
-/// An entry in the legacy format as one flavor.
+/// Converts a legacy entry to a single candidate.
 #[must_use]
 pub fn legacy_format<'a, 't>(
     entry: &'a ProviderVersion<'t>,
@@ -76,7 +75,7 @@ pub fn legacy_format<'a, 't>(
     }
 }
 
-/// The mappings of a region in the legacy format, one for each architecture: the last.
+/// Collects a region's legacy mappings, keeping the last one per architecture.
 #[must_use]
 pub fn by_architecture<'a, 't>(
     entry: &'a ProviderVersion<'t>,

@@ -1,6 +1,5 @@
-//! The components that decode a `providerConfig` and hold a profile to its rules: not every
-//! extension has a webhook, and not every webhook is strict
-//! (`docs/gardener/providers/README.md#webhooks` and
+//! Describes how an extension decodes and validates `providerConfig`. Some extensions have no
+//! webhook, and some webhooks decode leniently (`docs/gardener/providers/README.md#webhooks` and
 //! `docs/gardener/providers/README.md#decoding`).
 
 use crate::base::model::cursor::Cursor;
@@ -9,48 +8,48 @@ use crate::gardener::provider::mapping::ImageMapping;
 
 #[derive(Debug)]
 pub struct ProviderChecks {
-    /// The component that reports the faults of `validate`.
+    /// The component that reports the errors from `validate`.
     pub judge: ValidatingComponent,
     /// How the extension decodes `providerConfig`.
     pub decoding: Decoding,
-    /// Whether a profile without a `providerConfig` is refused.
+    /// Whether `providerConfig` is required.
     pub needs_config: bool,
-    /// Whether the printed paths begin at `providerConfig` instead of at the object's root.
+    /// Whether error paths are relative to `providerConfig` rather than the object root.
     pub relative: bool,
-    /// Further checks of an update, from the old `providerConfig` to the new one.
+    /// Additional update validation, given the old and new `providerConfig`.
     pub update: Option<for<'t> fn(Cursor<'t>, Cursor<'t>, &mut WebhookErrors<'t>)>,
-    /// Checks of the `providerConfig` of a CloudProfile that the webhook leaves out for a
-    /// NamespacedCloudProfile; the vocabulary is the parent's.
+    /// CloudProfile checks that the webhook skips for a NamespacedCloudProfile. They use the
+    /// parent's capability definitions.
     pub unchecked_in_child: Option<for<'t> fn(&ImageMapping<'_, 't>, &mut WebhookErrors<'t>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValidatingComponent {
-    /// The validating webhook of the extension, with errors of fields: the profile is refused.
+    /// The validating webhook rejects the profile with field errors.
     Webhook,
-    /// The same with plain text: the profile is refused, but no field is named.
+    /// The validating webhook rejects the profile with a plain message and no field path.
     WebhookInWords,
-    /// The controllers of the extension, whenever they read the profile: it is admitted, and no
-    /// Shoot that uses it is reconciled.
+    /// The controllers fail when they read the profile. It is admitted, but its Shoots are not
+    /// reconciled.
     Controller,
-    /// No webhook: nothing calls the rules in the extension's library.
+    /// The extension has validation code but never calls it.
     Nobody,
 }
 
 /// How a `providerConfig` is decoded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decoding {
-    /// A field that the type does not have is refused.
+    /// Unknown fields are rejected.
     Strict,
-    /// Values of wrong types are refused; other fields are ignored.
+    /// Type mismatches are rejected, and unknown fields are ignored.
     Lenient,
-    /// Not at all at admission.
+    /// Not decoded during admission.
     Nobody,
 }
 
 impl ProviderChecks {
-    /// The customary way: a webhook that decodes strictly, insists on a `providerConfig` and names
-    /// fields from the root.
+    /// The usual setup: a webhook that requires `providerConfig`, decodes it strictly and reports
+    /// absolute field paths.
     pub const WEBHOOK: Self = Self {
         judge: ValidatingComponent::Webhook,
         decoding: Decoding::Strict,

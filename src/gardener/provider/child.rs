@@ -1,6 +1,6 @@
-//! The checks of the validating webhooks for a NamespacedCloudProfile
-//! (`docs/gardener/providers/README.md#namespacedcloudprofiles`): the frame that the providers
-//! share. Everything is in the format of the parent.
+//! NamespacedCloudProfile validation shared by the provider webhooks
+//! (`docs/gardener/providers/README.md#namespacedcloudprofiles`). All input is in the parent's
+//! format.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ use crate::gardener::provider::{IMAGES, config};
 /// A NamespacedCloudProfile with its `providerConfig`, and the parent.
 #[derive(Debug)]
 pub struct NamespacedProfileConfig<'a, 't> {
-    /// The child's core part against its `providerConfig`; the vocabulary is the parent's.
+    /// The child's images and `providerConfig`, with the parent's capability definitions.
     pub mapping: ImageMapping<'a, 't>,
     pub parent: &'a CloudProfile<'t>,
     parent_images: BTreeMap<&'t str, &'a MachineImage<'t>>,
@@ -23,12 +23,12 @@ pub struct NamespacedProfileConfig<'a, 't> {
     own_versions: BTreeMap<(&'t str, &'t str), &'a MachineImageVersion<'t>>,
 }
 
-/// A version of a NamespacedCloudProfile with a comparison to be made.
+/// A NamespacedCloudProfile image version to be validated.
 #[derive(Debug)]
 pub struct ChildVersion<'a, 't> {
     /// The version and the provider image.
     pub core: CoreVersion<'a, 't>,
-    /// Whether the parent has it.
+    /// Whether the version exists in the parent.
     pub in_parent: bool,
 }
 
@@ -78,17 +78,20 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
 
     /// Whether the parent has a version.
     #[must_use]
-    pub fn parent_has(&self, of: ImageVersionName<'_>) -> bool {
-        self.parent_versions.contains(&(of.image, of.version))
+    pub fn parent_has(&self, version_id: ImageVersionName<'_>) -> bool {
+        self.parent_versions
+            .contains(&(version_id.image, version_id.version))
     }
 
-    /// The child's version of that name.
+    /// Looks up an image version in the child.
     #[must_use]
-    pub fn own(&self, of: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'t>> {
-        self.own_versions.get(&(of.image, of.version)).copied()
+    pub fn own(&self, version_id: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'t>> {
+        self.own_versions
+            .get(&(version_id.image, version_id.version))
+            .copied()
     }
 
-    /// The child's versions, by name; of several of one name the last.
+    /// Iterates over the child's versions by name. The last duplicate wins.
     pub fn own_versions(
         &self,
     ) -> impl Iterator<Item = (ImageVersionName<'t>, &'a MachineImageVersion<'t>)> + '_ {
@@ -97,7 +100,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
             .map(|((image, version), entry)| (ImageVersionName { image, version }, *entry))
     }
 
-    /// Every version whose image `providerConfig` has; images that are nowhere are reported (step
+    /// Visits each version whose image is in `providerConfig`, and reports unmapped images (step
     /// 1).
     pub fn versions(
         &self,
@@ -130,9 +133,9 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
         }
     }
 
-    /// Every entry of `providerConfig`: what the parent has already (step 5), what the child does
-    /// not name (steps 6 and 7). `compare` is called for the entries of images that the child
-    /// names, with whether the child names the version too.
+    /// Reports `providerConfig` entries that already exist in the parent (step 5) or are missing
+    /// from the child's images (steps 6 and 7). Calls `compare` for each entry whose image the
+    /// child lists, passing whether it also lists the version.
     pub fn entries(
         &self,
         faults: &mut WebhookErrors<'t>,
@@ -142,15 +145,15 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
             let path = IMAGES.index(index);
             let versions = path.field("versions");
             for (index, version) in image.versions.iter().enumerate() {
-                let of = ImageVersionName {
+                let version_id = ImageVersionName {
                     image: *image.name,
                     version: *version.version,
                 };
-                if self.parent_has(of) {
+                if self.parent_has(version_id) {
                     faults.add(
                         &versions.index(index),
                         version.version.span,
-                        WebhookErrorKind::InParent(of),
+                        WebhookErrorKind::InParent(version_id),
                     );
                 }
             }
@@ -180,10 +183,10 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
         }
     }
 
-    /// Flavors of a version against those of its provider entry, both ways; nothing of regions.
+    /// Reports provider flavors that the child's version does not declare. Regions are ignored.
     pub fn excess_flavors(
         &self,
-        of: ImageVersionName<'t>,
+        version_id: ImageVersionName<'t>,
         core: &[ListedFlavor<'t>],
         provider: &[ProviderFlavor<'t>],
         faults: &mut WebhookErrors<'t>,
@@ -192,7 +195,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
         for flavor in provider {
             if !rows.contains(&self.mapping.row(flavor)) {
                 let what = WebhookErrorKind::ExcessFlavor {
-                    of,
+                    of: version_id,
                     flavor: flavor.capabilities.value.clone(),
                 };
                 faults.add(&IMAGES, flavor.at, what);
@@ -200,10 +203,10 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
         }
     }
 
-    /// A flavor of the child that `providerConfig` lacks.
+    /// Reports a child flavor that is missing from `providerConfig`.
     pub fn missing_flavor(
         &self,
-        of: ImageVersionName<'t>,
+        version_id: ImageVersionName<'t>,
         flavor: &ListedFlavor<'t>,
         faults: &mut WebhookErrors<'t>,
     ) {
@@ -211,16 +214,16 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
             &IMAGES,
             flavor.span,
             WebhookErrorKind::UnmappedFlavor {
-                of,
+                of: version_id,
                 flavor: flavor.capabilities.clone(),
             },
         );
     }
 
-    /// An architecture of `providerConfig` that no flavor of the child's version has.
+    /// Reports a `providerConfig` architecture that the child's version does not support.
     pub fn excess_architecture(
         &self,
-        of: ImageVersionName<'t>,
+        version_id: ImageVersionName<'t>,
         architecture: crate::base::model::cursor::Spanned<&'t str>,
         region: Option<&'t str>,
         faults: &mut WebhookErrors<'t>,
@@ -229,7 +232,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
             &IMAGES,
             architecture.span,
             WebhookErrorKind::ExcessArchitecture {
-                of,
+                of: version_id,
                 architecture: architecture.value,
                 region,
             },

@@ -1,6 +1,5 @@
-//! The image part of a `providerConfig`, as all extensions share it: images, versions in the old or
-//! the new format, flavors and region mappings. Read leniently; strict decoding is the work of
-//! `part`.
+//! The `providerConfig` image model shared by all extensions: images, versions in either format,
+//! flavors and region mappings. Parsing here is lenient; `part` implements strict decoding.
 
 use crate::base::model::cloudprofile::{self, Capabilities};
 use crate::base::model::cursor::{Cursor, Spanned};
@@ -8,27 +7,26 @@ use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
-/// The names of a provider's fields by their use. A field that it lacks is not read.
+/// A provider's image field names. Fields that the provider does not support are not read.
 #[derive(Debug)]
 pub struct ProviderFieldNames {
-    /// The fields of a version or flavor that name an artifact.
+    /// The image reference fields of a version or flavor.
     pub references: &'static [&'static str],
-    /// The field of a region mapping that names an artifact; none where artifacts are not per
-    /// region.
+    /// The image reference field of a region mapping, or `None` if images are global.
     pub in_region: Option<&'static str>,
-    /// The fields whose artifact is an image of one architecture. A reference to a container image
-    /// or a name may stand for several.
+    /// The fields that reference a single-architecture image. Container images and image names can
+    /// cover several architectures.
     pub of_one_architecture: &'static [&'static str],
-    /// The field of the legacy format that holds the architecture.
+    /// The location of the legacy architecture field.
     pub architecture: ArchitectureAt,
 }
 
-/// The place at which the legacy format states the architecture of an artifact.
+/// Where the legacy format specifies an image's architecture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArchitectureAt {
-    /// Nowhere: every artifact is for amd64, or for all.
+    /// There is no such field: images are either amd64 or architecture-independent.
     Nowhere,
-    /// At the version; several may have one string.
+    /// On the version entry, so a version may have several entries.
     Version,
     Region,
 }
@@ -39,10 +37,9 @@ pub struct ProviderImages<'t> {
     /// The `providerConfig` key, or the nearest enclosing one.
     pub at: Span,
     pub images: Spanned<Vec<ProviderImage<'t>>>,
-    /// The images that regions of vsphere list for themselves, as mappings of the region; for
-    /// look-ups alone.
+    /// vSphere's per-region image lists, converted to region mappings. Used only for lookups.
     pub of_regions: Vec<ProviderImage<'t>>,
-    /// `machineTypes` of azure.
+    /// Azure's `machineTypes`.
     pub machine_types: Vec<MachineType<'t>>,
 }
 
@@ -55,65 +52,65 @@ pub struct MachineType<'t> {
 
 #[derive(Clone, Debug)]
 pub struct ProviderImage<'t> {
-    /// The first entry of the list element.
+    /// The span of the list element's first field.
     pub at: Span,
     pub name: Spanned<&'t str>,
     pub versions: Spanned<Vec<ProviderVersion<'t>>>,
-    /// Whether there is a list of versions, maybe an empty one.
+    /// Whether `versions` is present, even if empty.
     pub lists_versions: bool,
 }
 
-/// A version of an image. Some providers allow several entries of one version.
+/// An image version entry. Some providers allow several entries per version.
 #[derive(Clone, Debug)]
 pub struct ProviderVersion<'t> {
-    /// The first entry of the list element.
+    /// The span of the list element's first field.
     pub at: Span,
     pub node: Option<NodeId>,
     pub version: Spanned<&'t str>,
-    /// The artifact, where the legacy format names it here.
+    /// The version-level image references of the legacy format.
     pub references: Vec<ImageReference<'t>>,
     /// `architecture`, legacy format.
     pub architecture: Spanned<Option<&'t str>>,
-    /// `acceleratedNetworking` of azure, legacy format.
+    /// Azure's `acceleratedNetworking`, legacy format.
     pub accelerated_networking: Spanned<Option<bool>>,
-    /// `skipMarketplaceAgreement` of azure.
+    /// Azure's `skipMarketplaceAgreement`.
     pub skip_marketplace_agreement: Spanned<Option<bool>>,
     /// `regions`, legacy format.
     pub regions: Spanned<Vec<RegionMapping<'t>>>,
-    /// `capabilityFlavors`, new format.
+    /// `capabilityFlavors`, capability format.
     pub flavors: Spanned<Vec<ProviderFlavor<'t>>>,
 }
 
-/// A capability flavor with its artifacts.
+/// A capability flavor with its image references.
 #[derive(Clone, Debug)]
 pub struct ProviderFlavor<'t> {
-    /// The first entry of the list element.
+    /// The span of the list element's first field.
     pub at: Span,
     pub span: Span,
     pub capabilities: Spanned<Capabilities<'t>>,
-    /// The artifact, where it is the same in all regions.
+    /// The global image references.
     pub references: Vec<ImageReference<'t>>,
-    /// `skipMarketplaceAgreement` of azure.
+    /// Azure's `skipMarketplaceAgreement`.
     pub skip_marketplace_agreement: Spanned<Option<bool>>,
     pub regions: Spanned<Vec<RegionMapping<'t>>>,
 }
 
-/// An artifact named by a field that is present.
+/// An image reference field that is present in the manifest.
 #[derive(Clone, Copy, Debug)]
 pub struct ImageReference<'t> {
     pub field: &'static str,
-    /// The value of the field, maybe empty.
+    /// The field value, which may be empty.
     pub value: Spanned<&'t str>,
 }
 
-/// The artifact of a region.
+/// The image reference for one region.
 #[derive(Clone, Debug)]
 pub struct RegionMapping<'t> {
-    /// The first entry of the list element.
+    /// The span of the list element's first field.
     pub at: Span,
-    /// `name`, the region.
+    /// The region name.
     pub name: Spanned<&'t str>,
-    /// The field that names the artifact: `ami` or `id`.
+    /// The value of `ami` or `id`.
     pub reference: Spanned<&'t str>,
     pub architecture: Spanned<Option<&'t str>>,
 }
@@ -137,7 +134,7 @@ impl<'t> ProviderImages<'t> {
 }
 
 impl<'t> ProviderImage<'t> {
-    /// Reads an element of a list of images.
+    /// Parses an element of `machineImages`.
     #[must_use]
     pub fn read(node: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
         let versions = node
@@ -179,19 +176,19 @@ impl<'t> ProviderVersion<'t> {
         }
     }
 
-    /// Whether it has regions of its own, and no flavors.
+    /// Whether the entry has version-level regions and no flavors.
     #[must_use]
     pub fn is_legacy_format(&self) -> bool {
         self.flavors.is_empty() && !self.regions.is_empty()
     }
 
-    /// The architecture of the legacy format; the default where the version states none.
+    /// Returns the legacy architecture, or the default if it is unset.
     #[must_use]
     pub fn architecture(&self) -> &'t str {
         self.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
     }
 
-    /// Whether a field that names an artifact is there and not empty.
+    /// Whether any image reference is non-empty.
     #[must_use]
     pub fn has_reference(&self) -> bool {
         named(&self.references)
@@ -199,8 +196,7 @@ impl<'t> ProviderVersion<'t> {
 }
 
 impl<'t> ProviderVersion<'t> {
-    /// The lists of region mappings: that of the legacy format, then those of the flavors, by
-    /// position.
+    /// Returns the legacy region list, followed by each flavor's list with the flavor index.
     pub fn region_lists(&self) -> impl Iterator<Item = (Option<usize>, &[RegionMapping<'t>])> {
         let of_flavors = self
             .flavors
@@ -217,7 +213,7 @@ impl<'t> ProviderVersion<'t> {
 }
 
 impl ProviderFlavor<'_> {
-    /// Whether a field that names an artifact is there and not empty.
+    /// Whether any image reference is non-empty.
     #[must_use]
     pub fn has_reference(&self) -> bool {
         named(&self.references)
@@ -225,7 +221,7 @@ impl ProviderFlavor<'_> {
 }
 
 impl<'t> RegionMapping<'t> {
-    /// The architecture of the legacy format.
+    /// Returns the legacy architecture.
     #[must_use]
     pub fn architecture(&self) -> &'t str {
         self.architecture.unwrap_or(DEFAULT_ARCHITECTURE)

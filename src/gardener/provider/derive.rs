@@ -1,5 +1,5 @@
-//! The changes of the mutating webhooks: they overwrite the flavors of the core part with those of
-//! `providerConfig` (`docs/gardener/providers/README.md#generated-flavors`).
+//! Models the mutating webhooks, which overwrite the flavors in `spec.machineImages` with those
+//! from `providerConfig` (`docs/gardener/providers/README.md#generated-flavors`).
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,12 @@ use crate::base::source::Span;
 use crate::gardener::merge::architecture_only;
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImages, ProviderVersion};
 
-/// The flavors of a version from all its entries, in the order of the text; none where the core
-/// part is left as it is.
+/// Derives a version's flavors from its entries in source order. `None` leaves the version
+/// unchanged.
 pub type DeriveFlavors = for<'t> fn(&[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>>;
 
-/// Overwrites the flavors of every version that `providerConfig` names. Of several core images or
-/// versions of one name only the first is meant. The profile must have a vocabulary.
+/// Overwrites the flavors of every version listed in `providerConfig`. For duplicate images or
+/// versions, only the first is updated. The profile must define capabilities.
 pub fn overwrite_flavors<'t>(
     core: &mut CloudProfile<'t>,
     config: &ProviderImages<'t>,
@@ -50,7 +50,7 @@ pub fn overwrite_flavors<'t>(
     }
 }
 
-/// The flavors of the new format, as they stand.
+/// Copies provider flavors unchanged.
 #[must_use]
 pub fn verbatim<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
     let core = |flavor: &ProviderFlavor<'t>| CoreFlavor {
@@ -61,7 +61,7 @@ pub fn verbatim<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
     flavors.iter().map(core).collect()
 }
 
-/// One flavor for each architecture, sorted, each where it is first named.
+/// Builds one flavor per architecture, sorted, each with the span of its first occurrence.
 #[must_use]
 pub fn one_an_architecture<'t>(
     architectures: impl Iterator<Item = Spanned<&'t str>>,

@@ -1,6 +1,5 @@
-//! Several entries of one version string, one for each architecture: the legacy format of azure, gcp
-//! and ironcore-metal. What a profile or a NamespacedCloudProfile lists against the entries that
-//! `providerConfig` has of it (`docs/gardener/providers/azure.md` and
+//! Image mapping checks for azure, gcp and ironcore-metal, whose legacy format has one entry per
+//! version and architecture (`docs/gardener/providers/azure.md` and
 //! `docs/gardener/providers/gcp.md`).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,10 +15,10 @@ use crate::gardener::provider::mapping::{
 };
 use crate::gardener::provider::{CORE_IMAGES, IMAGES};
 
-/// The entries of a version string.
+/// All `providerConfig` entries for one version.
 #[derive(Debug)]
 pub struct VersionEntries<'a, 't> {
-    /// The entries in the order of the text.
+    /// The entries in source order.
     pub entries: Vec<&'a ProviderVersion<'t>>,
     architectures: BTreeSet<&'t str>,
 }
@@ -35,13 +34,14 @@ impl<'a, 't> VersionEntries<'a, 't> {
         }
     }
 
-    /// The entry whose flavors count: the first that has any. None where all are in the legacy format.
+    /// Returns the first entry with flavors, which takes precedence, or `None` if all are legacy
+    /// entries.
     #[must_use]
     pub fn decisive(&self) -> Option<&'a ProviderVersion<'t>> {
         first_with_flavors(&self.entries)
     }
 
-    /// Whether an entry is for this architecture, by the field of the legacy format.
+    /// Whether any entry has this legacy architecture.
     #[must_use]
     pub fn has(&self, architecture: &str) -> bool {
         self.architectures.contains(architecture)
@@ -59,8 +59,7 @@ pub fn first_with_flavors<'a, 't>(
         .copied()
 }
 
-/// The architecture of an entry in the legacy format must be one that Gardener knows. `path` is that
-/// of the entry.
+/// Checks that the legacy entry at `path` has a supported architecture.
 pub fn known_architecture<'t>(
     entry: &ProviderVersion<'t>,
     path: &crate::base::model::path::Path<'_>,
@@ -69,7 +68,7 @@ pub fn known_architecture<'t>(
     mapping::known_architecture(architecture(entry), &path.field("architecture"), faults);
 }
 
-/// The images of a profile against those of `providerConfig`.
+/// Checks that the profile's images are mapped in `providerConfig`.
 pub fn compare<'t>(
     mapping: &ImageMapping<'_, 't>,
     empty_images: EmptyImages,
@@ -108,14 +107,13 @@ pub fn compare<'t>(
     );
 }
 
-/// The entries of a version of the profile.
+/// Returns the `providerConfig` entries for a profile version.
 #[must_use]
 pub fn group<'a, 't>(version: &CoreVersion<'a, 't>) -> VersionEntries<'a, 't> {
     VersionEntries::new(version.mapped, *version.version.version())
 }
 
-/// A child's version under a parent without a vocabulary: each architecture that it lists must have
-/// an entry.
+/// Checks that each architecture of a child's version has an entry (legacy parent).
 pub fn missing_listed<'t>(
     version: &ChildVersion<'_, 't>,
     group: &VersionEntries<'_, 't>,
@@ -126,15 +124,15 @@ pub fn missing_listed<'t>(
     }
 }
 
-/// A child's version under a parent with a vocabulary: each flavor must have an equal one, or each
-/// of its architectures an entry.
+/// Checks that each flavor of a child's version has an equal provider flavor, or an entry for each
+/// of its architectures (parent with capabilities).
 pub fn missing<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     version: &ChildVersion<'_, 't>,
     group: &VersionEntries<'_, 't>,
     faults: &mut WebhookErrors<'t>,
 ) {
-    let of = version.core.of();
+    let version_id = version.core.of();
     let rows = group.decisive().map(|entry| {
         entry
             .flavors
@@ -156,12 +154,12 @@ pub fn missing<'t>(
             continue;
         };
         if !rows.contains(&flavor.row) {
-            child.missing_flavor(of, &flavor, faults);
+            child.missing_flavor(version_id, &flavor, faults);
         }
     }
 }
 
-/// A version without any entry is missing itself, whatever the architecture.
+/// Reports an unmapped architecture, or an unmapped version if it has no entries at all.
 fn unmapped_architecture<'t>(
     version: &CoreVersion<'_, 't>,
     group: &VersionEntries<'_, 't>,
@@ -183,18 +181,18 @@ fn unmapped_architecture<'t>(
     }
 }
 
-/// The architectures of the versions of a child: those that it lists, or under a parent with a
-/// vocabulary those of its flavors.
+/// The architectures of each child version, taken from its flavors if the parent defines
+/// capabilities and from the legacy list otherwise.
 #[derive(Debug)]
 pub struct Architectures<'t> {
-    of: BTreeMap<(&'t str, &'t str), BTreeSet<&'t str>>,
+    by_version: BTreeMap<(&'t str, &'t str), BTreeSet<&'t str>>,
 }
 
 impl<'t> Architectures<'t> {
     #[must_use]
     pub fn new(child: &NamespacedProfileConfig<'_, 't>) -> Self {
         let mapping = &child.mapping;
-        let of = child.own_versions().map(|(of, version)| {
+        let by_version = child.own_versions().map(|(version_id, version)| {
             let listed = || {
                 version
                     .architectures
@@ -210,7 +208,7 @@ impl<'t> Architectures<'t> {
                     .collect()
             };
             (
-                (of.image, of.version),
+                (version_id.image, version_id.version),
                 if mapping.has_vocabulary() {
                     flavors()
                 } else {
@@ -218,24 +216,26 @@ impl<'t> Architectures<'t> {
                 },
             )
         });
-        Self { of: of.collect() }
+        Self {
+            by_version: by_version.collect(),
+        }
     }
 
-    /// An entry must be for one of the architectures of the child's version.
+    /// Reports an entry whose architecture the child's version does not support.
     pub fn excess(
         &self,
         child: &NamespacedProfileConfig<'_, 't>,
-        of: ImageVersionName<'t>,
+        version_id: ImageVersionName<'t>,
         entry: &ProviderVersion<'t>,
         faults: &mut WebhookErrors<'t>,
     ) {
         let architecture = architecture(entry);
         if !self
-            .of
-            .get(&(of.image, of.version))
+            .by_version
+            .get(&(version_id.image, version_id.version))
             .is_some_and(|known| known.contains(*architecture))
         {
-            child.excess_architecture(of, architecture, None, faults);
+            child.excess_architecture(version_id, architecture, None, faults);
         }
     }
 }
@@ -243,24 +243,29 @@ impl<'t> Architectures<'t> {
 /// The versions of a child whose entries have flavors.
 #[must_use]
 pub fn in_flavors<'t>(child: &NamespacedProfileConfig<'_, 't>) -> BTreeSet<(&'t str, &'t str)> {
-    let versions = child.own_versions().map(|(of, _)| of).filter(|of| {
-        let mapped = child.mapping.image(of.image);
-        mapped.is_some_and(|mapped| {
-            mapped
-                .entries(of.version)
-                .any(|entry| !entry.flavors.is_empty())
-        })
-    });
-    versions.map(|of| (of.image, of.version)).collect_ordered()
+    let versions = child
+        .own_versions()
+        .map(|(version_id, _)| version_id)
+        .filter(|version_id| {
+            let mapped = child.mapping.image(version_id.image);
+            mapped.is_some_and(|mapped| {
+                mapped
+                    .entries(version_id.version)
+                    .any(|entry| !entry.flavors.is_empty())
+            })
+        });
+    versions
+        .map(|version_id| (version_id.image, version_id.version))
+        .collect_ordered()
 }
 
-/// The names of an entry of `providerConfig`, as keys.
+/// Returns an entry's (image, version) key.
 #[must_use]
 pub fn key<'t>(entry: &MappedVersion<'_, 't>) -> (&'t str, &'t str) {
     (entry.of().image, entry.of().version)
 }
 
-/// The architecture of the legacy format, at its bytes.
+/// Returns the legacy architecture with its span.
 #[must_use]
 pub fn architecture<'t>(entry: &ProviderVersion<'t>) -> Spanned<&'t str> {
     Spanned::new(entry.architecture(), entry.architecture.span)

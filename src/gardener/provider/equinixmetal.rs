@@ -1,5 +1,6 @@
-//! equinixmetal: an operating system by id (`docs/gardener/providers/equinixmetal.md`). Its library
-//! has rules that nothing calls; a worker takes what it finds.
+//! The equinixmetal provider, which references operating systems by ID
+//! (`docs/gardener/providers/equinixmetal.md`). Its validation code is never called, so workers use
+//! the entries unchecked.
 
 use crate::base::model::path::Path;
 use crate::gardener::provider::checks::{ProviderChecks, ValidatingComponent};

@@ -1,4 +1,4 @@
-//! The refusals of an extension's webhook, as typed reasons at field paths.
+//! Typed validation errors of the provider webhooks.
 
 use std::collections::BTreeSet;
 
@@ -7,30 +7,30 @@ use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Span;
 
-/// A value that a webhook refuses.
+/// A provider validation error.
 #[derive(Clone, Debug)]
 pub struct WebhookError<'t> {
-    /// The path as the extension prints it: from the object's root, or from its `providerConfig`
-    /// where the provider's `checks.relative` says so. Some name no field that exists
-    /// (`docs/gardener/providers/README.md#misleading-error-paths`); the bytes are always exact.
+    /// The field path reported by the extension, relative to `providerConfig` if `checks.relative`
+    /// is set. Some paths do not exist in the manifest
+    /// (`docs/gardener/providers/README.md#misleading-error-paths`), but the span is always exact.
     pub field: FieldPath,
     pub span: Span,
     pub what: WebhookErrorKind<'t>,
 }
 
-/// An image version by name.
+/// An image name and version.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ImageVersionName<'t> {
     pub image: &'t str,
-    /// The version; empty where the image itself is meant.
+    /// The version, or an empty string to refer to the whole image.
     pub version: &'t str,
 }
 
-/// The first of maybe very many names.
+/// A truncated list of names.
 #[derive(Clone, Debug)]
 pub struct TruncatedNames<'t> {
     pub first: Vec<&'t str>,
-    /// How many more there are.
+    /// The number of omitted names.
     pub more: usize,
 }
 
@@ -38,7 +38,7 @@ impl<'t> TruncatedNames<'t> {
     /// Maximum number of names shown.
     const MOST: usize = 5;
 
-    /// The first of `count` names; looks at no more of them.
+    /// Keeps the first few of `count` names without consuming the rest.
     #[must_use]
     pub fn new(names: impl Iterator<Item = &'t str>, count: usize) -> Self {
         // "and 1 more" is not shorter than the name.
@@ -61,47 +61,47 @@ impl<'t> TruncatedNames<'t> {
 
 #[derive(Clone, Debug)]
 pub enum WebhookErrorKind<'t> {
-    /// Something that must be there is missing or empty.
+    /// A required value is missing or empty.
     Missing(MissingProviderField<'t>),
-    /// Both formats at one version; the field is the one that must go, or the version itself.
+    /// A version mixes both formats. The path points to the field to remove, or to the version.
     BothFormats(ImageVersionName<'t>),
-    /// Neither format at a version.
+    /// A version uses neither format.
     NoFormat(ImageVersionName<'t>),
     FlavorsWithoutVocabulary(ImageVersionName<'t>),
-    /// The old way to name an artifact, where flavors must.
+    /// A legacy image reference is used where flavors are required.
     ArtifactOutsideFlavors(ImageVersionName<'t>),
-    /// An architecture beside the capabilities that say it.
+    /// The legacy architecture field is set in addition to capabilities.
     ArchitectureOutsideCapabilities(ImageVersionName<'t>),
-    /// An architecture that Gardener does not know.
+    /// An architecture that Gardener does not support.
     UnknownArchitecture(&'t str),
-    /// A capability that the vocabulary does not define.
+    /// A capability that is not defined in `machineCapabilities`.
     UnregisteredCapability(&'t str),
-    /// A value that the vocabulary does not define.
+    /// A capability value that is not defined in `machineCapabilities`.
     UnregisteredValue {
         capability: &'t str,
         value: &'t str,
     },
-    /// A flavor must say exactly one architecture.
+    /// A flavor does not specify exactly one architecture.
     NotOneArchitecture {
         count: usize,
     },
-    /// An image of the profile that `providerConfig` does not know.
+    /// A profile image is missing from `providerConfig`.
     UnmappedImage(ImageVersionName<'t>),
-    /// A version of the profile that `providerConfig` does not know.
+    /// A profile version is missing from `providerConfig`.
     UnmappedVersion(ImageVersionName<'t>),
-    /// A flavor of the profile without an equal one in `providerConfig`.
+    /// A profile flavor has no equal flavor in `providerConfig`.
     UnmappedFlavor {
         of: ImageVersionName<'t>,
         /// The flavor, as written.
         flavor: Capabilities<'t>,
     },
-    /// An architecture of a version without an artifact.
+    /// One of a version's architectures has no image reference.
     UnmappedArchitecture {
         of: ImageVersionName<'t>,
         architecture: &'t str,
     },
-    /// A flavor or an architecture of a version without an artifact in regions in which others have
-    /// one: one refusal a region.
+    /// A flavor or architecture is unmapped in regions that the version's other mappings cover. The
+    /// webhook reports one error per region.
     UnmappedRegion {
         of: ImageVersionName<'t>,
         regions: TruncatedNames<'t>,
@@ -118,124 +118,121 @@ pub enum WebhookErrorKind<'t> {
     ExcessArchitecture {
         of: ImageVersionName<'t>,
         architecture: &'t str,
-        /// The region whose entry says it, where artifacts are per region.
+        /// The region of the offending entry, if images are regional.
         region: Option<&'t str>,
     },
-    /// A version in a child's `providerConfig` that the parent has already.
+    /// A version in a child's `providerConfig` already exists in the parent.
     InParent(ImageVersionName<'t>),
-    /// An image in a child's `providerConfig` that the child's images do not name.
+    /// An image in a child's `providerConfig` is missing from its `spec.machineImages`.
     ImageNotInChild(ImageVersionName<'t>),
-    /// A version in a child's `providerConfig` that the child's images do not name.
+    /// A version in a child's `providerConfig` is missing from its `spec.machineImages`.
     VersionNotInChild(ImageVersionName<'t>),
-    /// Something that only a CloudProfile may set.
+    /// A field that only a CloudProfile may set.
     OnlyInParent {
-        /// The field; empty for "anything but images".
+        /// The field name, or an empty string for any field other than images.
         field: &'static str,
     },
-    /// Anything beside images in a child's `providerConfig`; the bytes are the key of the first of
-    /// these fields.
+    /// A child's `providerConfig` sets fields other than images. The span is the first such key.
     OnlyImages {
-        /// The fields that must go.
+        /// The forbidden fields.
         fields: Vec<&'static str>,
-        /// The fields that the object may have beside `machineImages`.
+        /// The fields allowed in addition to `machineImages`.
         allowed: &'static [&'static str],
     },
-    /// A machine type in a child's `providerConfig` that the parent has already.
+    /// A machine type in a child's `providerConfig` already exists in the parent.
     MachineTypeInParent(&'t str),
-    /// A machine type in a child's `providerConfig` that the child does not name.
+    /// A machine type in a child's `providerConfig` is missing from its `spec.machineTypes`.
     MachineTypeNotInChild(&'t str),
-    /// How many of the fields that name an artifact are there: exactly one must be.
+    /// The number of image reference fields is not exactly one.
     NotOneReference {
         fields: &'static [&'static str],
         count: usize,
     },
-    /// A value that does not have the form that it must have.
+    /// A value has an invalid format.
     Malformed {
         what: ValueFormat,
         value: &'t str,
     },
     Negative(i64),
-    /// The same as an earlier one: a floating pool of one region and domain, a load balancer
-    /// provider of one region, a load balancer class, the Keystone of one region.
+    /// A duplicate floating pool (per region and domain), load balancer provider (per region), load
+    /// balancer class or Keystone URL (per region).
     Repeated {
-        /// The name that both have; for Keystones the region.
+        /// The duplicated name, or the region for Keystone URLs.
         value: &'t str,
-        /// The name of the earlier one.
+        /// The span of the first occurrence.
         first: Span,
     },
-    /// A value that is none of those allowed.
+    /// A value is not in the allowed set.
     NotAllowed {
-        /// The use of the value, as a noun.
+        /// A noun that describes the value.
         what: &'static str,
         value: &'t str,
         allowed: &'static [&'static str],
     },
     TooLong {
-        /// How many characters there may be.
+        /// The maximum length.
         limit: usize,
     },
-    /// Ways to say the same that exclude each other.
+    /// Mutually exclusive fields are set.
     Exclusive {
         fields: &'static [&'static str],
     },
-    /// More than one load balancer class that is, by purpose or name, the default of its list.
+    /// Several load balancer classes are marked as the default, by purpose or by name.
     SeveralDefaults {
         /// `default` or `private`.
         of: &'static str,
-        /// The bytes that make the first class one.
+        /// The span of the value that marks the first class as the default.
         first: Span,
     },
-    /// A value that is none of those known.
+    /// An unrecognized value.
     NotKnown {
-        /// The use of the value, such as "firewall controller version classification".
+        /// A description of the value, such as "firewall controller version classification".
         what: &'static str,
         value: &'t str,
-        /// The values that the extension knows, sorted.
+        /// The supported values, sorted.
         known: &'static [&'static str],
     },
-    /// Present, but empty or zero, where that is not possible: the field by name.
+    /// The named field is set, but must not be empty or zero.
     Empty(&'static str),
-    /// More entries of a list than there may be.
+    /// A list has too many entries.
     TooMany {
-        /// The list by its field.
+        /// The list's field name.
         list: &'static str,
-        /// How many there may be.
+        /// The maximum number of entries.
         limit: usize,
         count: usize,
     },
     /// A number that is not greater than 0.
     NotPositive(i64),
-    /// A version that stands twice in one list, where the server reports the list and not the
-    /// entry.
+    /// A duplicate version, which is reported on the list rather than the entry.
     RepeatedVersion(&'t str),
-    /// A partition of a metal control plane that is no zone of any region of the profile.
+    /// A metal control plane partition does not match any zone in the profile.
     NotAZone {
         partition: &'t str,
         /// All zones, sorted.
         zones: Vec<&'t str>,
     },
-    /// A partition whose network isolation an update takes away.
+    /// An update removes a partition's network isolation.
     IsolationRemoved {
         partition: &'t str,
     },
-    /// A list that an update may not make longer or shorter.
+    /// An update changes the length of a fixed-length list.
     CountChanged {
-        /// The list by its field.
+        /// The list's field name.
         list: &'static str,
         old: usize,
         new: usize,
     },
-    /// A value that an update may not change.
+    /// An update changes an immutable value.
     Changed {
         old: &'t str,
         new: &'t str,
     },
-    /// An image in `providerConfig` that the profile does not have, where the extension insists.
+    /// A `providerConfig` image is missing from the profile, which this extension forbids.
     ImageNotInProfile(ImageVersionName<'t>),
-    /// A version in `providerConfig` that the profile does not have, where the extension insists.
+    /// A `providerConfig` version is missing from the profile, which this extension forbids.
     VersionNotInProfile(ImageVersionName<'t>),
-    /// Versions of the profile that an image of `providerConfig` does not have, reported once for
-    /// all.
+    /// Profile versions are missing from a `providerConfig` image. Reported as a single error.
     VersionsNotMapped {
         image: &'t str,
         /// The versions, sorted.
@@ -243,10 +240,10 @@ pub enum WebhookErrorKind<'t> {
     },
     /// A machine type in `providerConfig` that the profile does not have.
     MachineTypeNotInProfile(&'t str),
-    /// A region with several zones, of a provider that can use only one.
+    /// A region has several zones, but the provider supports only one.
     SeveralZones {
         region: &'t str,
-        /// How many zones it has.
+        /// The number of zones.
         count: usize,
     },
 }
@@ -256,7 +253,7 @@ pub enum MissingProviderField<'t> {
     /// The profile has no `providerConfig`.
     Config,
     Images,
-    /// A name: of an image, a region, a pool.
+    /// The name of an image, region or pool.
     Name(&'static str),
     /// The versions of an image.
     Versions(&'t str),
@@ -264,17 +261,17 @@ pub enum MissingProviderField<'t> {
     Version,
     /// The regions of a version or flavor.
     Regions(ImageVersionName<'t>),
-    /// A field that names an artifact.
+    /// An image reference field.
     Reference(&'static str),
-    /// A list that must have entries, or a value that must be there.
+    /// A required value or non-empty list.
     Value(&'static str),
-    /// The text of a field that may be left out, but not be empty.
+    /// An optional field that must not be empty if set.
     Filled(&'static str),
-    /// None of several fields is there, and one must be.
+    /// A set of fields, one of which is required.
     OneOf(&'static [&'static str]),
 }
 
-/// The form that a value must have.
+/// The required format of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueFormat {
     /// `publisher:offer:sku:version`
@@ -286,23 +283,24 @@ pub enum ValueFormat {
     Certificate,
     Ip,
     Uuid,
-    /// The name of a load balancer class, or the name or the tags of its subnet: no braces,
-    /// brackets or line breaks.
+    /// A load balancer class name, subnet name or subnet tags, without braces, brackets or
+    /// newlines.
     ClassText,
     DnsLabel,
-    /// A network in CIDR form.
+    /// A network in CIDR notation.
     Cidr,
     Url,
-    /// A URL whose scheme is http or https; it is one of another scheme.
+    /// An HTTP or HTTPS URL. Reported for a valid URL with a different scheme.
     HttpUrl,
-    /// The host of a container registry, maybe with a port: no scheme and no path.
+    /// A container registry host with an optional port, and no scheme or path.
     RegistryHost,
-    /// A prefix of names: `[a-z0-9]([-a-z0-9]*[a-z0-9])?`.
+    /// A name prefix matching `[a-z0-9]([-a-z0-9]*[a-z0-9])?`.
     NamePrefix,
 }
 
 impl WebhookErrorKind<'_> {
-    /// How the extension classifies it. What the server reports is `Provider::error_type`.
+    /// Returns the extension's error type. See `Provider::error_type` for the type that the API
+    /// server reports.
     #[must_use]
     pub fn error(&self) -> ErrorType {
         match self {
@@ -356,7 +354,7 @@ impl WebhookErrorKind<'_> {
     }
 }
 
-/// Collects faults. Of several that the server would print alike, one stays.
+/// Collects errors, deduplicating those that the API server would print identically.
 #[derive(Debug, Default)]
 pub struct WebhookErrors<'t> {
     found: Vec<WebhookError<'t>>,
@@ -371,13 +369,13 @@ impl<'t> WebhookErrors<'t> {
         }
     }
 
-    /// Whether there are none yet.
+    /// Whether no errors have been recorded.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.found.is_empty()
     }
 
-    /// The faults, in the order in which they were found.
+    /// Returns the errors in the order they were recorded.
     #[must_use]
     pub fn into_found(self) -> Vec<WebhookError<'t>> {
         self.found

@@ -1,6 +1,6 @@
-//! gcp: an image for each version and architecture, or for each flavor, without regions
-//! (`docs/gardener/providers/gcp.md`). ironcore-metal shares all but its type, what its mutating
-//! webhook makes of several entries, and how it merges.
+//! The gcp provider, with one global image per flavor or per version and architecture
+//! (`docs/gardener/providers/gcp.md`). ironcore-metal reuses everything except the schema, flavor
+//! derivation and merging.
 
 use serde_json::{Map, Value as Json};
 
@@ -146,7 +146,7 @@ fn structure<'t>(
     }
 }
 
-/// The bytes of the image, or else of the entry.
+/// Returns the span of the image reference, falling back to the entry's span.
 fn empty(references: &[ImageReference<'_>], at: Span) -> Span {
     references
         .first()
@@ -166,7 +166,7 @@ pub(super) fn validate_child<'t>(
         if version.in_parent {
             return;
         }
-        let of = version.core.of();
+        let version_id = version.core.of();
         let group = entries::group(&version.core);
         if !mapping.has_vocabulary() {
             return entries::missing_listed(version, &group, faults);
@@ -174,7 +174,7 @@ pub(super) fn validate_child<'t>(
         match group.decisive() {
             _ if group.entries.is_empty() => return version.core.unmapped(&IMAGES, faults),
             Some(entry) => child.excess_flavors(
-                of,
+                version_id,
                 &mapping.core_flavors(version.core.version),
                 &entry.flavors,
                 faults,
@@ -182,7 +182,7 @@ pub(super) fn validate_child<'t>(
             None => group
                 .entries
                 .iter()
-                .for_each(|entry| known.excess(child, of, entry, faults)),
+                .for_each(|entry| known.excess(child, version_id, entry, faults)),
         }
         entries::missing(child, version, &group, faults);
     });
@@ -194,7 +194,7 @@ pub(super) fn validate_child<'t>(
     });
 }
 
-/// The first entry with flavors decides; otherwise every entry with an image counts.
+/// Uses the first entry with flavors, or derives flavors from all entries that have an image.
 fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     if let Some(entry) = entries::first_with_flavors(entries) {
         return Some(derive::verbatim(&entry.flavors));
@@ -202,7 +202,7 @@ fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> 
     Some(legacy_format(entries))
 }
 
-/// One flavor for each architecture of the entries in the legacy format.
+/// Derives one flavor per architecture from legacy entries.
 pub(super) fn legacy_format<'t>(entries: &[&ProviderVersion<'t>]) -> Vec<CoreFlavor<'t>> {
     let named = entries
         .iter()
@@ -225,7 +225,7 @@ fn candidates<'a, 't>(
     lookup::flavors(entry, None, false, out);
 }
 
-/// Decoding fills in the architecture of the legacy format.
+/// Defaults the legacy architecture, as decoding does.
 pub(super) fn defaulted_architecture(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
     if version.flavors.is_empty() {
         map.entry("architecture")

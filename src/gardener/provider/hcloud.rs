@@ -1,6 +1,6 @@
-//! hcloud: image names of the cloud, or its public images (`docs/gardener/providers/hcloud.md`).
-//! The webhook checks only the zones, and answers without a field error; nobody decodes
-//! `providerConfig` before the extension creates a worker.
+//! The hcloud provider, which uses named or public cloud images
+//! (`docs/gardener/providers/hcloud.md`). The webhook checks only zones and reports no field path.
+//! `providerConfig` is not decoded until a worker is created.
 
 use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
@@ -46,8 +46,8 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
     }
 }
 
-/// An entry without a name means `<image>-<version>`. The extension looks for others among the
-/// public images.
+/// The image name defaults to `<image>-<version>`. The extension searches the public images for
+/// unlisted versions.
 fn choose<'a, 't>(
     entries: &[&'a ProviderVersion<'t>],
     _: &str,

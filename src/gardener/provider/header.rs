@@ -1,5 +1,6 @@
-//! The header of a `providerConfig`, read as Kubernetes' decoder reads it before everything else
-//! (`docs/gardener/providers/README.md#decoding`): keys in whatever case, and nothing but text.
+//! Reads the `apiVersion` and `kind` of a `providerConfig` as the Kubernetes decoder does
+//! (`docs/gardener/providers/README.md#decoding`). Keys are case-insensitive, and values must be
+//! strings.
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::schema::{self, Field, Omit, Shape, Type};
@@ -7,17 +8,17 @@ use crate::base::source::Span;
 use crate::base::yaml::NodeValue;
 use crate::gardener::provider::{Provider, value_formats};
 
-/// The name of the kind that every `providerConfig` has.
+/// The expected kind of a profile's `providerConfig`.
 pub const CONFIG_KIND: &str = "CloudProfileConfig";
 
 const VERSION: &str = "v1alpha1";
-/// The name that types in an extension's memory have instead of a version.
+/// The API version of an extension's internal types.
 const INTERNAL: &str = "__internal";
-/// The API group and version of Gardener itself, which all extensions know.
+/// Gardener's core API group and version, which every extension registers.
 const CORE: (&str, &str) = ("core.gardener.cloud", "v1beta1");
 
-/// A kind whose fields are not known here, beyond that it has none of a `providerConfig`'s. So are
-/// internal types: the fields that they have are written in another case.
+/// A placeholder schema for kinds that share no fields with `CloudProfileConfig`. It also covers
+/// internal types, whose field names differ in case.
 pub static OTHER_KIND: Type = Type {
     name: "another kind",
     fields: &[
@@ -39,20 +40,20 @@ pub static OTHER_KIND: Type = Type {
 pub struct ConfigHeader<'t> {
     pub api_version: Spanned<Option<&'t str>>,
     pub kind: Spanned<Option<&'t str>>,
-    /// Whether the part is an object, and what stands there is text.
+    /// Whether `providerConfig` is an object whose header fields are strings.
     readable: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub enum HeaderField {
-    /// The kind that belongs here; maybe because the header is silent.
+    /// The expected kind, either explicit or defaulted.
     Config,
-    /// Another kind that the extension knows.
+    /// A different kind registered by the extension.
     Other(&'static Type),
-    /// The internal form of the kind.
+    /// The internal version of the expected kind.
     Internal,
     Unknown,
-    /// An `apiVersion` that is none.
+    /// A malformed `apiVersion`.
     Malformed,
 }
 
@@ -69,14 +70,14 @@ impl<'t> ConfigHeader<'t> {
         }
     }
 
-    /// Whether it is an object with text in its header, if anything, and an `apiVersion` that is
-    /// one.
+    /// Whether `providerConfig` is an object, any header fields are strings, and `apiVersion` is
+    /// well-formed.
     #[must_use]
     pub fn is_readable(&self) -> bool {
         self.readable && self.group_version().is_some()
     }
 
-    /// Whether it says both a version and a kind.
+    /// Whether both a version and a kind are specified.
     #[must_use]
     pub fn is_complete(&self) -> bool {
         self.has_version() && !self.kind.unwrap_or_default().is_empty()
@@ -89,7 +90,7 @@ impl<'t> ConfigHeader<'t> {
             .is_some_and(|(_, version)| !version.is_empty())
     }
 
-    /// The type that it names, after the extension fills in what is left out.
+    /// Resolves the header, applying the extension's defaults for omitted fields.
     #[must_use]
     pub fn names(&self, provider: &Provider) -> HeaderField {
         if !self.readable {
@@ -113,28 +114,28 @@ impl<'t> ConfigHeader<'t> {
             .others
             .iter()
             .find(|(name, _)| kind == *name)
-            .map(|(_, of)| *of);
+            .map(|(_, schema_type)| *schema_type);
         match (group == own, version, kind, other) {
             (true, VERSION, CONFIG_KIND, _) => HeaderField::Config,
             (true, INTERNAL, CONFIG_KIND, _) => HeaderField::Internal,
-            (true, VERSION, _, Some(of)) => HeaderField::Other(of),
+            (true, VERSION, _, Some(schema_type)) => HeaderField::Other(schema_type),
             (true, INTERNAL, _, Some(_)) => HeaderField::Other(&OTHER_KIND),
             _ => HeaderField::Unknown,
         }
     }
 
-    /// The type of what it names.
+    /// Returns the schema that the header refers to.
     #[must_use]
     pub fn named_type(&self, provider: &Provider) -> Option<&'static Type> {
         match self.names(provider) {
             HeaderField::Config => provider.config,
-            HeaderField::Other(of) => Some(of),
+            HeaderField::Other(schema_type) => Some(schema_type),
             HeaderField::Internal => Some(&OTHER_KIND),
             HeaderField::Unknown | HeaderField::Malformed => None,
         }
     }
 
-    /// The two parts of the `apiVersion`; none where it has more.
+    /// Splits `apiVersion` into group and version. Returns `None` if it has more than two parts.
     fn group_version(&self) -> Option<(&'t str, &'t str)> {
         let text = self.api_version.unwrap_or_default();
         let (group, version) = text.split_once('/').unwrap_or(("", text));
@@ -142,11 +143,11 @@ impl<'t> ConfigHeader<'t> {
     }
 }
 
-/// The text of a key in whatever case; of several the last in order of the bytes, for kubectl sends
-/// them so. Null says nothing.
+/// Reads a string field case-insensitively, ignoring nulls. If several keys match, the last in byte
+/// order wins, because kubectl sorts keys.
 ///
 /// # Errors
-/// Where something else than text stands.
+/// Returns the span of a non-string value.
 fn text<'t>(part: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Span> {
     let tree = part.tree();
     let entries = part

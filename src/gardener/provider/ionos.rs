@@ -1,5 +1,5 @@
-//! ionos: its webhook decodes `providerConfig` strictly and has no rules
-//! (`docs/gardener/providers/ionos.md`).
+//! The ionos provider. Its webhook decodes `providerConfig` strictly but performs no further
+//! validation (`docs/gardener/providers/ionos.md`).
 
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::{Provider, legacy_only, schema};

@@ -1,5 +1,6 @@
-//! ironcore: an image for each version and architecture, without regions and capabilities
-//! (`docs/gardener/providers/ironcore.md`). No webhook changes the core part.
+//! The ironcore provider, with one global image per version and architecture
+//! (`docs/gardener/providers/ironcore.md`). It does not support capabilities or mutate
+//! `spec.machineImages`.
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::name::label_faults;
@@ -67,7 +68,7 @@ fn structure<'t>(entry: MappedVersion<'_, 't>, path: &Path<'_>, faults: &mut Web
     );
 }
 
-/// The architectures of the core part, which the server fills in from the flavors, one by one.
+/// Checks each of a version's architectures, which the API server derives from its flavors.
 fn compare<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     for fault in missing(core) {
         faults.add(path, fault.span, fault.what);
@@ -105,7 +106,7 @@ fn missing<'t>(core: &CoreVersion<'_, 't>) -> Vec<WebhookError<'t>> {
         .collect()
 }
 
-/// The paths name fields that do not exist.
+/// Validates the storage classes. The webhook reports field paths that do not exist.
 fn storage_classes<'t>(classes: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let path = PROVIDER_CONFIG.field("storageClasses");
     let mut class = |class: Cursor<'t>, path: &Path<'_>| {
@@ -163,7 +164,7 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut Webh
     });
 }
 
-/// An entry without architecture fits no pool: the extension compares it as it stands, and pools
+/// An entry without an architecture never matches: the extension does not default it, and pools
 /// always have one.
 fn choose<'a, 't>(
     entries: &[&'a ProviderVersion<'t>],

@@ -1,5 +1,5 @@
-//! ironcore-metal: as gcp, with two fields more, another mutating webhook and another merge
-//! (`docs/gardener/providers/ironcore-metal.md`).
+//! The ironcore-metal provider. It resembles gcp, but has two additional fields and different
+//! mutation and merging (`docs/gardener/providers/ironcore-metal.md`).
 
 use crate::base::model::cloudprofile::Flavor as CoreFlavor;
 use crate::gardener::provider::checks::ProviderChecks;
@@ -31,7 +31,7 @@ pub static PROVIDER: Provider = Provider {
     validate_child: Some(gcp::validate_child),
     convert: None,
     merge: VersionMergeStrategy::ByVersion,
-    // Decoding fills in nothing.
+    // Decoding applies no defaults.
     finish_version: None,
     finish: None,
     derive: Some(flavors),
@@ -41,8 +41,8 @@ pub static PROVIDER: Provider = Provider {
     lookup: gcp::LOOKUP,
 };
 
-/// The flavors of all entries, then one for each architecture of those in the legacy format. The
-/// validating webhook compares with those of the first entry that has any.
+/// Returns the flavors of all entries, followed by one per legacy architecture. The validating
+/// webhook compares these only with the first entry that has flavors.
 fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     let mut all: Vec<CoreFlavor<'t>> = entries
         .iter()

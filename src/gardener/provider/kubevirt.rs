@@ -1,5 +1,5 @@
-//! kubevirt: a source URL for each version (`docs/gardener/providers/kubevirt.md`). Its webhook
-//! ignores fields that it does not know, and prints paths from `providerConfig`.
+//! The kubevirt provider, with one source URL per version (`docs/gardener/providers/kubevirt.md`).
+//! Its webhook ignores unknown fields and reports paths relative to `providerConfig`.
 
 use crate::base::model::path::Path;
 use crate::gardener::provider::Provider;

@@ -1,5 +1,5 @@
-//! The common part of the providers without capabilities: a base to build on, and the image rules
-//! of vsphere and kubevirt (`docs/gardener/providers/README.md#webhooks`).
+//! Defaults for providers without capability support, and the image validation shared by vsphere
+//! and kubevirt (`docs/gardener/providers/README.md#webhooks`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ use crate::gardener::provider::lookup::{ArtifactLookup, LookupStrategy};
 use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::settings::ProviderSettings;
 
-/// A provider without rules, NamespacedCloudProfiles and look-up.
+/// A base provider with no validation, NamespacedCloudProfile support or image lookup.
 pub const BASE: Provider = Provider {
     name: "",
     title: "",
@@ -50,7 +50,7 @@ pub const BASE: Provider = Provider {
 pub struct KnownVersions<'t>(BTreeMap<&'t str, BTreeSet<&'t str>>);
 
 impl<'t> KnownVersions<'t> {
-    /// Takes them off the core part.
+    /// Collects the versions from `spec.machineImages`.
     #[must_use]
     pub fn new(core: &CloudProfile<'t>) -> Self {
         let mut known: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
@@ -63,9 +63,8 @@ impl<'t> KnownVersions<'t> {
         Self(known)
     }
 
-    /// A list of provider images against the profile: each image must be one of the profile and
-    /// have exactly its versions, each once and with an artifact in this field. Images of the
-    /// profile that the list lacks are not checked.
+    /// Checks that each provider image exists in the profile and lists exactly the same versions,
+    /// each once and with an image reference. Profile images missing from the list are not checked.
     pub fn compare(
         &self,
         images: &[ProviderImage<'t>],
@@ -114,7 +113,7 @@ impl<'t> KnownVersions<'t> {
         let mut seen: BTreeMap<&str, Span> = BTreeMap::new();
         for (index, entry) in image.versions.iter().enumerate() {
             let path = versions.index(index);
-            let (at, of) = (
+            let (at, version_id) = (
                 path.field("version"),
                 ImageVersionName {
                     image: *image.name,
@@ -140,7 +139,7 @@ impl<'t> KnownVersions<'t> {
                 faults.add(
                     &at,
                     entry.version.span,
-                    WebhookErrorKind::VersionNotInProfile(of),
+                    WebhookErrorKind::VersionNotInProfile(version_id),
                 );
             }
             seen.entry(*entry.version).or_insert(entry.version.span);
@@ -163,7 +162,7 @@ impl<'t> KnownVersions<'t> {
                 .filter(|version| known.contains(*version))
                 .count();
         if missing > 0 {
-            // Each of many entries of one image may lack as many versions.
+            // Truncate the list, because many duplicates of an image could each lack many versions.
             let versions = TruncatedNames::new(
                 known
                     .iter()

@@ -1,5 +1,5 @@
-//! The lines of a `providerConfig` for an image version: each flavor or architecture, and where it
-//! has an artifact. The answers are those of the look-up; nothing is chosen here.
+//! Lists an image version's provider flavors or architectures with their regional image references.
+//! Uses the image lookup's data without performing selection.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,31 +11,27 @@ use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::architecture_only;
 use crate::gardener::provider::lookup::{Artifact, Catalog, LookupStrategy};
 
-/// A flavor of `providerConfig`, or what counts as one in the legacy format.
+/// A provider flavor or its legacy equivalent.
 #[derive(Clone, Debug)]
 pub struct FlavorListing<'t> {
-    /// The position in `capabilityFlavors`; none in the legacy format, and for what is not listed at
-    /// all.
+    /// The index in `capabilityFlavors`, or `None` for a legacy or missing entry.
     pub flavor: Option<usize>,
-    /// The capabilities of the flavor, written or assumed; none where the artifact is for all
-    /// machine types.
+    /// The explicit or implied capabilities, or `None` if the image applies to all machine types.
     pub capabilities: Option<Capabilities<'t>>,
-    /// The artifacts, with the positions of their regions among those that were asked for, in their
-    /// order.
+    /// The image references, each with its index in the requested regions, in that order.
     pub artifacts: Vec<(usize, Artifact<'t>)>,
 }
 
-/// The key of a line: the flavor and its place, or the capabilities that the legacy format stands
-/// for; then a number, for lines that are otherwise equal.
+/// Identifies a row by flavor index and span, or by implied legacy capabilities. The last element
+/// distinguishes otherwise equal rows.
 type ListingKey<'t> = (Option<(usize, Span)>, Vec<(&'t str, Vec<&'t str>)>, usize);
 
-/// A line of a region with its artifact.
+/// A row and its image reference in one region.
 type RegionListing<'t> = (ListingKey<'t>, Option<Capabilities<'t>>, Artifact<'t>);
 
 impl<'t> Catalog<'_, 't> {
-    /// The lines of an image version in some regions (for a provider whose artifacts are the same
-    /// in all: in a single one). The architectures are those of the core part; for one that has no
-    /// line there is one without artifacts.
+    /// Lists an image version's rows for the given regions, or for a single region if images are
+    /// global. An architecture in `spec.machineImages` that has no mapping gets an empty row.
     #[must_use]
     pub fn listing(
         &self,
@@ -68,7 +64,7 @@ impl<'t> Catalog<'_, 't> {
                 .named_regions(image, version)
                 .into_iter()
                 .collect_ordered();
-            // Regions that are not named are all alike.
+            // All unlisted regions share the same result.
             let mut unnamed = None;
             for (at, region) in regions.iter().enumerate() {
                 if named.contains(region) {
@@ -82,7 +78,7 @@ impl<'t> Catalog<'_, 't> {
                     );
                 }
             }
-            // The list also has the lines of other regions.
+            // Include rows that exist only in other regions.
             let asked: BTreeSet<&str> = regions.iter().copied().collect_ordered();
             for region in named.difference(&asked) {
                 add(None, &self.lines(image, version, region, architectures));
@@ -120,7 +116,7 @@ impl<'t> Catalog<'_, 't> {
         lines
     }
 
-    /// Whether a line is for machines of an architecture.
+    /// Whether a row applies to the given architecture.
     #[must_use]
     pub fn is_for(&self, line: &FlavorListing<'t>, architecture: &str) -> bool {
         let Some(capabilities) = &line.capabilities else {
@@ -133,8 +129,7 @@ impl<'t> Catalog<'_, 't> {
         values.iter().any(|value| value.value == architecture)
     }
 
-    /// Whether an artifact is not of the region, but the one of all regions that have none of their
-    /// own.
+    /// Whether an image reference is the global fallback for regions without a mapping.
     #[must_use]
     pub fn is_fallback(&self, artifact: &Artifact<'_>) -> bool {
         self.provider()
@@ -192,10 +187,10 @@ impl<'t> Catalog<'_, 't> {
 fn text<'t>(capabilities: &Capabilities<'t>) -> Vec<(&'t str, Vec<&'t str>)> {
     capabilities
         .iter()
-        .map(|of| {
+        .map(|capability| {
             (
-                *of.name,
-                of.values.iter().map(|value| value.value).collect(),
+                *capability.name,
+                capability.values.iter().map(|value| value.value).collect(),
             )
         })
         .collect()

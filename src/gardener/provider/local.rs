@@ -1,5 +1,5 @@
-//! local: a container image for each version or flavor, without regions
-//! (`docs/gardener/providers/local.md`). No webhook changes the core part.
+//! The local provider, with one global container image per version or flavor
+//! (`docs/gardener/providers/local.md`). It does not mutate `spec.machineImages`.
 
 use serde_json::{Map, Value as Json, json};
 
@@ -71,7 +71,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
     if !faults.is_empty() {
         return;
     }
-    // The server prints the positions of the core part after the path of `providerConfig`.
+    // The webhook reports `spec.machineImages` indices under the `providerConfig` path.
     mapping::compare_images(
         mapping,
         &IMAGES,
@@ -166,8 +166,8 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut Webh
     child.entries(faults, |_, _, _| {});
 }
 
-/// The webhook judges no structure of a child's part, and what `convert` does to it loses or widens
-/// artifacts silently.
+/// The webhook does not validate the structure of a child's `providerConfig`, so `convert` can
+/// silently drop image references or apply them more broadly.
 fn unchecked_in_child<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         let version = entry.version;
@@ -212,7 +212,7 @@ fn unchecked_in_child<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookEr
     });
 }
 
-/// Brings the part of a child into the format of its parent.
+/// Converts a child's `providerConfig` to the parent's format.
 fn convert(config: &mut ProviderImages<'_>, has_vocabulary: bool) {
     for version in config
         .images
@@ -241,7 +241,7 @@ fn image<'t>(references: &[ImageReference<'t>]) -> &'t str {
     references.first().map_or("", |reference| *reference.value)
 }
 
-/// Prints what conversion made of a version; the rest is as it was written.
+/// Renders the converted fields of a version, leaving the others as written.
 fn finish_version(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
     let written = map
         .get("capabilityFlavors")

@@ -1,5 +1,5 @@
-//! The common checks of the validating webhooks: the structure of the image part, one flavor
-//! against the vocabulary, and the images of the profile against those of `providerConfig`
+//! Checks shared by the validating webhooks: image list structure, flavor capabilities, and
+//! consistency between `spec.machineImages` and `providerConfig`
 //! (`docs/gardener/providers/README.md#image-mappings`).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,19 +20,19 @@ use crate::gardener::provider::fault::{
     ImageVersionName, MissingProviderField, WebhookErrorKind, WebhookErrors,
 };
 
-/// A profile, its vocabulary and its `providerConfig`, ready to be compared.
+/// A profile and its `providerConfig`, indexed for comparison.
 #[derive(Debug)]
 pub struct ImageMapping<'a, 't> {
     pub core: &'a CloudProfile<'t>,
-    /// The vocabulary; that of the parent for a NamespacedCloudProfile.
+    /// The capability definitions. A NamespacedCloudProfile uses its parent's.
     pub vocabulary: &'a Vocabulary<'t>,
     pub layout: BitLayout<'t>,
     pub config: &'a ProviderImages<'t>,
-    /// `providerConfig` itself; none where a child has none.
+    /// The raw `providerConfig`, or `None` if a child omits it.
     pub part: Option<Cursor<'t>>,
-    /// The entries of each image name; the server takes the last.
+    /// Provider image indices by name. The last duplicate wins, as in the webhook.
     images: BTreeMap<&'t str, usize>,
-    /// The entries of each version of each provider image, in the order of the text.
+    /// Entry indices by provider image and version, in source order.
     versions: Vec<BTreeMap<&'t str, Vec<usize>>>,
     nothing: ProviderImage<'t>,
     no_versions: BTreeMap<&'t str, Vec<usize>>,
@@ -80,13 +80,13 @@ impl<'a, 't> ImageMapping<'a, 't> {
         }
     }
 
-    /// Whether the profile has a vocabulary.
+    /// Whether the profile defines capabilities.
     #[must_use]
     pub fn has_vocabulary(&self) -> bool {
         !self.vocabulary.is_empty()
     }
 
-    /// The provider image of that name; of several the last.
+    /// Returns the last provider image with the given name.
     #[must_use]
     pub fn image(&self, name: &str) -> Option<MappedImage<'_, 't>> {
         let index = *self.images.get(name)?;
@@ -96,7 +96,7 @@ impl<'a, 't> ImageMapping<'a, 't> {
         })
     }
 
-    /// An image without entries, where `providerConfig` has none of a name.
+    /// Returns an empty placeholder for an image that is missing from `providerConfig`.
     #[must_use]
     pub fn no_image(&self) -> MappedImage<'_, 't> {
         MappedImage {
@@ -105,8 +105,8 @@ impl<'a, 't> ImageMapping<'a, 't> {
         }
     }
 
-    /// The flavors of a version of the profile: as listed, or one that says nothing and so
-    /// everything (`docs/gardener/providers/README.md#image-mappings`).
+    /// Returns a profile version's flavors, or a single unrestricted flavor if it lists none
+    /// (`docs/gardener/providers/README.md#image-mappings`).
     #[must_use]
     pub fn core_flavors(&self, version: &MachineImageVersion<'t>) -> Vec<ListedFlavor<'t>> {
         let flavor = |capabilities: Capabilities<'t>, span| ListedFlavor {
@@ -141,12 +141,12 @@ impl<'a, 't> ImageMapping<'a, 't> {
     }
 }
 
-/// A flavor of a version of the profile.
+/// A flavor in `spec.machineImages`.
 #[derive(Debug)]
 pub struct ListedFlavor<'t> {
     /// The capabilities after defaulting.
     pub row: CapabilityRow<'t>,
-    /// The capabilities as the profile writes them.
+    /// The capabilities as written in the profile.
     pub capabilities: Capabilities<'t>,
     pub span: crate::base::source::Span,
 }
@@ -159,7 +159,7 @@ pub struct MappedImage<'a, 't> {
 }
 
 impl<'a, 't> MappedImage<'a, 't> {
-    /// The entries of a version, in the order of the text.
+    /// Returns a version's entries in source order.
     pub fn entries(
         &self,
         version: &str,
@@ -172,14 +172,14 @@ impl<'a, 't> MappedImage<'a, 't> {
             .filter_map(move |index| image.versions.get(*index))
     }
 
-    /// The entry that counts where a version may have only one: the last.
+    /// Returns a version's last entry, which wins if the provider expects only one.
     #[must_use]
     pub fn last(&self, version: &str) -> Option<&'a ProviderVersion<'t>> {
         self.entries(version).next_back()
     }
 }
 
-/// Names of images and versions that must be there; calls `version` for every version.
+/// Checks that image names and versions are set, and calls `version` for each entry.
 pub fn validate_structure<'a, 't>(
     config: &'a ProviderImages<'t>,
     at: &Path<'_>,
@@ -224,7 +224,7 @@ pub fn validate_structure<'a, 't>(
     }
 }
 
-/// `providerConfig` must have images.
+/// Checks that `providerConfig` lists at least one image.
 pub fn some_images<'t>(config: &ProviderImages<'t>, at: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     if config.images.is_empty() {
         faults.add(
@@ -252,9 +252,9 @@ impl<'t> MappedVersion<'_, 't> {
     }
 }
 
-/// One flavor of `providerConfig` against the vocabulary
-/// (`docs/gardener/providers/README.md#flavor-capabilities`). `path` is that of its
-/// `capabilities`.
+/// Validates a provider flavor against the capability definitions
+/// (`docs/gardener/providers/README.md#flavor-capabilities`). `path` points to its `capabilities`
+/// field.
 pub fn validate_flavor<'t>(
     flavor: &ProviderFlavor<'t>,
     vocabulary: &Vocabulary<'t>,
@@ -299,12 +299,13 @@ pub fn validate_flavor<'t>(
     }
 }
 
-/// Region mappings: name and artifact must be there. `architecture` says what the field may hold.
+/// Checks that each region mapping has a name and an image reference, and satisfies the
+/// `architecture` rule.
 pub fn validate_regions<'t>(
     regions: &[RegionMapping<'t>],
     reference: &'static str,
     architecture: InRegion,
-    of: ImageVersionName<'t>,
+    version_id: ImageVersionName<'t>,
     at: &Path<'_>,
     faults: &mut WebhookErrors<'t>,
 ) {
@@ -330,7 +331,7 @@ pub fn validate_regions<'t>(
                 faults.add(
                     &path,
                     region.architecture.span,
-                    WebhookErrorKind::ArchitectureOutsideCapabilities(of),
+                    WebhookErrorKind::ArchitectureOutsideCapabilities(version_id),
                 );
             }
             InRegion::Known => known_architecture(
@@ -346,12 +347,12 @@ pub fn validate_regions<'t>(
 /// The rule for the architecture of a region mapping.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InRegion {
-    /// One that Gardener knows, or absent.
+    /// The architecture must be supported or unset.
     Known,
     Forbidden,
 }
 
-/// An architecture must be one that Gardener knows.
+/// Checks that Gardener supports an architecture.
 pub fn known_architecture<'t>(
     architecture: Spanned<&'t str>,
     path: &Path<'_>,
@@ -366,9 +367,8 @@ pub fn known_architecture<'t>(
     }
 }
 
-/// Compares the images of the profile with those of `providerConfig`: reports an image that is
-/// missing there, and calls `version` for every version of the others. `at` is the path of the list
-/// that the server names.
+/// Reports profile images that are missing from `providerConfig`, and calls `version` for each
+/// version of the remaining images. `at` is the list path used in errors.
 pub fn compare_images<'t>(
     mapping: &ImageMapping<'_, 't>,
     at: &Path<'_>,
@@ -407,7 +407,7 @@ pub fn compare_images<'t>(
     }
 }
 
-/// The treatment of images without versions.
+/// How images without versions are handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EmptyImages {
     /// They need no provider image.
@@ -415,7 +415,7 @@ pub enum EmptyImages {
     Compared,
 }
 
-/// A version of the profile whose image `providerConfig` has.
+/// A profile version whose image exists in `providerConfig`.
 #[derive(Debug)]
 pub struct CoreVersion<'a, 't> {
     pub image: &'a MachineImage<'t>,
@@ -432,7 +432,7 @@ impl<'t> CoreVersion<'_, 't> {
         }
     }
 
-    /// Reports that `providerConfig` does not have it.
+    /// Reports the version as missing from `providerConfig`.
     pub fn unmapped(&self, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
         faults.add(
             path,
@@ -441,7 +441,7 @@ impl<'t> CoreVersion<'_, 't> {
         );
     }
 
-    /// Each flavor must have an equal one among these.
+    /// Checks that each flavor has an equal provider flavor.
     pub fn flavors(
         &self,
         mapping: &ImageMapping<'_, 't>,
@@ -465,8 +465,8 @@ impl<'t> CoreVersion<'_, 't> {
         }
     }
 
-    /// The architectures of each flavor must be among these; `first_only`: the server looks at the
-    /// first alone.
+    /// Checks that each flavor's architectures are mapped. `first_only` models webhooks that check
+    /// only the first architecture.
     pub fn flavor_architectures(
         &self,
         mapping: &ImageMapping<'_, 't>,

@@ -1,6 +1,6 @@
-//! The merged `providerConfig` of a NamespacedCloudProfile
-//! (`docs/gardener/providers/README.md#merging`): the parent's images with the child's. The
-//! server's order is random; here the parent's comes first, then what the child adds.
+//! Merges a NamespacedCloudProfile's `providerConfig` into its parent's
+//! (`docs/gardener/providers/README.md#merging`). The webhook's output order is random; here,
+//! parent entries come first.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,21 +17,20 @@ use crate::gardener::provider::config::{
 };
 use crate::gardener::provider::part::ProviderConfigSection;
 
-/// The treatment of versions that both have.
+/// How versions present in both parent and child are merged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VersionMergeStrategy {
-    /// The child's replaces the parent's; of several entries of one version the last stays.
+    /// The child's entry replaces the parent's. The last duplicate wins.
     ByVersion,
-    /// The child's entries come after the parent's, and all stay.
+    /// The child's entries are appended to the parent's.
     Appended,
-    /// There is none: the extension has no webhook for NamespacedCloudProfiles, and the parent's
-    /// part stays as it is.
+    /// The parent's config is unchanged, because the extension has no NamespacedCloudProfile
+    /// webhook.
     Never,
 }
 
-/// Merges the images of a child into those of the parent, and adds its machine types that the
-/// parent's part does not name. Of several images or machine types of one name in one text the last
-/// stays. The parent's spans are marked as those of another text.
+/// Merges the child's images into the parent's and adds its new machine types. Within one manifest,
+/// the last duplicate image or machine type wins. The parent's spans are marked as external.
 #[must_use]
 pub fn merge_images<'t>(
     merge: VersionMergeStrategy,
@@ -62,13 +61,13 @@ pub fn merge_images<'t>(
             None => images.push(image),
         }
     }
-    let name = |of: &MachineType<'t>| *of.name;
+    let name = |machine_type: &MachineType<'t>| *machine_type.name;
     let mut machine_types = last_of_each(&parent.machine_types, name);
     let names: BTreeSet<&str> = machine_types.iter().map(name).collect_ordered();
     machine_types.extend(
         last_of_each(&child.machine_types, name)
             .into_iter()
-            .filter(|of| !names.contains(*of.name)),
+            .filter(|machine_type| !names.contains(*machine_type.name)),
     );
     ProviderImages {
         at: parent.at,
@@ -91,7 +90,7 @@ fn versions<'t>(
     last_of_each(&all, |version| *version.version)
 }
 
-/// The last of several with one name stands in the place of the first.
+/// Deduplicates by name, keeping the last entry at the position of the first.
 fn last_of_each<'t, T: Clone>(all: &[T], name: impl Fn(&T) -> &'t str) -> Vec<T> {
     let mut kept: Vec<T> = Vec::new();
     let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
@@ -105,19 +104,19 @@ fn last_of_each<'t, T: Clone>(all: &[T], name: impl Fn(&T) -> &'t str) -> Vec<T>
     kept
 }
 
-/// An entry of a version that merging loses.
+/// A version entry that the merge discards.
 #[derive(Clone, Copy, Debug)]
 pub struct LostEntry<'c, 't> {
-    /// Image and entry, by position in its text.
+    /// The (image, entry) indices in the source manifest.
     pub position: (usize, usize),
     pub image: &'c ProviderImage<'t>,
     pub version: &'c ProviderVersion<'t>,
-    /// The entry of that version which the merged part has; none where the whole image is lost.
+    /// The entry kept for this version, or `None` if the whole image is discarded.
     pub kept: Option<&'c ProviderVersion<'t>>,
 }
 
-/// The entries of one side that the merged part does not have, and nothing that says the same in
-/// their place. What the other side replaces is not among them.
+/// Returns the entries of one input that have no equivalent in the merged config, excluding those
+/// that the other input overrides.
 #[must_use]
 pub fn lost_entries<'c, 't>(
     provider: &Provider,
@@ -138,14 +137,14 @@ pub fn lost_entries<'c, 't>(
     let kept: BTreeMap<(&str, &str), &ProviderVersion<'t>> = entries()
         .map(|(image, version)| ((image, *version.version), version))
         .collect_ordered();
-    let of = provider
+    let schema_type = provider
         .config
         .and_then(|config| config.at(&["machineImages", "versions"]));
     let says = |version: &ProviderVersion<'t>| {
         Some(canonical::object_to_json(
             part.cursor.tree(),
             version.node?,
-            of?,
+            schema_type?,
             SerializationPurpose::Encode,
         ))
     };
@@ -169,7 +168,7 @@ pub fn lost_entries<'c, 't>(
     lost
 }
 
-/// The merged part as the webhook writes it.
+/// Renders the merged `providerConfig` as the webhook writes it.
 #[must_use]
 pub fn render(
     provider: &Provider,
@@ -177,12 +176,12 @@ pub fn render(
     parent: &ProviderConfigSection<'_>,
     child: &ProviderConfigSection<'_>,
 ) -> Option<Json> {
-    let of = provider.config?;
-    let version_type = of.at(&["machineImages", "versions"])?;
+    let schema_type = provider.config?;
+    let version_type = schema_type.at(&["machineImages", "versions"])?;
     let mut map = canonical::object_to_json(
         parent.cursor.tree(),
         parent.cursor.node()?,
-        of,
+        schema_type,
         SerializationPurpose::Encode,
     );
     let images = merged.images.iter().map(|image| {
@@ -219,10 +218,15 @@ fn version(
     provider: &Provider,
     version: &ProviderVersion<'_>,
     part: &ProviderConfigSection<'_>,
-    of: &'static Type,
+    schema_type: &'static Type,
 ) -> Json {
     let mut map = version.node.map_or_else(Map::new, |node| {
-        canonical::object_to_json(part.cursor.tree(), node, of, SerializationPurpose::Encode)
+        canonical::object_to_json(
+            part.cursor.tree(),
+            node,
+            schema_type,
+            SerializationPurpose::Encode,
+        )
     });
     if let Some(finish) = provider.finish_version {
         finish(version, &mut map);

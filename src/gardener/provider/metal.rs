@@ -1,5 +1,6 @@
-//! metal-stack: control planes and network isolation (`docs/gardener/providers/metal.md`). There
-//! are no images in `providerConfig`: they stand in the settings of the extension's controller.
+//! The metal-stack provider: control planes and network isolation
+//! (`docs/gardener/providers/metal.md`). Images are defined in the controller's configuration
+//! rather than in `providerConfig`.
 
 use std::collections::BTreeSet;
 
@@ -32,8 +33,8 @@ pub static PROVIDER: Provider = Provider {
     ..legacy_only::BASE
 };
 
-/// The webhook leaves `partitions` out of its paths, so that only the control plane of what it
-/// names is found in the text.
+/// Maps an error path to its control plane. The webhook omits `partitions` from its paths, so the
+/// remainder does not exist in the manifest.
 fn control_plane_in_text(path: &FieldPath) -> Vec<FieldPath> {
     let below = path.after(["spec", "providerConfig", "metalControlPlanes"]);
     let beyond = below.map_or(0, |below| below.len().saturating_sub(1));
@@ -43,7 +44,7 @@ fn control_plane_in_text(path: &FieldPath) -> Vec<FieldPath> {
     }
 }
 
-/// How many DNS servers there may be.
+/// The maximum number of DNS servers.
 const MOST_DNS_SERVERS: usize = 3;
 /// The classifications of firewall controller versions, sorted.
 const CLASSIFICATIONS: &[&str] = &["deprecated", "preview", "supported"];
@@ -74,7 +75,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
     });
 }
 
-/// Each control plane with its name and path.
+/// Visits each control plane with its name and path.
 fn control_planes<'t>(part: Cursor<'t>, mut each: impl FnMut(&'t str, Cursor<'t>, &Path<'_>)) {
     let path = PROVIDER_CONFIG.field("metalControlPlanes");
     for (name, plane) in part
@@ -86,8 +87,7 @@ fn control_planes<'t>(part: Cursor<'t>, mut each: impl FnMut(&'t str, Cursor<'t>
     }
 }
 
-/// Each partition with its name and the path of its network isolation, which leaves `partitions`
-/// out.
+/// Visits each partition with its name and its network isolation path, which omits `partitions`.
 fn partitions<'t>(
     plane: Cursor<'t>,
     path: &Path<'_>,
@@ -140,7 +140,7 @@ fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut W
     }
 }
 
-/// A list of texts that must not be empty. Each text must have a form.
+/// Checks that a string list is non-empty and that each element has the required format.
 fn texts<'t>(
     list: Cursor<'t>,
     name: &'static str,
@@ -288,7 +288,8 @@ fn mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t
     }
 }
 
-/// An isolated partition stays so, with the same DNS servers. A partition that goes is not checked.
+/// Checks that isolated partitions keep their isolation and DNS servers. Removed partitions are not
+/// checked.
 fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     control_planes(old, |plane, old, path| {
         let new = new.field("metalControlPlanes").field(plane);
@@ -337,8 +338,8 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut WebhookErr
     });
 }
 
-/// Images must be among those of the profile, also the ones that a pool keeps. A pool has neither
-/// volumes nor zones. Which images the extension sees of a NamespacedCloudProfile is not known.
+/// Checks that each pool's image is in the profile, even if unchanged, and that no pool has volumes
+/// or zones. It is unknown which images the extension sees for a NamespacedCloudProfile.
 fn judge_shoot<'t>(
     request: &shoots::ShootWebhookRequest<'_, 't>,
     faults: &mut shoots::ShootWebhookErrors<'t>,

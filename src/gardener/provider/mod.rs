@@ -1,6 +1,6 @@
-//! `providerConfig` of a profile: what each extension decodes, changes, refuses and looks up
-//! (`docs/gardener/providers/README.md`). One file a provider; what they share stands once in the
-//! other files. Pure functions and typed faults: nothing here reports.
+//! Models how provider extensions decode, mutate and validate `providerConfig` and look up images
+//! (`docs/gardener/providers/README.md`). Each provider has its own module, and the remaining
+//! modules contain shared logic. All functions are pure and return typed errors.
 
 pub mod azure;
 mod candidate;
@@ -61,62 +61,56 @@ use merge::VersionMergeStrategy;
 use part::{ProviderConfigSection, Undecodable, Webhook};
 use settings::ProviderSettings;
 
-/// Adds to the JSON of a version.
+/// Post-processes the JSON of a version.
 pub type FinishVersion = fn(&ProviderVersion<'_>, &mut Map<String, Json>);
-/// Adds to the JSON of a merged `providerConfig`: from what is merged, and the part of the child.
+/// Post-processes the JSON of a merged `providerConfig`, given the merged and the child's config.
 pub type FinishMerge = fn(&mut Map<String, Json>, &ProviderImages<'_>, &ProviderConfigSection<'_>);
 
-/// Whether machines of a type get accelerated networking with an artifact of a profile.
+/// Determines whether a machine type gets accelerated networking with a resolved image.
 pub type Accelerates =
     for<'t> fn(&CloudProfile<'t>, &ProviderImages<'t>, &MachineType<'t>, &Artifact<'t>) -> bool;
 
-/// A provider: what its extension's webhooks and controllers do with profiles.
+/// Describes how a provider extension's webhooks and controllers handle profiles.
 pub struct Provider {
     /// The value of `spec.type`.
     pub name: &'static str,
     pub title: &'static str,
     /// The `apiVersion` of its `providerConfig`.
     pub api_version: &'static str,
-    /// The type of its `providerConfig`; none without strict decoding.
+    /// The `providerConfig` schema, or `None` if it is not decoded strictly.
     pub config: Option<&'static Type>,
     pub others: &'static [(&'static str, &'static Type)],
-    /// Whether its validator decodes a part without `apiVersion` and `kind`.
+    /// Whether the validator accepts a `providerConfig` without `apiVersion` and `kind`.
     pub tolerates_missing_header: bool,
-    /// The names of the image fields by their use.
+    /// The provider's image field names.
     pub fields: ProviderFieldNames,
-    /// A further change of decoding; it sees the whole `providerConfig`.
+    /// A hook that runs after decoding, with access to the whole `providerConfig`.
     pub adjust: Option<for<'t> fn(&mut ProviderImages<'t>, Cursor<'t>)>,
-    /// The component that decodes its `providerConfig`, its strictness, and the component that
-    /// applies `validate`.
+    /// How `providerConfig` is decoded and which component runs `validate`.
     pub checks: ProviderChecks,
-    /// The checks of its validating webhook for a CloudProfile, or of the component that `checks`
-    /// names.
+    /// CloudProfile validation, performed by the component specified in `checks`.
     pub validate: for<'t> fn(&ImageMapping<'_, 't>, &mut WebhookErrors<'t>),
-    /// The checks of its validating webhook for a NamespacedCloudProfile; none without such a
-    /// webhook.
+    /// NamespacedCloudProfile validation, or `None` if there is no such webhook.
     pub validate_child:
         Option<for<'t> fn(&NamespacedProfileConfig<'_, 't>, &mut WebhookErrors<'t>)>,
-    /// The change that both webhooks make in the `providerConfig` of a child before they check it;
-    /// the flag says whether the parent has a vocabulary.
+    /// The conversion that both webhooks first apply to a child's `providerConfig`. The flag is
+    /// true if the parent defines capabilities.
     pub convert: Option<fn(&mut ProviderImages<'_>, bool)>,
     /// How a child's images are merged into the parent's.
     pub merge: VersionMergeStrategy,
-    /// The additions to a printed version of the merged `providerConfig`: decoding fills them in.
+    /// Adds decoding defaults when a merged version entry is rendered.
     pub finish_version: Option<FinishVersion>,
-    /// Further merging, for printing.
+    /// Merges additional fields during rendering.
     pub finish: Option<FinishMerge>,
-    /// How its mutating webhook derives the flavors of a version from the entries of the version;
-    /// none without such a webhook.
+    /// Derives a version's flavors from its entries, or `None` if there is no mutating webhook.
     pub derive: Option<derive::DeriveFlavors>,
-    /// The checks of its validating webhook for Shoots against their profile, beside pools without
-    /// an artifact; none where it checks nothing else.
+    /// Validates a Shoot against its profile, if the webhook checks more than the image lookup.
     pub shoots: Option<shoots::ShootWebhook>,
-    /// Whether machines of a type get accelerated networking with an artifact; none where there is
-    /// no such thing.
+    /// The accelerated networking check, if the provider has that feature.
     pub accelerates: Option<Accelerates>,
-    /// What its `providerConfig` says beside images.
+    /// Describes the `providerConfig` settings other than images.
     pub settings: ProviderSettings,
-    /// How its controllers look up artifacts.
+    /// How the controllers look up images.
     pub lookup: ArtifactLookup,
 }
 
@@ -127,10 +121,10 @@ impl fmt::Debug for Provider {
 }
 
 impl Provider {
-    /// Changes a profile with a vocabulary as the mutating webhook does, and no other.
+    /// Applies the mutating webhook. Legacy profiles are unchanged.
     ///
     /// # Errors
-    /// When it cannot decode `providerConfig`: then the request is refused.
+    /// Fails if `providerConfig` cannot be decoded, which rejects the request.
     pub fn mutate<'t>(
         &self,
         core: &mut CloudProfile<'t>,
@@ -149,11 +143,10 @@ impl Provider {
         Ok(())
     }
 
-    /// The faults that the validating webhook reports in a CloudProfile, in the form that the
-    /// server stores.
+    /// Runs the validating webhook on a defaulted and canonicalised CloudProfile.
     ///
     /// # Errors
-    /// When it cannot decode `providerConfig`: then nothing is compared.
+    /// Fails without further validation if `providerConfig` cannot be decoded.
     pub fn validate<'t>(
         &self,
         core: &CloudProfile<'t>,
@@ -166,7 +159,7 @@ impl Provider {
         }
     }
 
-    /// The faults that it would report if it could decode `providerConfig`.
+    /// Returns the validation errors, ignoring any decoding failure.
     #[must_use]
     pub fn faults<'t>(
         &self,
@@ -192,11 +185,11 @@ impl Provider {
         faults.into_found()
     }
 
-    /// The further faults that the validating webhook reports in an update of a CloudProfile, from
-    /// the `providerConfig`s alone. An old one that cannot be decoded counts as absent.
+    /// Runs the additional update checks on the old and new `providerConfig`. An undecodable old
+    /// config is treated as absent.
     ///
     /// # Errors
-    /// When it cannot decode `providerConfig`: then nothing is compared.
+    /// Fails without further validation if `providerConfig` cannot be decoded.
     pub fn validate_update<'t>(
         &self,
         old: Option<&ProviderConfigSection<'t>>,
@@ -208,7 +201,7 @@ impl Provider {
         }
     }
 
-    /// The faults that it would report in an update if it could decode `providerConfig`.
+    /// Returns the update validation errors, ignoring any decoding failure.
     #[must_use]
     pub fn update_faults<'t>(
         &self,
@@ -223,18 +216,18 @@ impl Provider {
         faults.into_found()
     }
 
-    /// The type of the field error that the server reports for a fault; none where no webhook
-    /// reports it as one.
+    /// Returns the field error type that the API server reports, or `None` if no webhook reports a
+    /// field error.
     #[must_use]
     pub fn error_type(&self, what: &WebhookErrorKind<'_>) -> Option<ErrorType> {
         (self.checks.judge == ValidatingComponent::Webhook).then(|| what.error())
     }
 
-    /// Changes a NamespacedCloudProfile whose parent has this vocabulary as the mutating webhook
-    /// does.
+    /// Applies the mutating webhook to a NamespacedCloudProfile, given the parent's capability
+    /// definitions.
     ///
     /// # Errors
-    /// When it cannot decode `providerConfig`: then the request is refused.
+    /// Fails if `providerConfig` cannot be decoded, which rejects the request.
     pub fn mutate_child<'t>(
         &self,
         core: &mut CloudProfile<'t>,
@@ -253,11 +246,10 @@ impl Provider {
         Ok(())
     }
 
-    /// The faults that the validating webhook reports in a NamespacedCloudProfile, in the format of
-    /// its parent.
+    /// Runs the validating webhook on a NamespacedCloudProfile in its parent's format.
     ///
     /// # Errors
-    /// When it cannot decode `providerConfig`: then nothing is compared.
+    /// Fails without further validation if `providerConfig` cannot be decoded.
     pub fn validate_child<'t>(
         &self,
         core: &CloudProfile<'t>,
@@ -274,7 +266,7 @@ impl Provider {
         }
     }
 
-    /// The faults that it would report if it could decode `providerConfig`.
+    /// Returns the validation errors, ignoring any decoding failure.
     #[must_use]
     pub fn child_faults<'t>(
         &self,
@@ -299,7 +291,8 @@ impl Provider {
         faults.into_found()
     }
 
-    /// The faults that it reports in a CloudProfile but not in a NamespacedCloudProfile.
+    /// Returns the errors that the webhook would report for a CloudProfile but misses in a
+    /// NamespacedCloudProfile.
     #[must_use]
     pub fn unchecked_in_child<'t>(
         &self,
@@ -317,14 +310,13 @@ impl Provider {
         faults.into_found()
     }
 
-    /// Whether its extension looks at NamespacedCloudProfiles at all.
+    /// Whether the extension handles NamespacedCloudProfiles.
     #[must_use]
     pub fn sees_children(&self) -> bool {
         self.merge != VersionMergeStrategy::Never
     }
 
-    /// `providerConfig` that a NamespacedCloudProfile has together with its parent, whose spans
-    /// are marked as those of another text.
+    /// Merges a child's `providerConfig` into its parent's, marking the parent's spans as external.
     #[must_use]
     pub fn merged<'t>(
         &self,
@@ -358,7 +350,7 @@ pub static ALL: &[&Provider] = &[
     &vsphere::PROVIDER,
 ];
 
-/// The provider of that name.
+/// Looks up a provider by name.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Provider> {
     ALL.iter().find(|provider| provider.name == name).copied()
@@ -367,7 +359,7 @@ pub fn find(name: &str) -> Option<&'static Provider> {
 static SPEC: Path<'static> = Path::new("spec");
 static PROVIDER_CONFIG: Path<'static> = SPEC.field("providerConfig");
 static IMAGES: Path<'static> = PROVIDER_CONFIG.field("machineImages");
-/// The images of the core part.
+/// The path `spec.machineImages`.
 static CORE_IMAGES: Path<'static> = SPEC.field("machineImages");
 
 // Names from earlier releases.

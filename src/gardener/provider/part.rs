@@ -1,6 +1,6 @@
-//! `providerConfig` of one object, decoded as the extension's webhooks decode it
-//! (`docs/gardener/providers/README.md#decoding`). It collects problems and reads the rest, and
-//! knows which webhook refuses what.
+//! Decodes a `providerConfig` as the extension's webhooks do
+//! (`docs/gardener/providers/README.md#decoding`). Decoding continues after errors and tracks which
+//! webhook would reject them.
 
 use std::sync::Arc;
 
@@ -23,34 +23,34 @@ pub struct ProviderConfigSection<'t> {
     pub cursor: Cursor<'t>,
     /// The `apiVersion` and `kind`.
     pub header: ConfigHeader<'t>,
-    /// The problems of decoding by the type that the header names; paths begin at the object.
+    /// Decoding errors for the type in the header, with paths relative to the object root.
     pub problems: Vec<ShapeProblem>,
     pub config: Arc<ProviderImages<'t>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Webhook {
-    /// The one that changes objects: it knows which type it expects, and needs no header.
+    /// The mutating webhook, which decodes into a known type and needs no header.
     Mutator,
-    /// The one that refuses them.
+    /// The validating webhook.
     Validator,
-    /// No webhook, but the controllers that look up artifacts. They expect the internal type: where
-    /// there is no `apiVersion`, none of the fields in a file is one of that.
+    /// The controllers that look up images. They decode into the internal type, so no field is
+    /// recognized unless `apiVersion` is set.
     Controller,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Undecodable {
-    /// `apiVersion` or `kind` is missing or names nothing that the provider knows here.
+    /// `apiVersion` or `kind` is missing or not recognized by the provider.
     Kind,
-    /// A value of a wrong type or syntax.
+    /// A value has the wrong type or invalid syntax.
     Value,
-    /// Fields that the type does not have, by path within the part.
+    /// Unknown fields, as paths relative to `providerConfig`.
     UnknownFields(Vec<String>),
 }
 
 impl<'t> ProviderConfigSection<'t> {
-    /// Reads the `providerConfig` of an object; none where it is absent or null.
+    /// Reads an object's `providerConfig`. Returns `None` if it is absent or null.
     #[must_use]
     pub fn read(
         tree: &'t Tree<'t>,
@@ -61,16 +61,21 @@ impl<'t> ProviderConfigSection<'t> {
         Self::at(Cursor::new(tree, text, object), provider)
     }
 
-    /// Reads the `providerConfig` of an object; none where it is absent or null.
+    /// Reads an object's `providerConfig`. Returns `None` if it is absent or null.
     #[must_use]
     pub fn at(object: Cursor<'t>, provider: &'static Provider) -> Option<Self> {
         let cursor = object.field("spec").field("providerConfig");
         let node = cursor.node().filter(|_| cursor.is_set())?;
         let header = ConfigHeader::read(cursor);
-        let of = header.named_type(provider);
+        let schema_type = header.named_type(provider);
         let at = Path::new("spec");
-        let mut problems = of.map_or_else(Vec::new, |of| {
-            shape::check_at(cursor.tree(), node, of, &at.field("providerConfig"))
+        let mut problems = schema_type.map_or_else(Vec::new, |schema_type| {
+            shape::check_at(
+                cursor.tree(),
+                node,
+                schema_type,
+                &at.field("providerConfig"),
+            )
         });
         if provider.checks.decoding == Decoding::Lenient {
             problems.retain(|problem| !matches!(problem.kind, ShapeKind::UnknownField { .. }));
@@ -88,7 +93,7 @@ impl<'t> ProviderConfigSection<'t> {
         })
     }
 
-    /// Why a webhook cannot decode it; none where it can.
+    /// Returns the decoding error that a webhook would report, if any.
     #[must_use]
     pub fn undecodable(&self, webhook: Webhook) -> Option<Undecodable> {
         if self.provider.checks.decoding == Decoding::Nobody {
@@ -110,8 +115,8 @@ impl<'t> ProviderConfigSection<'t> {
             return Some(Undecodable::Value);
         }
         let other = matches!(named, HeaderField::Other(_));
-        // The extension converts another kind before it reports unknown fields, unless the header
-        // decides.
+        // Unless the header determines the type, converting a different kind fails before unknown
+        // fields are reported.
         if other && (!by_header || self.problems.is_empty()) {
             return Some(Undecodable::Kind);
         }
@@ -140,20 +145,20 @@ impl<'t> ProviderConfigSection<'t> {
             .then(|| Undecodable::UnknownFields(self.problems.iter().map(own).collect()))
     }
 
-    /// Whether its header names something else than a `providerConfig` of this provider.
+    /// Whether the header specifies a type other than this provider's `CloudProfileConfig`.
     #[must_use]
     pub fn is_foreign(&self) -> bool {
         self.provider.checks.decoding != Decoding::Nobody
             && !matches!(self.header.names(self.provider), HeaderField::Config)
     }
 
-    /// The type that it is decoded as.
+    /// Returns the schema used for decoding.
     #[must_use]
     pub fn named_type(&self) -> Option<&'static Type> {
         self.header.named_type(self.provider)
     }
 
-    /// The bytes of the key.
+    /// Returns the span of the `providerConfig` key.
     #[must_use]
     pub fn span(&self) -> Span {
         self.cursor.at()

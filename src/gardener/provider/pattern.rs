@@ -1,11 +1,11 @@
-//! Whether a text is a regular expression of RE2, as far as brackets, repetitions and escapes show.
-//! In doubt it is one.
+//! A partial RE2 syntax check covering brackets, repetitions and escapes. Doubtful patterns are
+//! accepted.
 
-/// The fault of a pattern, if it has one.
+/// Returns the pattern's syntax error, if any.
 #[must_use]
 pub fn pattern_error(pattern: &str) -> Option<&'static str> {
     let mut open = 0_usize;
-    // Whether something stands here that can be repeated, and whether it is a repetition already.
+    // Whether the previous token can be repeated, and whether it is itself a repetition.
     let (mut operand, mut repeated) = (false, false);
     let mut rest = pattern.chars().peekable();
     while let Some(letter) = rest.next() {
@@ -15,7 +15,7 @@ pub fn pattern_error(pattern: &str) -> Option<&'static str> {
                 Some('1'..='9') => {
                     return Some("it refers back to a group, which RE2 does not know");
                 }
-                // A quotation that begins here is not a pattern.
+                // `\Q` starts literal text, so stop checking.
                 Some('Q') => return None,
                 Some(_) => (operand, repeated) = (true, false),
             },
@@ -23,7 +23,7 @@ pub fn pattern_error(pattern: &str) -> Option<&'static str> {
                 if rest.peek() == Some(&'^') {
                     rest.next();
                 }
-                // A bracket that stands first means itself.
+                // A bracket at the start of a character class is literal.
                 let mut first = true;
                 loop {
                     match rest.next() {
@@ -44,7 +44,7 @@ pub fn pattern_error(pattern: &str) -> Option<&'static str> {
                     rest.next();
                     match rest.peek() {
                         Some('=' | '!') => return Some("it looks ahead, which RE2 does not know"),
-                        // Flags and names.
+                        // Flags and named groups.
                         _ => {
                             while rest
                                 .next_if(|letter| !matches!(letter, ':' | '>' | ')'))

@@ -1,6 +1,5 @@
-//! The common part of the providers with artifacts per region: aws, openstack, alicloud and stackit
-//! (`docs/gardener/providers/README.md#namespacedcloudprofiles`). Not for those whose artifacts are
-//! the same everywhere.
+//! Logic shared by the providers with regional images: aws, openstack, alicloud and stackit
+//! (`docs/gardener/providers/README.md#namespacedcloudprofiles`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,24 +21,23 @@ use crate::gardener::provider::mapping::{
 };
 use crate::gardener::provider::{IMAGES, derive};
 
-/// The differences between these providers.
+/// Provider-specific options for regional image validation.
 #[derive(Debug)]
 pub struct RegionalProvider {
-    /// The field of a region mapping that names the artifact.
+    /// The image reference field of a region mapping.
     pub reference: &'static str,
     /// Whether a version or flavor must have regions.
     pub needs_regions: bool,
-    /// The field that is reported at a version with both formats; none for the version itself.
+    /// The field to report when a version mixes both formats, or `None` to report the version.
     pub both_formats_at: Option<&'static str>,
-    /// Whether of a flavor's architectures only the first must be among those of an old-format
-    /// version.
+    /// Whether only a flavor's first architecture is checked against a legacy entry.
     pub first_architecture_only: bool,
-    /// Whether children of a parent without a vocabulary are compared by architecture.
+    /// Whether architectures are checked for children of a legacy parent.
     pub compares_legacy_children: bool,
 }
 
 impl RegionalProvider {
-    /// The structure of one version of `providerConfig`.
+    /// Validates the structure of a `providerConfig` version entry.
     pub fn structure<'t>(
         &self,
         mapping: &ImageMapping<'_, 't>,
@@ -99,7 +97,7 @@ impl RegionalProvider {
         &self,
         regions: &Spanned<Vec<RegionMapping<'t>>>,
         architecture: InRegion,
-        of: ImageVersionName<'t>,
+        version_id: ImageVersionName<'t>,
         path: &Path<'_>,
         faults: &mut WebhookErrors<'t>,
     ) {
@@ -107,13 +105,20 @@ impl RegionalProvider {
             faults.add(
                 path,
                 regions.span,
-                WebhookErrorKind::Missing(MissingProviderField::Regions(of)),
+                WebhookErrorKind::Missing(MissingProviderField::Regions(version_id)),
             );
         }
-        mapping::validate_regions(regions, self.reference, architecture, of, path, faults);
+        mapping::validate_regions(
+            regions,
+            self.reference,
+            architecture,
+            version_id,
+            path,
+            faults,
+        );
     }
 
-    /// One version of a profile with a vocabulary against `providerConfig`.
+    /// Checks that a version of a profile with capabilities is mapped in `providerConfig`.
     pub fn compare<'t>(
         &self,
         mapping: &ImageMapping<'_, 't>,
@@ -167,8 +172,8 @@ impl RegionalProvider {
         child.entries(faults, |_, _, _| {});
     }
 
-    /// An entry in the legacy format under a parent with a vocabulary: architectures both ways,
-    /// regions do not matter.
+    /// Reports missing and excess architectures in a legacy entry when the parent defines
+    /// capabilities. Regions are ignored.
     fn architectures<'t>(
         &self,
         child: &NamespacedProfileConfig<'_, 't>,
@@ -176,7 +181,7 @@ impl RegionalProvider {
         entry: &ProviderVersion<'t>,
         faults: &mut WebhookErrors<'t>,
     ) {
-        let of = version.core.of();
+        let version_id = version.core.of();
         let core = child.mapping.core_flavors(version.core.version);
         let named = |flavor: &ListedFlavor<'t>| {
             let mut architectures = child.mapping.architectures(&flavor.capabilities);
@@ -193,7 +198,12 @@ impl RegionalProvider {
                 .iter()
                 .any(|(architectures, _)| architectures.contains(&architecture))
             {
-                child.excess_architecture(of, Spanned::new(architecture, region.at), None, faults);
+                child.excess_architecture(
+                    version_id,
+                    Spanned::new(architecture, region.at),
+                    None,
+                    faults,
+                );
             }
         }
         for (architectures, flavor) in named {
@@ -201,13 +211,13 @@ impl RegionalProvider {
                 .iter()
                 .any(|architecture| !has_legacy_artifact(entry, architecture))
             {
-                child.missing_flavor(of, flavor, faults);
+                child.missing_flavor(version_id, flavor, faults);
             }
         }
     }
 }
 
-/// Whether some region has an artifact of the legacy format for an architecture.
+/// Whether any legacy region mapping has the given architecture.
 #[must_use]
 pub fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &str) -> bool {
     entry
@@ -216,7 +226,7 @@ pub fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &str) -> b
         .any(|region| region.architecture() == architecture)
 }
 
-/// The flavors that an entry gives to the core part; none where it has neither format.
+/// Derives flavors for `spec.machineImages`, or returns `None` if the entry uses neither format.
 #[must_use]
 pub fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<CoreFlavor<'t>>> {
     if !entry.flavors.is_empty() {
@@ -227,7 +237,7 @@ pub fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<CoreFlavor<
         .then(|| derive::one_an_architecture(entry.regions.iter().map(architecture)))
 }
 
-/// The last of several entries of a version that has a format decides.
+/// Derives flavors from the last entry that uses either format.
 #[must_use]
 pub fn last_derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     entries.iter().rev().find_map(|entry| derive_flavors(entry))
@@ -248,17 +258,17 @@ pub fn candidates<'a, 't>(
     }
 }
 
-/// The comparison of flavors under a parent with a vocabulary: every flavor must be there, in every
-/// region that another one has.
+/// Checks that every flavor is mapped in all regions that any flavor covers. Applies when the
+/// parent defines capabilities.
 fn flavors_by_region<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     version: &ChildVersion<'_, 't>,
     entry: &ProviderVersion<'t>,
     faults: &mut WebhookErrors<'t>,
 ) {
-    let of = version.core.of();
+    let version_id = version.core.of();
     let core = child.mapping.core_flavors(version.core.version);
-    child.excess_flavors(of, &core, &entry.flavors, faults);
+    child.excess_flavors(version_id, &core, &entry.flavors, faults);
     let mut rows: BTreeMap<CapabilityRow<'t>, BTreeSet<&'t str>> = BTreeMap::new();
     for flavor in entry.flavors.iter() {
         rows.entry(child.mapping.row(flavor))
@@ -268,18 +278,25 @@ fn flavors_by_region<'t>(
     let regions: BTreeSet<&'t str> = rows.values().flatten().copied().collect_ordered();
     for flavor in &core {
         match rows.get(&flavor.row) {
-            None => child.missing_flavor(of, flavor, faults),
+            None => child.missing_flavor(version_id, flavor, faults),
             Some(has) => {
-                missing_regions(of, flavor.span, &flavor.capabilities, &regions, has, faults);
+                missing_regions(
+                    version_id,
+                    flavor.span,
+                    &flavor.capabilities,
+                    &regions,
+                    has,
+                    faults,
+                );
             }
         }
     }
 }
 
-/// The regions of all that one lacks: what is missing may be as much as flavors times regions, so
-/// only the first ones are named.
+/// Reports a flavor's unmapped regions. The list is truncated, because the total could grow as
+/// flavors times regions.
 fn missing_regions<'t>(
-    of: ImageVersionName<'t>,
+    version_id: ImageVersionName<'t>,
     at: Span,
     flavor: &Capabilities<'t>,
     all: &BTreeSet<&'t str>,
@@ -293,7 +310,7 @@ fn missing_regions<'t>(
             &IMAGES,
             at,
             WebhookErrorKind::UnmappedRegion {
-                of,
+                of: version_id,
                 regions,
                 flavor: flavor.clone(),
             },
@@ -301,13 +318,13 @@ fn missing_regions<'t>(
     }
 }
 
-/// The comparison of architectures under a parent without a vocabulary.
+/// Compares architectures when the parent is a legacy profile.
 fn legacy_architectures<'t>(
     version: &ChildVersion<'_, 't>,
     entry: &ProviderVersion<'t>,
     faults: &mut WebhookErrors<'t>,
 ) {
-    let of = version.core.of();
+    let version_id = version.core.of();
     let listed = &version.core.version.architectures;
     let regions: BTreeSet<&'t str> = entry
         .regions
@@ -323,7 +340,7 @@ fn legacy_architectures<'t>(
                 &IMAGES,
                 region.at,
                 WebhookErrorKind::ExcessArchitecture {
-                    of,
+                    of: version_id,
                     architecture,
                     region: Some(*region.name),
                 },
@@ -337,14 +354,14 @@ fn legacy_architectures<'t>(
                 &IMAGES,
                 architecture.span,
                 WebhookErrorKind::UnmappedArchitecture {
-                    of,
+                    of: version_id,
                     architecture: architecture.value,
                 },
             );
         }
         let has = has.get(architecture.value).unwrap_or(&nowhere);
         missing_regions(
-            of,
+            version_id,
             architecture.span,
             &vec![architecture_only(*architecture)],
             &regions,

@@ -1,4 +1,4 @@
-//! The settings of a `providerConfig` beside images that rules ask about.
+//! Describes the non-image `providerConfig` settings that lint rules inspect.
 
 use crate::base::finding::Severity;
 use crate::base::model::path::FieldPath;
@@ -7,10 +7,10 @@ use crate::base::model::path::FieldPath;
 pub struct ProviderSettings {
     /// The lists with an entry for each region.
     pub of_regions: &'static [OfRegions],
-    /// The path of a list of objects whose `name` may be a pattern, below `providerConfig`.
+    /// The path, relative to `providerConfig`, of a list whose `name` fields may be patterns.
     pub patterns: Option<&'static [&'static str]>,
-    /// The fields of the text that a path of the webhook stands for, where the webhook spells them
-    /// in its own way; none where it does not.
+    /// Maps a webhook error path to the actual manifest fields. Returns an empty list if the path
+    /// is already correct.
     pub in_text: fn(&FieldPath) -> Vec<FieldPath>,
 }
 
@@ -18,15 +18,15 @@ pub struct ProviderSettings {
 #[derive(Debug)]
 pub struct OfRegions {
     pub name: &'static str,
-    /// A field that holds for all regions that the list leaves out.
+    /// The fallback field for unlisted regions.
     pub otherwise: Option<&'static str>,
-    /// The consequence for Shoots in a region that the list leaves out.
+    /// The consequence for Shoots in an unlisted region.
     pub lack: &'static str,
     pub severity: Severity,
 }
 
 impl ProviderSettings {
-    /// Nothing of this.
+    /// The value for providers without such settings.
     pub const NONE: Self = Self {
         of_regions: &[],
         patterns: None,

@@ -1,4 +1,4 @@
-//! The refusals of webhooks for Shoots by their profile, beside artifacts
+//! Types for the provider checks of a Shoot against its profile, other than the image lookup
 //! (`docs/gardener/providers/openstack.md#shoots` and `docs/gardener/providers/metal.md#shoots`).
 
 use crate::base::finding::ErrorType;
@@ -8,27 +8,27 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::source::Span;
 
-/// Judges a Shoot that has workers.
+/// Validates a Shoot that has workers.
 pub type ShootWebhook = for<'t> fn(&ShootWebhookRequest<'_, 't>, &mut ShootWebhookErrors<'t>);
 
-/// The question to such a webhook.
+/// The input to a provider's Shoot webhook.
 #[derive(Clone, Copy, Debug)]
 pub struct ShootWebhookRequest<'r, 't> {
     /// The Shoot after defaulting.
     pub shoot: &'r Shoot<'t>,
-    /// The stored one after its own.
+    /// The stored Shoot after defaulting, if this is an update.
     pub old: Option<&'r Shoot<'t>>,
     /// The profile that the Shoot uses.
     pub profile: &'r CloudProfile<'t>,
-    /// Whether that is a NamespacedCloudProfile, merged into its parent.
+    /// Whether the profile is a NamespacedCloudProfile merged into its parent.
     pub is_merged: bool,
-    /// `providerConfig` of the CloudProfile, where it can be read.
+    /// The CloudProfile's `providerConfig`, if it is readable.
     pub part: Option<Cursor<'t>>,
 }
 
 impl<'r, 't> ShootWebhookRequest<'r, 't> {
-    /// Each pool with its position and path, and the stored pool of its name: of several the first,
-    /// as on the server.
+    /// Visits each pool with its index, its path and the stored pool of the same name. The first
+    /// duplicate is used, as in the API server.
     pub(super) fn pools(
         self,
         mut each: impl FnMut(usize, &'r Worker<'t>, &Path<'_>, Option<&'r Worker<'t>>),
@@ -44,40 +44,40 @@ impl<'r, 't> ShootWebhookRequest<'r, 't> {
 
 pub(super) static PROVIDER: Path<'static> = Path::new("spec").field("provider");
 
-/// A refusal: its place, its value and its reason.
+/// A Shoot validation error from a provider webhook.
 #[derive(Clone, Debug)]
 pub struct ShootWebhookError<'t> {
     /// The path in the Shoot.
     pub field: FieldPath,
-    /// The bytes in the Shoot.
+    /// The span in the Shoot manifest.
     pub span: Span,
-    /// The error of the field, where it is known which one the webhook reports.
+    /// The field error type that the webhook reports, if known.
     pub error: Option<ErrorType>,
     pub value: &'t str,
-    /// The worker pool, by position.
+    /// The worker pool index.
     pub worker: Option<usize>,
     pub what: ShootWebhookErrorKind<'t>,
 }
 
-/// Why a webhook refuses something.
+/// Why a webhook rejects a Shoot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ShootWebhookErrorKind<'t> {
-    /// `providerConfig` allows something else than the Shoot names.
+    /// The Shoot uses a value that `providerConfig` does not allow.
     NotAllowed {
         what: &'static str,
-        /// The values that the webhook allows, where that is a list of plain names.
+        /// The allowed values, if they are literal names.
         allowed: Vec<&'t str>,
-        /// Whether it is the region of the Shoot that matters.
+        /// Whether the restriction is specific to the Shoot's region.
         in_region: bool,
         at: Span,
     },
-    /// A server group names no policy.
+    /// A server group has no policy.
     NoPolicy { allowed: Vec<&'t str>, at: Span },
-    /// A pool keeps an image version that the profile does not have any more.
+    /// A pool still uses an image version that was removed from the profile.
     LostImage { image: &'t str },
     /// A setting of a pool that the extension does not support.
     Unsupported(&'static str),
-    /// A server group policy that keeps machines close together, of a pool in several zones.
+    /// A pool with several zones uses the affinity server group policy.
     SeveralZones(usize),
 }
 
@@ -87,7 +87,7 @@ pub struct ShootWebhookErrors<'t> {
 }
 
 impl<'t> ShootWebhookErrors<'t> {
-    /// An error of a field.
+    /// Records a field error.
     pub(super) fn error(
         &mut self,
         error: ErrorType,
@@ -107,7 +107,7 @@ impl<'t> ShootWebhookErrors<'t> {
         });
     }
 
-    /// A refusal whose words in the webhook are unknown.
+    /// Records a rejection for which the webhook's exact error is unknown.
     pub(super) fn refuse(
         &mut self,
         worker: Option<usize>,

@@ -1,6 +1,6 @@
-//! stackit: images, their comparison and look-up as in openstack, with fewer rules beside them
-//! (`docs/gardener/providers/stackit.md`). This is a release that knows flavors; those before it
-//! refuse `capabilityFlavors` as an unknown field.
+//! The stackit provider, which handles images like openstack but has fewer other checks
+//! (`docs/gardener/providers/stackit.md`). This models a release with flavor support; earlier
+//! releases reject `capabilityFlavors` as an unknown field.
 
 use serde_json::{Map, Value as Json};
 
@@ -62,7 +62,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
     openstack::validate_images(mapping, faults);
 }
 
-/// Workers of the region with the old name get the images of the new one.
+/// Maps the legacy region name to the current one for image lookups.
 fn known_as(region: &str) -> &str {
     if region == "RegionOne" {
         "eu01"

@@ -1,20 +1,20 @@
-//! Texts that must have a form: addresses, networks, URLs and hosts, with Go's leniency. When in
-//! doubt a text has it.
+//! Format checks for IP addresses, networks, URLs and hosts. They are as lenient as Go's parsers
+//! and accept doubtful cases.
 
 use std::net::IpAddr;
 
-/// The form of a text as a URL.
+/// The result of parsing a string as a URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ParsedUrl {
     Broken,
-    /// One with the scheme http or https.
+    /// An HTTP or HTTPS URL.
     Http,
-    /// One with another scheme, or without.
+    /// A URL with a different scheme or no scheme.
     Other,
 }
 
-/// Whether a text is an ASCII name but for case, as Unicode folds it: `ſ` is an `s`, and the sign
-/// of the kelvin a `k`.
+/// Compares `text` with an ASCII name using Unicode case folding, in which `ſ` matches `s` and the
+/// Kelvin sign matches `k`.
 pub fn same_in_any_case(text: &str, name: &str) -> bool {
     let folded = text.chars().map(|letter| match letter {
         'ſ' => 's',
@@ -24,7 +24,7 @@ pub fn same_in_any_case(text: &str, name: &str) -> bool {
     folded.eq(name.chars().map(|letter| letter.to_ascii_lowercase()))
 }
 
-/// Whether it is an IP address; IPv6 maybe with a zone.
+/// Whether `text` is an IP address. IPv6 addresses may include a zone.
 pub fn is_ip(text: &str) -> bool {
     let (address, zone) = text.split_once('%').unwrap_or((text, "zone"));
     match address.parse() {
@@ -34,7 +34,7 @@ pub fn is_ip(text: &str) -> bool {
     }
 }
 
-/// Whether it is a network in CIDR form.
+/// Whether `text` is a network in CIDR notation.
 pub fn is_cidr(text: &str) -> bool {
     let Some((address, bits)) = text.split_once('/') else {
         return false;
@@ -48,7 +48,7 @@ pub fn is_cidr(text: &str) -> bool {
         && bits.parse::<u8>().is_ok_and(|bits| bits <= most)
 }
 
-/// Reads a text as a URL.
+/// Parses a string as a URL.
 pub fn parse_url(text: &str) -> ParsedUrl {
     if text.bytes().any(|byte| byte.is_ascii_control()) || !escapes(text) {
         return ParsedUrl::Broken;
@@ -81,7 +81,7 @@ pub fn parse_url(text: &str) -> ParsedUrl {
     }
 }
 
-/// Whether it is a host, maybe with a port, and nothing else.
+/// Whether `text` consists only of a host and an optional port.
 pub fn is_host(text: &str) -> bool {
     !text.is_empty()
         && !text.contains(['/', '?', '#', '@'])
@@ -89,7 +89,7 @@ pub fn is_host(text: &str) -> bool {
         && authority(text)
 }
 
-/// Whether it is `[a-z0-9]([-a-z0-9]*[a-z0-9])?`.
+/// Whether `text` matches `[a-z0-9]([-a-z0-9]*[a-z0-9])?`.
 pub fn is_name_prefix(text: &str) -> bool {
     let inner = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
     let bytes = text.as_bytes();
@@ -98,7 +98,7 @@ pub fn is_name_prefix(text: &str) -> bool {
         && bytes.iter().all(|byte| inner(*byte) || *byte == b'-')
 }
 
-/// The text before the first colon, if it can be a scheme; else empty.
+/// Returns the part before the first colon if it is a valid scheme, otherwise an empty string.
 fn scheme(text: &str) -> Option<&str> {
     let (scheme, _) = text.split_once(':')?;
     let letter = scheme
@@ -111,14 +111,14 @@ fn scheme(text: &str) -> Option<&str> {
     (letter && all).then_some(scheme)
 }
 
-/// Whether every `%` stands before two hexadecimal digits.
+/// Whether every `%` is followed by two hexadecimal digits.
 fn escapes(text: &str) -> bool {
     text.split('%')
         .skip(1)
         .all(|rest| rest.len() >= 2 && rest.bytes().take(2).all(|byte| byte.is_ascii_hexdigit()))
 }
 
-/// Whether it is a host with a port, maybe after a user.
+/// Whether `text` is a valid URL authority (user information, host and port).
 fn authority(text: &str) -> bool {
     let host = text.rsplit('@').next().unwrap_or_default();
     let (name, port) = match (host.strip_prefix('['), host.rfind(':')) {

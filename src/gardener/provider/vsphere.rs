@@ -1,6 +1,6 @@
-//! vsphere: the path of a VM template, for all regions or for one
-//! (`docs/gardener/providers/vsphere.md`). There is no webhook: controllers fail on a profile that
-//! breaks these rules, whenever they read it. Paths are printed from `providerConfig`.
+//! The vsphere provider, with global or regional VM template paths
+//! (`docs/gardener/providers/vsphere.md`). There is no webhook, so an invalid profile fails when
+//! the controllers read it. Error paths are relative to `providerConfig`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +31,7 @@ pub static PROVIDER: Provider = Provider {
     config: Some(&schema::VSPHERE_CLOUDPROFILECONFIG),
     fields: FIELDS,
     adjust: Some(of_regions),
-    // Not all fields are known here, so none is unknown.
+    // The schema is incomplete, so unknown fields are not reported.
     checks: ProviderChecks {
         judge: ValidatingComponent::Controller,
         decoding: Decoding::Lenient,
@@ -62,7 +62,7 @@ const OF_REGION: [&str; 7] = [
     "edgeCluster",
 ];
 
-/// The lists of regions, as mappings of a region.
+/// Converts the per-region image lists to region mappings.
 fn of_regions<'t>(config: &mut ProviderImages<'t>, part: Cursor<'t>) {
     let in_region = |region: Cursor<'t>| {
         let name = region.field("name").string();
@@ -177,14 +177,14 @@ fn settings<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     required(part, "defaultClassStoragePolicyName", &Path::ROOT, faults);
 }
 
-/// A text that must be there.
+/// Checks that a required string field is set.
 fn required<'t>(
-    of: Cursor<'t>,
+    parent: Cursor<'t>,
     field: &'static str,
     path: &Path<'_>,
     faults: &mut WebhookErrors<'t>,
 ) {
-    let text = of.field(field).string();
+    let text = parent.field(field).string();
     if text.is_empty() {
         faults.add(
             &path.field(field),
@@ -242,7 +242,8 @@ fn region<'t>(
     for field in OF_REGION {
         required(region, field, path, faults);
     }
-    let [own, global] = [region, part].map(|of| of.field("dnsServers").list(|server| server));
+    let [own, global] =
+        [region, part].map(|parent| parent.field("dnsServers").list(|server| server));
     if own.is_empty() && global.is_empty() {
         faults.add(
             &path.field("dnsServers"),
@@ -250,7 +251,7 @@ fn region<'t>(
             WebhookErrorKind::Missing(MissingProviderField::Value("dnsServers")),
         );
     }
-    // Once for each region, so not at all without regions.
+    // The extension runs this check per region, so it is skipped if there are no regions.
     for (index, code) in part
         .field("dhcpOptions")
         .list(|option| option.field("code").integer())
@@ -283,7 +284,7 @@ fn region<'t>(
 /// Checks that a zone sets each field, unless its region does.
 fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     required(zone, "name", path, faults);
-    let says = |of: Cursor<'t>, field: &&str| !of.field(field).string().is_empty();
+    let says = |parent: Cursor<'t>, field: &&str| !parent.field(field).string().is_empty();
     if !says(region, &"datacenter") {
         required(zone, "datacenter", path, faults);
     }

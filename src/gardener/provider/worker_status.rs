@@ -1,5 +1,5 @@
-//! The status of workers, which every extension of Gardener itself knows as a kind beside its
-//! `providerConfig`. A profile with its header is judged by its fields
+//! Schemas for `WorkerStatus`, which every Gardener-maintained extension also registers. A
+//! `providerConfig` that declares this kind is decoded against these fields
 //! (`docs/gardener/providers/README.md#decoding`).
 
 use crate::base::model::schema::{Field, Omit, Shape, Type};
@@ -26,10 +26,10 @@ const CAPABILITIES: Field = Field {
     omit: Omit::Empty,
 };
 
-const fn images(of: &'static Shape) -> Field {
+const fn images(element: &'static Shape) -> Field {
     Field {
         name: "machineImages",
-        shape: Shape::List(of),
+        shape: Shape::List(element),
         omit: Omit::Empty,
     }
 }

@@ -1,4 +1,4 @@
-//! What a look-up finds, and why it finds nothing.
+//! Image lookup results and errors.
 
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::Spanned;
@@ -7,43 +7,43 @@ use crate::gardener::provider::Provider;
 
 #[derive(Clone, Debug)]
 pub struct Artifact<'t> {
-    /// The fields that name it.
+    /// The reference fields and their values.
     pub fields: Vec<(&'static str, Spanned<&'t str>)>,
-    /// `skipMarketplaceAgreement` of azure.
+    /// Azure's `skipMarketplaceAgreement`.
     pub skip_marketplace_agreement: Option<bool>,
     /// The capabilities of the flavor, as written.
     pub capabilities: Capabilities<'t>,
-    /// The position in `capabilityFlavors`; none in the legacy format.
+    /// The index in `capabilityFlavors`, or `None` in the legacy format.
     pub flavor: Option<usize>,
     pub at: Span,
 }
 
-/// Why a worker gets none.
+/// Why an image lookup fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoArtifact {
     /// The profile has no such machine type.
     UnknownMachineType,
-    /// `providerConfig` has nothing for the image, version or region.
+    /// `providerConfig` has no entry for the image, version or region.
     Absent(AbsentEntry),
-    /// No flavor fits the machine type. None at all where the version that decides has nothing in
-    /// the region; `Catalog::absent` says where it has something.
+    /// No flavor is compatible with the machine type. The list is empty if the effective version
+    /// entry has no mapping for the region; `Catalog::absent` gives the details.
     Incompatible {
-        /// The flavors, with the capabilities in which each fails.
+        /// Each flavor's span and conflicting capabilities.
         flavors: Vec<(Span, Vec<String>)>,
     },
-    /// Selection cannot choose between these flavors.
+    /// These flavors are tied.
     Ambiguous(Vec<Span>),
-    /// The chosen flavor does not say its architecture.
+    /// The selected flavor specifies no architecture.
     NoArchitecture(Span),
-    /// The chosen artifact has no name.
+    /// The selected image reference is empty.
     Nameless(Span),
-    /// It is not in `providerConfig`, but maybe elsewhere: in the settings of the extension, or in
-    /// the cloud itself.
+    /// The image is not in `providerConfig`, but may exist in the extension's configuration or in
+    /// the cloud.
     Elsewhere,
 }
 
 impl NoArtifact {
-    /// Every word that [`NoArtifact::code`] can return.
+    /// All values that [`NoArtifact::code`] can return.
     pub const CODES: [&str; 9] = [
         "unknownMachineType",
         "noImage",
@@ -56,7 +56,7 @@ impl NoArtifact {
         "elsewhere",
     ];
 
-    /// A stable word for it.
+    /// Returns a stable identifier for the error.
     #[must_use]
     pub fn code(&self) -> &'static str {
         match self {
@@ -72,7 +72,7 @@ impl NoArtifact {
         }
     }
 
-    /// The place of the unfit entry in `providerConfig`; none where it has no entry.
+    /// Returns the span of the offending `providerConfig` entry, if there is one.
     #[must_use]
     pub fn place(&self) -> Option<Span> {
         match self {
@@ -84,11 +84,11 @@ impl NoArtifact {
     }
 }
 
-/// Why a worker pool gets no artifact, and what that means.
+/// A failed image lookup for a worker pool, and its effect on admission.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MissingArtifact {
     pub why: NoArtifact,
-    /// The provider whose extension refuses such Shoots by a webhook.
+    /// The provider whose webhook rejects the Shoot, if any.
     pub webhook: Option<&'static str>,
 }
 
@@ -99,7 +99,7 @@ impl MissingArtifact {
         Self { why, webhook }
     }
 
-    /// Whether there certainly is none.
+    /// Whether the image is definitely unavailable.
     #[must_use]
     pub fn is_certain(&self) -> bool {
         self.why != NoArtifact::Elsewhere
@@ -111,16 +111,15 @@ impl MissingArtifact {
 pub enum AbsentEntry {
     Image,
     Version,
-    /// An artifact of the version for the region.
+    /// The version has no mapping for the region.
     Region {
-        /// Whether other regions have one.
+        /// Whether the version is mapped in other regions.
         elsewhere: bool,
     },
 }
 
 impl NoArtifact {
-    /// Whether two reasons are the same, wherever the flavors stand: in the legacy format each region
-    /// has its own.
+    /// Compares two errors, ignoring flavor spans, which differ per region in the legacy format.
     fn says_the_same(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Incompatible { flavors: a }, Self::Incompatible { flavors: b }) => a
@@ -136,7 +135,7 @@ impl NoArtifact {
 }
 
 impl<'t> Artifact<'t> {
-    /// The fields that name it, with what they say.
+    /// Iterates over the reference fields and their values.
     pub fn names(&self) -> impl Iterator<Item = (&'static str, &'t str)> + '_ {
         self.fields
             .iter()
@@ -144,7 +143,7 @@ impl<'t> Artifact<'t> {
     }
 }
 
-/// Whether two answers say the same.
+/// Whether two lookup results are equivalent.
 pub(super) fn same_result(
     a: &Result<Artifact<'_>, NoArtifact>,
     b: &Result<Artifact<'_>, NoArtifact>,

@@ -1,6 +1,6 @@
-//! The artifact that a worker gets: which provider flavor is chosen for a machine type in a region
-//! (`docs/gardener/providers/README.md#worker-image-lookup`). Selection itself is that of the core
-//! part.
+//! Resolves a worker's image reference from its machine type and region
+//! (`docs/gardener/providers/README.md#worker-image-lookup`). Provider flavors are selected by the
+//! same algorithm as those in `spec.machineImages`.
 
 mod artifact;
 mod offers;
@@ -27,27 +27,26 @@ pub use strategy::{
     LookupStrategy,
 };
 
-/// `providerConfig` of a profile, prepared for look-ups.
+/// A `providerConfig` indexed for image lookups.
 #[derive(Debug)]
 pub struct Catalog<'a, 't> {
     provider: &'static Provider,
     core: &'a CloudProfile<'t>,
     vocabulary: Vocabulary<'t>,
-    /// Whether the profile has no vocabulary of its own.
+    /// Whether the profile defines no capabilities.
     legacy: bool,
     layout: BitLayout<'t>,
-    /// By image name, for each image of that name, in the order of the text: the entries of each
-    /// version.
+    /// Entries by image name, then by occurrence of that image in source order, then by version.
     images: BTreeMap<&'t str, Vec<BTreeMap<&'t str, Vec<&'a ProviderVersion<'t>>>>>,
     machine_types: BTreeMap<&'t str, &'a MachineType<'t>>,
-    /// The demand of the worker pool, where it is known.
+    /// The worker pool's requirements, if known.
     demand: Option<WorkerRequirements>,
-    /// Whether a bastion asks, and not a worker pool.
+    /// Whether the lookup is for a bastion rather than a worker pool.
     is_for_bastion: bool,
 }
 
 impl<'a, 't> Catalog<'a, 't> {
-    /// Prepares a profile, in the form that the server stores, and its `providerConfig`.
+    /// Indexes a defaulted and canonicalised profile and its `providerConfig`.
     #[must_use]
     pub fn new(
         provider: &'static Provider,
@@ -63,7 +62,7 @@ impl<'a, 't> Catalog<'a, 't> {
         };
         let mut images: BTreeMap<&str, Vec<BTreeMap<&str, Vec<&ProviderVersion<'t>>>>> =
             BTreeMap::new();
-        // The entries of a region's own list come first.
+        // Region-specific image lists take precedence.
         for image in config.of_regions.iter().chain(config.images.iter()) {
             let mut versions: BTreeMap<&str, Vec<&ProviderVersion<'t>>> = BTreeMap::new();
             for version in image.versions.iter() {
@@ -96,7 +95,8 @@ impl<'a, 't> Catalog<'a, 't> {
         self.core
     }
 
-    /// The vocabulary that look-ups go by: the provider's own where the profile has none.
+    /// Returns the profile's capability definitions, or the provider's defaults for a legacy
+    /// profile.
     #[must_use]
     pub fn vocabulary(&self) -> &Vocabulary<'t> {
         &self.vocabulary
@@ -112,11 +112,10 @@ impl<'a, 't> Catalog<'a, 't> {
         self.provider
     }
 
-    /// The artifact of an image version for a machine type, by name, in a region, and the
-    /// architecture of the worker pool.
+    /// Resolves an image version for a machine type name, region and worker pool architecture.
     ///
     /// # Errors
-    /// Why there is none.
+    /// Fails if no image reference can be resolved.
     pub fn find(
         &self,
         image: &str,
@@ -134,11 +133,11 @@ impl<'a, 't> Catalog<'a, 't> {
         )
     }
 
-    /// The same for a worker pool; where the vocabulary has no worker capabilities that changes
-    /// nothing.
+    /// Resolves an image version for a worker pool. Its requirements apply only if worker
+    /// capabilities are defined.
     ///
     /// # Errors
-    /// Why there is none, and what that means.
+    /// Returns the lookup error and its effect on admission.
     pub fn find_for(
         &self,
         (image, version): (&str, &str),
@@ -157,24 +156,24 @@ impl<'a, 't> Catalog<'a, 't> {
         found.map_err(|why| MissingArtifact::new(why, self.provider))
     }
 
-    /// Asks for a worker pool from now on.
+    /// Applies a worker pool's requirements to subsequent lookups.
     #[must_use]
     pub fn for_worker(mut self, demand: WorkerRequirements) -> Self {
         self.demand = Some(demand);
         self
     }
 
-    /// Asks for a bastion from now on: the architecture of its artifact does not count.
+    /// Switches to bastion lookups, which ignore the architecture of the resolved image.
     #[must_use]
     pub fn for_bastion(mut self) -> Self {
         self.is_for_bastion = true;
         self
     }
 
-    /// The same for a machine type that the profile has.
+    /// Resolves an image version for one of the profile's machine types.
     ///
     /// # Errors
-    /// Why there is none.
+    /// Fails if no image reference can be resolved.
     pub fn of_machine_type(
         &self,
         image: &str,
@@ -192,7 +191,7 @@ impl<'a, 't> Catalog<'a, 't> {
         )
     }
 
-    /// The one way to an answer; `machine_type`: none where the profile does not have it.
+    /// Implements all lookups. `machine_type` is `None` if it is not in the profile.
     fn answer(
         &self,
         (image, version): (&str, &str),
@@ -214,15 +213,16 @@ impl<'a, 't> Catalog<'a, 't> {
         )
     }
 
-    /// Whether the provider chooses among flavors at all. Where it does not, ask `unchosen`, and
-    /// neither `candidates` nor `select`.
+    /// Whether the provider uses flavor selection. If not, call `unchosen` instead of `candidates`
+    /// and `select`.
     #[must_use]
     pub fn is_by_flavor(&self) -> bool {
         self.provider.lookup.is_by_flavor()
     }
 
-    /// What there is where the machine type does not matter: of a provider that does not choose
-    /// among flavors, or of a profile for which it takes the first. Nothing where it chooses.
+    /// Performs a lookup that is independent of the machine type, because the provider has no
+    /// flavors or uses the first match for this profile. Returns `None` if flavor selection is
+    /// required.
     #[must_use]
     pub fn unchosen(
         &self,
@@ -246,7 +246,7 @@ impl<'a, 't> Catalog<'a, 't> {
         Some(found.unwrap_or_else(absent))
     }
 
-    /// The artifact of what `unchosen` finds: its capabilities do not count.
+    /// Converts a result of `unchosen` to an image reference, ignoring its capabilities.
     #[must_use]
     pub fn unchosen_artifact(&self, found: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
         Artifact {
@@ -255,13 +255,13 @@ impl<'a, 't> Catalog<'a, 't> {
         }
     }
 
-    /// Whether artifacts differ from region to region.
+    /// Whether image references are regional.
     #[must_use]
     pub fn is_regional(&self) -> bool {
         self.provider.fields.in_region.is_some()
     }
 
-    /// Whether artifacts do not depend on the machine type.
+    /// Whether image references are independent of the machine type.
     #[must_use]
     pub fn is_direct(&self) -> bool {
         self.direct().is_some()
@@ -271,10 +271,10 @@ impl<'a, 't> Catalog<'a, 't> {
         self.provider.lookup.direct.filter(|_| self.legacy)
     }
 
-    /// The flavors of an image version that a region has.
+    /// Returns the flavors of an image version that are available in a region.
     ///
     /// # Errors
-    /// What `providerConfig` does not have.
+    /// Fails if `providerConfig` has no matching entry.
     pub fn candidates(
         &self,
         image: &str,
@@ -296,7 +296,7 @@ impl<'a, 't> Catalog<'a, 't> {
                 }
             };
             if let Some(entry) = decides {
-                // Even if it has nothing here.
+                // This entry is used even if it has no mapping for the region.
                 (lookup.candidates)(entry, region, &mut found);
                 return Ok(found);
             }
@@ -307,8 +307,8 @@ impl<'a, 't> Catalog<'a, 't> {
         Err(self.absent(image, version))
     }
 
-    /// Whether no two flavors of an image version say the same, whatever the region. Where the
-    /// legacy format has a part in it, that is not known.
+    /// Whether a version's flavors are known to be distinct in every region. This cannot be
+    /// determined if legacy entries are involved.
     #[must_use]
     pub fn all_differ(&self, image: &str, version: &str, rows: &mut RowCache<'_, 'a, 't>) -> bool {
         let mut known: Vec<usize> = Vec::new();
@@ -323,7 +323,7 @@ impl<'a, 't> Catalog<'a, 't> {
         })
     }
 
-    /// The entry that `providerConfig` lacks, after a look-up that finds nothing.
+    /// Determines which `providerConfig` entry is missing after a failed lookup.
     #[must_use]
     pub fn absent(&self, image: &str, version: &str) -> AbsentEntry {
         if !self.images.contains_key(image) {
@@ -338,7 +338,7 @@ impl<'a, 't> Catalog<'a, 't> {
         }
     }
 
-    /// The entries of a version, for each image of that name.
+    /// Returns a version's entries for each occurrence of the image.
     fn entries(
         &self,
         image: &str,
@@ -350,7 +350,7 @@ impl<'a, 't> Catalog<'a, 't> {
             .filter_map(move |versions| versions.get(version).map(Vec::as_slice))
     }
 
-    /// How many region mappings a version has.
+    /// Counts a version's region mappings.
     #[must_use]
     pub fn mappings(&self, image: &str, version: &str) -> usize {
         self.entries(image, version)
@@ -363,14 +363,14 @@ impl<'a, 't> Catalog<'a, 't> {
         self.entries(image, version).flatten().copied().collect()
     }
 
-    /// The regions for which `providerConfig` names an artifact of an image version, each once.
+    /// Returns the distinct regions in which an image version is mapped.
     #[must_use]
     pub fn named_regions(&self, image: &str, version: &str) -> Vec<&'t str> {
         let entries = self.all_entries(image, version);
         regions_of(&entries)
     }
 
-    /// The capabilities of a machine type, completed by the architecture of the pool.
+    /// Encodes a machine type's capabilities, using the pool's architecture as a fallback.
     #[must_use]
     pub fn machine_row(
         &self,
@@ -411,10 +411,10 @@ impl<'a, 't> Catalog<'a, 't> {
         self.layout.machine_row(&completed)
     }
 
-    /// The one of several flavors that a machine type gets.
+    /// Selects the flavor for a machine type.
     ///
     /// # Errors
-    /// Why it gets none.
+    /// Fails unless selection yields exactly one usable flavor.
     fn select(
         &self,
         candidates: &[FlavorCandidate<'a, 't>],
@@ -433,7 +433,7 @@ impl<'a, 't> Catalog<'a, 't> {
         .map(|chosen| self.artifact(chosen))
     }
 
-    /// The candidate that a selection chooses, or why it chooses none.
+    /// Converts a selection result to the selected candidate or a lookup error.
     fn settle<'c>(
         &self,
         candidates: &'c [FlavorCandidate<'a, 't>],
@@ -479,7 +479,7 @@ impl<'a, 't> Catalog<'a, 't> {
         }
     }
 
-    /// The fields that name the artifact of a flavor, with what they say.
+    /// Returns a flavor's reference fields and their values.
     #[must_use]
     pub fn names(&self, chosen: &FlavorCandidate<'_, 't>) -> Vec<(&'static str, Spanned<&'t str>)> {
         let fields = &self.provider.fields;
@@ -491,7 +491,7 @@ impl<'a, 't> Catalog<'a, 't> {
                 .collect()
         };
         match (chosen.region, fields.in_region, fields.references) {
-            // An empty name does not count where there is another way.
+            // An empty reference is ignored if there is a fallback.
             (Some(region), Some(field), references)
                 if references.is_empty() || !region.reference.is_empty() =>
             {
@@ -504,7 +504,7 @@ impl<'a, 't> Catalog<'a, 't> {
         }
     }
 
-    /// The artifact of a flavor.
+    /// Builds the image reference of a flavor.
     #[must_use]
     pub fn artifact(&self, chosen: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
         Artifact {
@@ -517,14 +517,14 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 }
 
-/// The artifact that workers get in some regions.
+/// A lookup result shared by several regions.
 #[derive(Clone, Debug)]
 pub struct InRegions<'r, 't> {
     pub regions: Vec<&'r str>,
     pub found: Result<Artifact<'t>, NoArtifact>,
 }
 
-/// The regions that entries name, each once.
+/// Returns the distinct regions listed in the entries.
 fn regions_of<'t>(entries: &[&ProviderVersion<'t>]) -> Vec<&'t str> {
     let mut known = BTreeSet::new();
     entries

@@ -1,5 +1,5 @@
-//! The offers of a version in several regions, prepared once for all machine types that ask. The
-//! answers are those of single look-ups.
+//! Batched image lookups. A version's regional candidates are computed once and reused for all
+//! machine types, with the same results as individual lookups.
 
 use std::collections::BTreeMap;
 
@@ -8,31 +8,30 @@ use crate::gardener::capability::{CapabilityRow, RowCache, SelectionOutcome, cho
 use crate::gardener::provider::lookup::artifact::same_result;
 use crate::gardener::provider::lookup::{Catalog, FlavorCandidate, InRegions, NoArtifact};
 
-/// The artifacts that a version offers in several regions.
+/// A version's lookup candidates in several regions.
 #[derive(Debug)]
 pub struct RegionalArtifacts<'c, 'a, 't, 'r> {
     catalog: &'c Catalog<'a, 't>,
     image: &'c str,
     version: &'c str,
     regions: Vec<&'r str>,
-    /// Empty where flavors do not decide.
+    /// Groups of equivalent regions. Empty if flavor selection does not apply.
     alike: Vec<EquivalentRegions<'a, 't, 'r>>,
 }
 
-/// Regions with flavors that say the same: every machine type gets the same one of them.
+/// Regions with equal flavors, so a machine type selects the same flavor in all of them.
 #[derive(Debug)]
 pub struct EquivalentRegions<'a, 't, 'r> {
     pub regions: Vec<&'r str>,
-    /// The positions of these regions among all that were asked about.
+    /// The indices of these regions in the requested list.
     positions: Vec<usize>,
     rows: Vec<CapabilityRow<'t>>,
-    /// The flavors of each region; where the artifact does not depend on the machine type, the one
-    /// that is taken.
+    /// The candidates per region, or just the result if it is independent of the machine type.
     flavors: Vec<Result<Vec<FlavorCandidate<'a, 't>>, NoArtifact>>,
 }
 
 impl<'a, 't> Catalog<'a, 't> {
-    /// Prepares what a version offers in some regions.
+    /// Precomputes a version's candidates for the given regions.
     #[must_use]
     pub fn offers<'c, 'r>(
         &'c self,
@@ -84,8 +83,7 @@ impl<'a, 't> Catalog<'a, 't> {
         }
     }
 
-    /// The artifacts of several regions; those with the same answer together, in the order of the
-    /// first ones.
+    /// Resolves an image in several regions, grouping equal results in order of first occurrence.
     #[must_use]
     pub fn by_region<'r>(
         &self,
@@ -121,8 +119,8 @@ impl<'a, 't> Catalog<'a, 't> {
 }
 
 impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
-    /// The artifact that a machine type gets in each region, by the position of the region, in no
-    /// particular order.
+    /// Resolves a machine type's image in each region. Results carry the region index and are
+    /// unordered.
     pub fn of(
         &self,
         machine_type: &MachineType<'t>,
@@ -149,16 +147,17 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
         }
     }
 
-    /// The regions in which flavors differ; none where flavors do not decide.
+    /// Returns the groups of equivalent regions, which are empty if flavor selection does not
+    /// apply.
     #[must_use]
     pub fn alike(&self) -> &[EquivalentRegions<'a, 't, 'r>] {
         &self.alike
     }
 
-    /// The artifact that a machine type gets in the first of several regions that are alike.
+    /// Resolves a machine type's image in the first region of a group.
     ///
     /// # Errors
-    /// Why it gets nothing.
+    /// Fails if no image reference can be resolved.
     pub fn in_alike(
         &self,
         alike: &EquivalentRegions<'a, 't, 'r>,

@@ -1,4 +1,4 @@
-//! How a provider looks up artifacts: data and a few functions, as each provider's file states them.
+//! The image lookup configuration that each provider module supplies.
 
 use super::artifact::NoArtifact;
 use crate::base::model::cloudprofile::CapabilityDefinition;
@@ -8,92 +8,90 @@ use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
 use crate::gardener::provider::candidate::FlavorCandidate;
 use crate::gardener::provider::config::ProviderVersion;
 
-/// The vocabulary that most providers assume for profiles without one.
+/// The capability definitions that most providers assume for legacy profiles.
 pub const ARCHITECTURE_ONLY: &[(&str, &[&str])] = &[(ARCHITECTURE, &ARCHITECTURES)];
 
-/// How a provider looks up artifacts.
+/// A provider's image lookup configuration.
 #[derive(Debug)]
 pub struct ArtifactLookup {
-    /// Whether flavors decide at all.
+    /// The lookup strategy.
     pub way: LookupStrategy,
-    /// The vocabulary of a profile without one, for providers that go the same way with it.
+    /// The definitions assumed for legacy profiles, if the provider applies flavor selection to
+    /// them.
     pub vocabulary: &'static [(&'static str, &'static [&'static str])],
-    /// Whether a machine type that says no architecture gets that of its pool.
+    /// Whether a machine type without an architecture inherits the pool's.
     pub completes_machine_types: bool,
-    /// The entries of one image and version that count.
+    /// Which entries are used when an image version has several.
     pub entries: EntrySelection,
     /// The candidates of an entry for a region.
     pub candidates:
         for<'a, 't> fn(&'a ProviderVersion<'t>, &str, &mut Vec<FlavorCandidate<'a, 't>>),
-    /// For a profile without a vocabulary: the first result of this function counts, whatever the
-    /// machine type.
+    /// The lookup for legacy profiles. Its first result is used regardless of the machine type.
     pub direct: Option<FindInEntry>,
-    /// Whether a flavor that says no architecture is of no use.
+    /// Whether the selected flavor must specify an architecture.
     pub needs_architecture: bool,
-    /// Whether an artifact without a name is none, where it is chosen by flavor.
+    /// Whether the selected flavor must have a non-empty image reference.
     pub needs_name: bool,
-    /// Whether a webhook refuses Shoots with a worker pool for which nothing is found.
+    /// Whether a webhook rejects a Shoot if the lookup fails for one of its pools.
     pub judges_shoots: bool,
 }
 
-/// The way in which a provider decides which artifact a worker gets.
+/// A provider's strategy for resolving worker images.
 #[derive(Clone, Copy, Debug)]
 pub enum LookupStrategy {
-    /// The capabilities of flavors and machine types; for a profile without a vocabulary maybe
-    /// `direct`.
+    /// Selects a flavor by capabilities. Legacy profiles use `direct` if it is set.
     Flavors,
-    /// The first artifact that this function finds among the entries of an image and version, in
-    /// the order of the text, for a region and an architecture; machine types and vocabulary do not
-    /// matter. `None`: `Catalog` reports what is missing.
+    /// Calls this function with the version's entries in source order, the region and the
+    /// architecture, ignoring machine types and capabilities. If it returns `None`, `Catalog`
+    /// reports the missing entry.
     Entries(FindAmongEntries),
-    /// The profile does not say: artifacts are named elsewhere, or it is not known how they are
-    /// looked up.
+    /// Images are configured outside the profile, or the lookup algorithm is unknown.
     Elsewhere,
 }
 
-/// Finds an artifact in an entry, for a region.
+/// Finds an entry's image reference for a region.
 pub type FindInEntry =
     for<'a, 't> fn(&'a ProviderVersion<'t>, &str) -> Option<FlavorCandidate<'a, 't>>;
 
-/// Finds an artifact among the entries of an image and version, for a region and an architecture.
+/// Finds the image reference for a region and architecture among a version's entries.
 pub type FindAmongEntries = for<'a, 't> fn(
     &[&'a ProviderVersion<'t>],
     &str,
     &str,
 ) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>>;
 
-/// The entries of one image and version that count.
+/// Which entries are used when an image version has several.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EntrySelection {
-    /// All of the first image that has a candidate.
+    /// All entries of the first image that has a candidate.
     Merged,
-    /// The first version of that string, whatever it has; also where it has nothing in the region.
+    /// The first entry, even if it has no mapping for the region.
     First,
-    /// The first version of that string in either format; also where it has nothing in the region.
+    /// The first entry that uses either format, even if it has no mapping for the region.
     FirstInAFormat,
 }
 
 impl ArtifactLookup {
-    /// Whether profiles say which artifact a worker gets.
+    /// Whether worker images can be resolved from the profile.
     #[must_use]
     pub fn is_known(&self) -> bool {
         !matches!(self.way, LookupStrategy::Elsewhere)
     }
 
-    /// Whether the provider chooses among flavors.
+    /// Whether the provider uses flavor selection.
     #[must_use]
     pub fn is_by_flavor(&self) -> bool {
         matches!(self.way, LookupStrategy::Flavors)
     }
 
-    /// Whether a webhook refuses a Shoot with a worker pool that gets no artifact for this reason.
-    /// It does not ask for the architecture of what it finds; only the controller does.
+    /// Whether a webhook rejects a Shoot for this lookup error. Only the controller checks the
+    /// architecture of the resolved image.
     #[must_use]
     pub fn refuses(&self, why: &NoArtifact) -> bool {
         self.judges_shoots && !matches!(why, NoArtifact::NoArchitecture(_))
     }
 
-    /// The look-up of a provider that knows no capabilities.
+    /// Builds the configuration for a provider without capability support.
     #[must_use]
     pub const fn plain(way: LookupStrategy) -> Self {
         Self {
@@ -110,8 +108,10 @@ impl ArtifactLookup {
     }
 }
 
-/// A vocabulary that stands in no text.
-pub(super) fn builtin_vocabulary<'t>(of: &[(&'static str, &[&'static str])]) -> Vocabulary<'t> {
+/// Builds capability definitions from constants, without source spans.
+pub(super) fn builtin_vocabulary<'t>(
+    capabilities: &[(&'static str, &[&'static str])],
+) -> Vocabulary<'t> {
     let plain = |text| Spanned::new(text, Span::default());
     let definition = |(name, values): &(&'static str, &[&'static str])| {
         let values = values.iter().map(|value| plain(*value)).collect();
@@ -122,6 +122,6 @@ pub(super) fn builtin_vocabulary<'t>(of: &[(&'static str, &[&'static str])]) -> 
             by_default: None,
         }
     };
-    let definitions: Vec<CapabilityDefinition<'t>> = of.iter().map(definition).collect();
+    let definitions: Vec<CapabilityDefinition<'t>> = capabilities.iter().map(definition).collect();
     Vocabulary::new(&definitions)
 }

@@ -1,4 +1,4 @@
-//! `constraints`: floating pools, their load balancer classes, and load balancer providers
+//! Validates `constraints`: floating pools, load balancer classes and load balancer providers
 //! (`docs/gardener/providers/openstack.md#cloudprofiles`).
 
 use std::collections::BTreeMap;
@@ -16,11 +16,11 @@ static CONSTRAINTS: Path<'static> = PROVIDER_CONFIG.field("constraints");
 static POOLS: Path<'static> = CONSTRAINTS.field("floatingPools");
 static PROVIDERS: Path<'static> = CONSTRAINTS.field("loadBalancerProviders");
 
-/// The purposes that a class may have; none is fine too.
+/// The allowed values of a load balancer class's optional `purpose`.
 const PURPOSES: &[&str] = &["default", "private", "vpn"];
 /// The purposes that only one class may have.
 const DEFAULTS: [&str; 2] = ["default", "private"];
-/// The most characters of a text of a class.
+/// The maximum length of a string field in a load balancer class.
 const LIMIT: usize = 255;
 
 pub fn validate<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
@@ -46,7 +46,7 @@ pub fn validate<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     providers(constraints, faults);
 }
 
-/// The floating pools without their load balancer classes; there may be none.
+/// Validates the floating pools, excluding their load balancer classes. The list may be empty.
 pub fn pools<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let mut seen = BTreeMap::new();
     for (index, pool) in part
@@ -110,14 +110,14 @@ fn providers<'t>(constraints: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     }
 }
 
-/// A field that may be left out, but not be empty.
+/// Checks that an optional field is not empty if set.
 fn filled<'t>(
-    of: Cursor<'t>,
+    parent: Cursor<'t>,
     field: &'static str,
     path: &Path<'_>,
     faults: &mut WebhookErrors<'t>,
 ) -> Option<&'t str> {
-    let text = of.field(field).optional_string();
+    let text = parent.field(field).optional_string();
     if text.value == Some("") {
         faults.add(
             &path.field(field),
@@ -128,7 +128,7 @@ fn filled<'t>(
     text.value
 }
 
-/// Reports a value that occurs a second time.
+/// Reports a duplicate value.
 pub(super) fn require_unique<'t, K: Ord>(
     seen: &mut BTreeMap<K, Span>,
     key: K,
@@ -160,8 +160,8 @@ fn classes<'t>(list: Cursor<'t>, at: &Path<'_>, faults: &mut WebhookErrors<'t>) 
         class(*entry, name, &path, faults);
         require_unique(&mut names, *name, name, &path.field("name"), faults);
         let purpose = entry.field("purpose").string();
-        for (of, known) in DEFAULTS.into_iter().zip(&mut defaults) {
-            let Some(text) = [purpose, name].into_iter().find(|text| text.value == of) else {
+        for (role, known) in DEFAULTS.into_iter().zip(&mut defaults) {
+            let Some(text) = [purpose, name].into_iter().find(|text| text.value == role) else {
                 continue;
             };
             match *known {
@@ -169,7 +169,7 @@ fn classes<'t>(list: Cursor<'t>, at: &Path<'_>, faults: &mut WebhookErrors<'t>) 
                 Some(first) => faults.add(
                     at,
                     text.span,
-                    WebhookErrorKind::SeveralDefaults { of, first },
+                    WebhookErrorKind::SeveralDefaults { of: role, first },
                 ),
             }
         }
@@ -261,8 +261,8 @@ fn class_text<'t>(
     }
 }
 
-/// A UUID as the server reads it: plain, as a URN, in braces (which it does not look at), or
-/// without dashes.
+/// Whether the webhook accepts `text` as a UUID: plain, as a URN, without dashes, or in braces (the
+/// enclosing characters are not checked).
 pub(crate) fn is_uuid(text: &str) -> bool {
     let text = text.as_bytes();
     let dashed = |text: &[u8]| {

@@ -1,6 +1,6 @@
-//! openstack: an image for each region, or one name for all of them, for each architecture or
-//! flavor (`docs/gardener/providers/openstack.md`). What it refuses beside images stands in
-//! `constraints` and `settings`, of Shoots in `shoots`. stackit uses all but the last.
+//! The openstack provider, with regional image IDs or a global image name per architecture or
+//! flavor (`docs/gardener/providers/openstack.md`). `constraints` and `settings` validate the other
+//! profile fields, and `shoots` validates Shoots. stackit reuses everything except `shoots`.
 
 mod constraints;
 mod settings;
@@ -37,7 +37,7 @@ pub use constraints::pools;
 use settings::keystone_in_text;
 pub use settings::settings;
 
-/// The settings that stackit has too.
+/// The settings shared with stackit.
 pub const SETTINGS: ProviderSettings = ProviderSettings {
     of_regions: &[],
     patterns: Some(&["constraints", "floatingPools"]),
@@ -107,7 +107,7 @@ pub const LOOKUP: ArtifactLookup = ArtifactLookup {
     judges_shoots: false,
 };
 
-/// Neither regions nor a name for all of them are required.
+/// Both region mappings and the global image name are optional.
 pub static REGIONAL: RegionalProvider = RegionalProvider {
     reference: "id",
     needs_regions: false,
@@ -125,7 +125,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
     validate_images(mapping, faults);
 }
 
-/// The images: what they must have, and those of the profile against them.
+/// Validates the provider images and checks that the profile's images are mapped.
 pub fn validate_images<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     mapping::some_images(mapping.config, &IMAGES, faults);
     mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
@@ -153,7 +153,7 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut 
             core.unmapped(path, faults);
             continue;
         };
-        // One name for all regions counts for every architecture.
+        // A global image name covers every architecture.
         if !entry.regions.is_empty() && !regional::has_legacy_artifact(entry, architecture.value) {
             faults.add(
                 path,
@@ -167,10 +167,10 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut 
     }
 }
 
-/// A child's `providerConfig` of this type may set images, and else only what is allowed here.
+/// Checks that a child's `providerConfig` sets only images and the explicitly allowed fields.
 pub fn only_images<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
-    of: &'static Type,
+    schema_type: &'static Type,
     allowed: &'static [&'static str],
     faults: &mut WebhookErrors<'t>,
 ) {
@@ -181,7 +181,7 @@ pub fn only_images<'t>(
     let belongs = |field: &str| {
         ["apiVersion", "kind", "machineImages"].contains(&field) || allowed.contains(&field)
     };
-    let fields: Vec<&'static str> = canonical::set_fields(part.tree(), node, of)
+    let fields: Vec<&'static str> = canonical::set_fields(part.tree(), node, schema_type)
         .filter(|field| !belongs(field))
         .collect();
     if let Some(first) = fields.first() {
@@ -193,13 +193,13 @@ pub fn only_images<'t>(
     }
 }
 
-/// The last entry decides, and one with neither format empties the core part.
+/// Derives flavors from the last entry. An entry in neither format clears the version's flavors.
 pub fn derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     let entry = entries.last()?;
     Some(regional::derive_flavors(entry).unwrap_or_default())
 }
 
-/// The candidates of an entry for a region, with the one that has one name for all regions.
+/// Collects an entry's candidates for a region, including the global image name.
 pub fn candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,

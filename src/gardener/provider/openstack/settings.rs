@@ -1,6 +1,6 @@
-//! The settings beside images and constraints: Keystone, DNS and server groups
-//! (`docs/gardener/providers/openstack.md#cloudprofiles`). The server misspells some of these
-//! fields in its paths.
+//! Validates the Keystone, DNS and server group settings
+//! (`docs/gardener/providers/openstack.md#cloudprofiles`). The webhook misspells some of these
+//! fields in its error paths.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -16,7 +16,7 @@ use crate::gardener::provider::openstack::constraints::require_unique;
 
 static KEYSTONES: Path<'static> = PROVIDER_CONFIG.field("keyStoneURLs");
 
-/// The fields that a path of the server stands for where it misspells them; none where it does not.
+/// Maps a misspelled error path to the actual fields. Returns an empty list for other paths.
 pub(super) fn keystone_in_text(path: &FieldPath) -> Vec<FieldPath> {
     let steps = path.steps();
     let misspelt = steps.iter().enumerate().find_map(|(at, step)| {
@@ -28,7 +28,7 @@ pub(super) fn keystone_in_text(path: &FieldPath) -> Vec<FieldPath> {
         ))
     });
     match misspelt {
-        // Either of the two would do.
+        // Either field satisfies the requirement.
         Some((before, "", _)) => ["keystoneURL", "keystoneURLs"]
             .map(|name| before.clone().field(name))
             .to_vec(),
@@ -39,7 +39,7 @@ pub(super) fn keystone_in_text(path: &FieldPath) -> Vec<FieldPath> {
     }
 }
 
-/// Some Keystone must be named.
+/// Checks that at least one Keystone URL is set.
 pub fn some_keystone<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let url = part.field("keystoneURL").string();
     if url.is_empty() && part.field("keystoneURLs").list(|_| ()).is_empty() {
@@ -128,7 +128,7 @@ pub fn settings<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     }
 }
 
-/// A certificate that may be left out or empty.
+/// Validates a certificate unless it is unset or empty.
 fn certificate<'t>(text: Spanned<&'t str>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     if !text.is_empty() && pem::first_certificate(*text).is_err() {
         faults.add(

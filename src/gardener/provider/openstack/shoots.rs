@@ -1,6 +1,6 @@
-//! The refusals of the webhook for Shoots by the constraints of a profile
-//! (`docs/gardener/providers/openstack.md#shoots`). Where its comparison is unknown, a value that
-//! passes any possible one is accepted. An update never refuses an unchanged value.
+//! Validates Shoots against the profile's constraints
+//! (`docs/gardener/providers/openstack.md#shoots`). Where the webhook's exact comparison is
+//! unknown, any plausibly valid value is accepted. Unchanged values are never rejected on update.
 
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::{Cursor, Spanned};
@@ -13,9 +13,9 @@ use crate::gardener::provider::shoots::{
     self, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
 };
 
-/// The policy that puts the machines of a server group close together.
+/// The policy that co-locates the machines of a server group.
 const AFFINITY: &str = "affinity";
-/// The settings of a load balancer class beside its name and purpose.
+/// The fields of a load balancer class other than its name and purpose.
 const CLASS_SETTINGS: [&str; 5] = [
     "floatingSubnetID",
     "floatingSubnetTags",
@@ -54,37 +54,37 @@ pub fn validate_shoot<'t>(
     request.pools(|at, worker, path, old| server_group((at, worker, path), old, &policies, faults));
 }
 
-/// A part of a Shoot that the webhook decodes as this kind.
+/// Returns a Shoot's provider config if the webhook decodes it as `kind`.
 fn decoded<'t>(config: Option<&ProviderConfig<'t>>, kind: &str) -> Option<Cursor<'t>> {
     let config = config?;
     (*config.api_version == PROVIDER.api_version && *config.whole.field("kind").string() == kind)
         .then_some(config.whole)
 }
 
-/// A field, unless an update leaves it as it was.
-fn changed<'t>(of: Cursor<'t>, old: Option<Cursor<'t>>, field: &str) -> Option<Cursor<'t>> {
-    let value = of.field(field);
+/// Returns a field unless the update leaves it unchanged.
+fn changed<'t>(parent: Cursor<'t>, old: Option<Cursor<'t>>, field: &str) -> Option<Cursor<'t>> {
+    let value = parent.field(field);
     (!old.is_some_and(|old| old.field(field).same_as(value))).then_some(value)
 }
 
-/// Whether an entry is for a region: one that names none is for all.
+/// Whether an entry applies to a region. An entry without a region applies to all.
 fn is_for(entry: Cursor<'_>, region: &str) -> bool {
     let own = entry.field("region").string();
     own.is_empty() || *own == region
 }
 
-/// The floating pools that a Shoot in this region may use. The domain of its credentials is not
-/// known, so each may be the right one.
+/// Returns the floating pools available in a region. All domains are included, because the domain
+/// of the Shoot's credentials is unknown.
 fn pools<'t>(constraints: Cursor<'t>, region: &str) -> Spanned<Vec<Cursor<'t>>> {
     let mut pools = constraints.field("floatingPools").list(|pool| pool);
-    // A pool without a constraint may be for all regions.
+    // A non-constraining pool may apply to any region.
     pools.value.retain(|pool| {
         is_for(*pool, region) || pool.field("nonConstraining").boolean().value == Some(true)
     });
     pools
 }
 
-/// Whether the name of a floating pool may stand for several.
+/// Whether a floating pool name is a pattern.
 fn is_pattern(name: &str) -> bool {
     name.starts_with('~')
         || name.contains([
@@ -217,7 +217,7 @@ fn load_balancer_classes<'t>(
         .iter()
         .flat_map(|pool| pool.field("loadBalancerClasses").list(|class| class).value)
         .collect();
-    // Without any class there is none to constrain.
+    // If the profile defines no classes, any class is allowed.
     if known.is_empty() {
         return;
     }
