@@ -206,8 +206,8 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         self.is(entry, Classification::Expired)
     }
 
-    /// Equivalent to `choose::automatic_target`. `takes` tests whether an entry is a valid target for the
-    /// current version.
+    /// Equivalent to `choose::automatic_target`. `takes` tests whether an entry is a valid target
+    /// for the current version.
     pub fn automatic(
         &self,
         in_use: &InUse<'_>,
