@@ -1,5 +1,5 @@
-//! Baselines: findings that are accepted until they go. A file of JSON, read with the reader of all
-//! texts, so that an entry can be pointed at; finding and writing the file is the work of `cli`.
+//! Baselines suppress known findings. They are parsed with the manifest parser, so that problems
+//! can point at an entry.
 
 use std::collections::BTreeMap;
 
@@ -10,15 +10,15 @@ use crate::base::finding::Finding;
 use crate::base::source::{FileId, Span};
 use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 
-/// The version of the contract.
+/// The baseline format version.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// An accepted finding: equal ones are counted.
+/// Identifies a suppressed finding.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Entry")]
 pub struct BaselineEntry {
-    /// The file, relative to that of the baseline.
+    /// The file, relative to the baseline.
     pub file: String,
     /// The object's kind.
     #[serde(skip_serializing_if = "String::is_empty")]
@@ -31,40 +31,40 @@ pub struct BaselineEntry {
     pub name: String,
     /// The rule.
     pub rule: String,
-    /// Where it stands: keys, names of list entries, and the text there.
+    /// The location: keys, list item names and the value.
     pub at: String,
 }
 
-/// A baseline as it is written.
+/// A baseline file.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Written")]
 pub struct BaselineFile {
-    /// The version of this contract.
+    /// The format version.
     schema_version: u32,
     /// The accepted findings, sorted.
     findings: Vec<CountedEntry>,
 }
 
-/// An accepted finding, and how many there are of it.
+/// A suppressed finding and its number of occurrences.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "Counted")]
 struct CountedEntry {
     #[serde(flatten)]
     entry: BaselineEntry,
-    /// How many equal findings; 1 where it is left out.
+    /// The number of identical findings. Default: 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     count: Option<u64>,
 }
 
-/// A baseline of a run.
+/// A loaded baseline.
 #[derive(Clone, Debug, Default)]
 pub struct Baseline {
-    /// The text of the baseline file, where its problems point.
+    /// The baseline file.
     pub file: FileId,
-    /// The accepted findings: the number of each, and the place of that number.
+    /// Each entry with its remaining count and its span.
     pub accepted: BTreeMap<BaselineEntry, (u64, Span)>,
-    /// The names of the texts of the run, relative to the baseline.
+    /// The path of each input file, relative to the baseline.
     pub names: BTreeMap<FileId, String>,
 }
 
@@ -94,8 +94,8 @@ fn accepted_key(
 }
 
 impl Baseline {
-    /// Drops the findings that are accepted, and says how many there were. What is left in
-    /// `accepted` was not found.
+    /// Removes suppressed findings and returns their number. Afterwards, `accepted` holds only
+    /// unused entries.
     pub fn apply(&mut self, findings: &mut Vec<Finding>) -> usize {
         let before = findings.len();
         findings.retain(|finding| {
@@ -116,7 +116,7 @@ impl Baseline {
     }
 }
 
-/// A baseline that accepts findings. `names`: of their texts, relative to the file.
+/// Builds a baseline from `findings`. `names` maps their files to paths relative to the baseline.
 #[must_use]
 pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> BaselineFile {
     let mut counts: BTreeMap<BaselineEntry, u64> = BTreeMap::new();
@@ -151,8 +151,7 @@ fn entry(finding: &Finding, file: &str) -> BaselineEntry {
     }
 }
 
-/// Whether a text is a baseline, wherever it stands: its keys are those of no object and of no
-/// report.
+/// Recognises a baseline by its keys, which no manifest or report has.
 #[must_use]
 pub fn is_baseline(text: &str) -> bool {
     if !yaml::looks_like_json(text) || !text.contains("\"schemaVersion\"") {
@@ -175,7 +174,7 @@ pub fn is_baseline(text: &str) -> bool {
 /// Reads the findings that a baseline accepts.
 ///
 /// # Errors
-/// The bytes that are wrong, and why.
+/// Returns the span and a description of the first problem.
 pub fn read(
     documents: &[YamlDocument<'_>],
 ) -> Result<BTreeMap<BaselineEntry, (u64, Span)>, (Span, String)> {

@@ -1,29 +1,27 @@
-//! Which rules count, for how much, and in which files: layers of choices. The last layer that
-//! names a rule decides.
+//! Rule selection and severity overrides. The last layer that mentions a rule wins.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::Severity;
 use crate::base::source::FileId;
 
-/// The rules that count, with their severities.
+/// The enabled rules and their severities.
 #[derive(Clone, Debug, Default)]
 pub struct RuleSelection {
-    /// The choices, later ones before earlier ones: the configuration file, its overrides for some
-    /// files, the flags.
+    /// In increasing precedence: the configuration file, its overrides, then flags.
     pub layers: Vec<SelectionLayer>,
 }
 
-/// One choice. Selectors are rule names, group names or `all`.
+/// One source of rule settings. Selectors are rule names, group names or `all`.
 #[derive(Clone, Debug, Default)]
 pub struct SelectionLayer {
-    /// Only in these files; none: in all.
+    /// The files that the layer applies to, or `None` for all.
     pub files: Option<BTreeSet<FileId>>,
-    /// Only these; empty: says nothing of what is not ignored.
+    /// If not empty, only these rules are enabled.
     pub select: Vec<String>,
     /// Rules that the layer switches off.
     pub ignore: Vec<String>,
-    /// Rules whose findings get another severity.
+    /// Severity overrides.
     pub severities: BTreeMap<String, Severity>,
 }
 
@@ -36,8 +34,7 @@ impl RuleSelection {
             .unwrap_or(true)
     }
 
-    /// Whether the user selected a rule in a file by its name or group: `all` asks for no rule in
-    /// particular.
+    /// Whether the rule was selected by name or group, rather than by `all`.
     #[must_use]
     pub fn selects(&self, rule: &str, file: FileId) -> bool {
         let deciding = self
@@ -68,9 +65,8 @@ impl RuleSelection {
 }
 
 impl SelectionLayer {
-    /// Whether the layer shows findings of a rule, if it names the rule. The more exact selector
-    /// wins, so that `--select lifecycle --ignore all` shows life cycle findings and `--ignore
-    /// lifecycle --select lifecycle/several-supported` shows that one rule.
+    /// Whether the layer enables a rule, or `None` if it does not mention it. The more specific
+    /// selector wins, so `--select lifecycle --ignore all` enables the lifecycle rules.
     fn decides(&self, rule: &str) -> Option<bool> {
         let exactness = |selectors: &[String]| {
             selectors
@@ -86,7 +82,7 @@ impl SelectionLayer {
         }
     }
 
-    /// The severity, if the layer names the rule; the more exact selector wins.
+    /// The severity from the most specific matching selector.
     fn severity(&self, rule: &str) -> Option<Severity> {
         let best = self.severities.iter().filter_map(|(selector, severity)| {
             Some((selector_specificity(selector, rule)?, *severity))
@@ -96,7 +92,7 @@ impl SelectionLayer {
     }
 }
 
-/// How exactly a selector names a rule: 3 the rule, 2 its group, 1 `all`.
+/// How specifically a selector matches a rule: 3 by name, 2 by group, 1 for `all`.
 #[must_use]
 pub fn selector_specificity(selector: &str, rule: &str) -> Option<u8> {
     if selector == rule {

@@ -1,6 +1,4 @@
-//! Settings of a run as plain values: the clock, feature gates, the operation, and which rules
-//! count for how much. Reading flags and finding files is the work of `cli`; what a configuration
-//! file says is read here.
+//! The settings of a run: reference time, feature gates, operation and rule selection.
 
 pub mod baseline;
 mod choice;
@@ -16,34 +14,33 @@ pub use crate::base::release;
 use baseline::Baseline;
 pub use choice::{RuleSelection, SelectionLayer, selector_specificity};
 
-/// Everything that a run's answers depend on beside its texts.
+/// The options that affect validation.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// *Now*: every answer that depends on time takes it from here.
+    /// The reference time for expiration dates and lifecycles.
     pub now: Time,
     /// The feature gates of the server.
     pub gates: Gates,
-    /// Whether objects are judged as if created or updated.
+    /// Whether objects are validated as new or as existing.
     pub operation: Operation,
-    /// The features that are not part of Gardener yet, and that this run takes as if they were.
+    /// Proposed Gardener features to enable.
     pub preview: Preview,
-    /// Whose rules `providerConfig` is judged by.
+    /// Which provider's validation applies to `providerConfig`.
     pub provider_rules: ProviderRules,
-    /// Which findings are shown, and how bad they are.
+    /// The enabled rules and their severities.
     pub choice: RuleSelection,
     /// The least severity to show; findings of selected rules always show.
     pub level: Severity,
-    /// Whether comments and annotations in the texts silence findings. Who asks what the server
-    /// would refuse wants to know all.
+    /// Whether suppression comments and annotations apply. Turn this off to predict rejections.
     pub silences: bool,
-    /// Findings that are accepted until they go.
+    /// Known findings to suppress.
     pub baseline: Option<Baseline>,
-    /// Whether a run also says how each object stands, whatever of its findings is shown.
+    /// Whether to record each object's admission result, regardless of which findings are shown.
     pub answers: bool,
 }
 
 impl Settings {
-    /// The defaults, at a time; nothing is silenced, and findings of every severity are shown.
+    /// The default settings at `now`. Nothing is suppressed, and all severities are shown.
     #[must_use]
     pub fn at(now: Time) -> Self {
         Self {
@@ -61,22 +58,21 @@ impl Settings {
     }
 }
 
-/// Whose rules `providerConfig` of profiles is judged by.
+/// Which provider's validation applies to a profile's `providerConfig`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum ProviderRules {
     /// The extension that `spec.type` names.
     #[default]
     ByType,
-    /// No extension looks at `providerConfig`, and no webhook changes anything.
+    /// No provider validation or mutation.
     Off,
-    /// The extension of this provider, whatever the type: landscapes may run other extensions under
-    /// names of their own.
+    /// This provider, regardless of `spec.type`. Landscapes may run an extension under a custom
+    /// name.
     Always(String),
 }
 
 impl ProviderRules {
-    /// The type of the provider whose extension looks at a profile of this type; none without an
-    /// extension.
+    /// The provider that validates a profile of this type, if any.
     #[must_use]
     pub fn of<'a>(&'a self, profile_type: &'a str) -> Option<&'a str> {
         match self {
@@ -95,7 +91,7 @@ pub struct Preview {
     pub worker_capabilities: bool,
 }
 
-/// How the API server gets an object.
+/// The API request that is simulated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Operation {
     /// The object is new: inactive versions are dropped first.
@@ -116,20 +112,19 @@ pub struct Gates {
     pub in_place: bool,
 }
 
-/// A feature gate: its name, the Gardener minor version (of 1.x) that brought it, and the one that
-/// turned it on by default.
+/// A feature gate and the Gardener releases that introduced and enabled it.
 #[derive(Debug)]
 pub struct Gate {
     /// The name that settings and the server use.
     pub name: &'static str,
-    /// Since which 1.x it exists.
+    /// The minor release that introduced it.
     pub exists_from: u64,
-    /// Since which 1.x it is on by default, if it is.
+    /// The minor release that enabled it by default, if any.
     pub on_from: Option<u64>,
     set: fn(&mut Gates, bool),
 }
 
-/// The feature gates that change judgement (`docs/gardener/README.md#feature-gates`).
+/// The feature gates that affect profile validation (`docs/gardener/README.md#feature-gates`).
 pub static GATES: [Gate; 3] = [
     Gate {
         name: "CloudProfileCapabilities",
@@ -172,10 +167,10 @@ impl Gates {
         gates
     }
 
-    /// The defaults of a version of Gardener, with single gates set.
+    /// A release's default gates with overrides applied.
     ///
     /// # Errors
-    /// Which of the gates that version does not have.
+    /// Fails if the release does not have one of the gates.
     pub fn chosen<'n>(
         minor: Option<u64>,
         set: impl Iterator<Item = (&'n str, bool)>,
@@ -219,7 +214,7 @@ impl Gates {
 /// The minor version of a Gardener version `1.145`, `v1.145.2`.
 ///
 /// # Errors
-/// What was expected.
+/// Describes the expected format.
 pub fn gardener_minor(text: &str) -> Result<u64, String> {
     text.parse()
         .map(GardenerRelease::minor)
@@ -229,7 +224,7 @@ pub fn gardener_minor(text: &str) -> Result<u64, String> {
 /// Whether there is such a gate.
 ///
 /// # Errors
-/// Which ones there are, or which was meant.
+/// Suggests a similar gate or lists the known ones.
 pub fn known_gate(name: &str) -> Result<(), String> {
     let known = gate_names();
     if known.clone().any(|gate| gate == name) {

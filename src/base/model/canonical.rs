@@ -1,6 +1,5 @@
-//! Values as the server prints them: along the field tables, with quantities, times and durations
-//! in their canonical text and without what is unset. What strict decoding would refuse is left
-//! out. And the same values as the server compares them.
+//! Converts values to the canonical JSON that the API server prints or compares. Unset and
+//! undecodable fields are omitted.
 
 use serde_json::{Map, Value as Json};
 
@@ -11,17 +10,15 @@ use crate::base::model::schema::{Field, Omit, Shape, Type};
 use crate::base::model::time::Time;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 
-/// The use that the values have.
+/// What the JSON is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SerializationPurpose {
-    /// They are as the server prints them.
+    /// Display a stored object.
     Print,
-    /// They are as the server encodes what it has at hand: an empty list differs from none where
-    /// one is always printed.
+    /// Encode an in-memory object. Required fields distinguish an empty list from null.
     Encode,
-    /// They differ where the server's values in memory differ. Until an object is stored, these are
-    /// lists and maps that are absent or empty, quantities that are absent or written in another
-    /// way, and times within one second.
+    /// Compare in-memory objects. This distinguishes absent from empty collections, different
+    /// spellings of a quantity, and fractions of a second.
     Compare,
 }
 
@@ -30,11 +27,11 @@ pub enum SerializationPurpose {
 pub fn object_to_json(
     tree: &Tree<'_>,
     node: NodeId,
-    of: &Type,
+    schema: &Type,
     purpose: SerializationPurpose,
 ) -> Map<String, Json> {
     let mut map = Map::new();
-    for field in of.fields {
+    for field in schema.fields {
         let written = tree.get(node, field.name).map(|entry| entry.value);
         if let Some(json) = written.map_or_else(
             || unset(field, purpose),
@@ -46,28 +43,27 @@ pub fn object_to_json(
     map
 }
 
-/// The JSON of an object of this type that nobody wrote, where its type has no null.
+/// The JSON of an omitted, non-nullable object.
 #[must_use]
-pub fn left_out(of: &Type, purpose: SerializationPurpose) -> Map<String, Json> {
+pub fn left_out(schema: &Type, purpose: SerializationPurpose) -> Map<String, Json> {
     let unset = |field: &Field| Some((field.name.to_owned(), unset(field, purpose)?));
-    of.fields.iter().filter_map(unset).collect()
+    schema.fields.iter().filter_map(unset).collect()
 }
 
-/// The fields of an object of this type that are set to something else than what they are when left
-/// out.
+/// The fields whose value differs from the unset value.
 pub fn set_fields<'a>(
     tree: &'a Tree<'_>,
     node: NodeId,
-    of: &'static Type,
+    schema: &'static Type,
 ) -> impl Iterator<Item = &'static str> + use<'a> {
-    let set = move |of: &&Field| {
-        let written = tree.get(node, of.name);
+    let set = move |schema: &&Field| {
+        let written = tree.get(node, schema.name);
         written.is_some_and(|entry| {
-            field(tree, entry.value, of, SerializationPurpose::Print)
-                != unset(of, SerializationPurpose::Print)
+            field(tree, entry.value, schema, SerializationPurpose::Print)
+                != unset(schema, SerializationPurpose::Print)
         })
     };
-    of.fields.iter().filter(set).map(|field| field.name)
+    schema.fields.iter().filter(set).map(|field| field.name)
 }
 
 /// The JSON of the value of a field; none where it is not printed.
@@ -117,7 +113,7 @@ fn zero_value(shape: &Shape, purpose: SerializationPurpose) -> Json {
         Shape::Quantity if purpose != SerializationPurpose::Compare => Json::from("0"),
         Shape::Duration => Json::from("0s"),
         Shape::Quantity | Shape::Time | Shape::Raw | Shape::List(_) | Shape::Map(_) => Json::Null,
-        Shape::Object(of) => Json::Object(left_out(of, purpose)),
+        Shape::Object(schema) => Json::Object(left_out(schema, purpose)),
     }
 }
 
@@ -152,19 +148,19 @@ pub fn value_to_json(
             Json::from(Duration::parse(text).ok()?.to_string())
         }
         (Shape::Float64 | Shape::IntOrString | Shape::Raw, _) => tree.to_json(node),
-        (Shape::List(of), NodeValue::Sequence) => Json::Array(
+        (Shape::List(schema), NodeValue::Sequence) => Json::Array(
             tree.items(node)
                 .iter()
-                .map(|item| inner(*item, of))
+                .map(|item| inner(*item, schema))
                 .collect(),
         ),
-        (Shape::Map(of), NodeValue::Mapping) => Json::Object(
+        (Shape::Map(schema), NodeValue::Mapping) => Json::Object(
             tree.entries(node)
-                .map(|entry| (tree.key(entry.key).to_owned(), inner(entry.value, of)))
+                .map(|entry| (tree.key(entry.key).to_owned(), inner(entry.value, schema)))
                 .collect(),
         ),
-        (Shape::Object(of), NodeValue::Mapping) => {
-            Json::Object(object_to_json(tree, node, of, purpose))
+        (Shape::Object(schema), NodeValue::Mapping) => {
+            Json::Object(object_to_json(tree, node, schema, purpose))
         }
         _ => return None,
     })
@@ -189,7 +185,7 @@ fn time(time: Time, purpose: SerializationPurpose) -> Json {
 
 /// The JSON of a capability map.
 #[must_use]
-pub fn capabilities_to_json(of: &Capabilities<'_>) -> Json {
+pub fn capabilities_to_json(capabilities: &Capabilities<'_>) -> Json {
     let entry = |capability: &Capability<'_>| {
         let values = capability
             .values
@@ -198,7 +194,7 @@ pub fn capabilities_to_json(of: &Capabilities<'_>) -> Json {
             .collect();
         ((*capability.name).to_owned(), Json::Array(values))
     };
-    Json::Object(of.iter().map(entry).collect())
+    Json::Object(capabilities.iter().map(entry).collect())
 }
 
 // Names from earlier releases.

@@ -1,7 +1,5 @@
-//! The CloudProfile as rules read it: the fields of `testdata/schema.json` that carry meaning, with
-//! their bytes. Defaulting is a pure function on it; the values are what
-//! `docs/gardener/cloudprofile.md#defaulting` says.
-//! A field that says nothing else is the field of the API of that name.
+//! The typed CloudProfile, with source spans. Undocumented fields correspond to the API field of
+//! the same name. For defaults, see `docs/gardener/cloudprofile.md#defaulting`.
 #![allow(missing_docs)]
 
 use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
@@ -30,17 +28,16 @@ pub struct CloudProfile<'t> {
     pub max_nodes_total: Spanned<Option<i64>>,
     /// `controlPlane.allowZonePinning`
     pub allow_zone_pinning: Spanned<Option<bool>>,
-    /// `machineCapabilities`, the vocabulary as written.
+    /// `machineCapabilities`, as written.
     pub machine_capabilities: Spanned<Vec<CapabilityDefinition<'t>>>,
 }
 
-/// A version with a life cycle: a Kubernetes version, or the part that an image version shares with
-/// it.
+/// The fields shared by Kubernetes and image versions.
 #[derive(Clone, Debug)]
 pub struct ExpirableVersion<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
-    /// The list element, in the tree of its text.
+    /// The list item's YAML node.
     pub node: Option<NodeId>,
     pub version: Spanned<&'t str>,
     pub expiration_date: Spanned<TimestampField>,
@@ -52,7 +49,7 @@ pub struct ExpirableVersion<'t> {
 /// A stage of a life cycle.
 #[derive(Clone, Debug)]
 pub struct LifecycleStage<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub classification: Spanned<&'t str>,
     pub start_time: Spanned<TimestampField>,
@@ -60,7 +57,7 @@ pub struct LifecycleStage<'t> {
 
 #[derive(Clone, Debug)]
 pub struct MachineImage<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub name: Spanned<&'t str>,
     pub versions: Spanned<Vec<MachineImageVersion<'t>>>,
@@ -90,9 +87,9 @@ pub struct InPlaceUpdates<'t> {
 /// A container runtime interface of an image version.
 #[derive(Clone, Debug)]
 pub struct Cri<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
-    /// The whole element; empty where defaulting made it.
+    /// The whole item; empty if it was added by defaulting.
     pub span: Span,
     pub name: Spanned<&'t str>,
     /// `containerRuntimes[].type`
@@ -114,31 +111,31 @@ pub struct Capability<'t> {
 /// A capability flavor of an image version.
 #[derive(Clone, Debug)]
 pub struct Flavor<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     /// The whole element; empty where canonicalisation made it.
     pub span: Span,
     pub capabilities: Capabilities<'t>,
 }
 
-/// A definition of the vocabulary.
+/// An entry of `machineCapabilities`.
 #[derive(Clone, Debug)]
 pub struct CapabilityDefinition<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub name: Spanned<&'t str>,
     /// `values`, most preferred first.
     pub values: Spanned<Vec<Spanned<&'t str>>>,
-    /// The value of a flavor that leaves the capability out, where that is not every value; only
-    /// for definitions that no text has.
+    /// For built-in definitions: the value of a flavor that omits the capability, instead of all
+    /// values.
     pub by_default: Option<&'static str>,
 }
 
 #[derive(Clone, Debug)]
 pub struct MachineType<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
-    /// The list element, in the tree of its text.
+    /// The list item's YAML node.
     pub node: Option<NodeId>,
     pub name: Spanned<&'t str>,
     /// `cpu`, in cores.
@@ -171,9 +168,9 @@ pub struct MachineTypeStorage<'t> {
 
 #[derive(Clone, Debug)]
 pub struct VolumeType<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
-    /// The list element, in the tree of its text.
+    /// The list item's YAML node.
     pub node: Option<NodeId>,
     pub name: Spanned<&'t str>,
     pub class: Spanned<&'t str>,
@@ -184,7 +181,7 @@ pub struct VolumeType<'t> {
 
 #[derive(Clone, Debug)]
 pub struct Region<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub name: Spanned<&'t str>,
     pub zones: Spanned<Vec<Zone<'t>>>,
@@ -195,7 +192,7 @@ pub struct Region<'t> {
 
 #[derive(Clone, Debug)]
 pub struct Zone<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub name: Spanned<&'t str>,
     pub unavailable_machine_types: Spanned<Vec<Spanned<&'t str>>>,
@@ -211,7 +208,7 @@ pub struct SeedSelector<'t> {
 /// A requirement of a label selector.
 #[derive(Clone, Debug)]
 pub struct LabelRequirement<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub key: Spanned<&'t str>,
     pub operator: Spanned<&'t str>,
@@ -228,8 +225,8 @@ pub struct Bastion<'t> {
 }
 
 impl<'t> CloudProfile<'t> {
-    /// Reads the `spec` of a CloudProfile. Whatever has the wrong shape counts as absent; `shape`
-    /// reports it.
+    /// Reads a CloudProfile's `spec`. Values of the wrong type count as absent; `shape` reports
+    /// them.
     #[must_use]
     pub fn read(object: Cursor<'t>) -> Self {
         let spec = object.field("spec");
@@ -301,7 +298,7 @@ impl<'t> ExpirableVersion<'t> {
         )
     }
 
-    /// The bytes that decide the classification: the lifecycle, the date or the classification.
+    /// The span of the field that determines the classification.
     #[must_use]
     pub fn because(&self) -> Span {
         let stages = self.lifecycle.value.as_ref();
@@ -382,7 +379,7 @@ impl<'t> MachineImageVersion<'t> {
         }
     }
 
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     #[must_use]
     pub fn at(&self) -> Span {
         self.expirable.at

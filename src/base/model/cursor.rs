@@ -1,6 +1,5 @@
-//! Reading typed values off a tree, leniently: what has the wrong type is reported by `shape`; here
-//! it becomes what the author most likely meant (the raw text of an unquoted version) or counts as
-//! absent.
+//! Lenient typed access to a YAML tree. A value of the wrong type is read as probably intended (an
+//! unquoted version as a string) or as absent; `shape` reports it.
 
 use std::fmt;
 use std::ops::Deref;
@@ -11,8 +10,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
-/// A value and where it stands; for an absent one, the key of the field or the nearest enclosing
-/// key.
+/// A value and its source span. An absent value has the span of the nearest enclosing key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Spanned<T> {
     pub value: T,
@@ -34,13 +32,13 @@ impl<T> Deref for Spanned<T> {
     }
 }
 
-/// A point in time as a field holds it.
+/// The value of a timestamp field.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TimestampField {
     /// The field is absent, or `null`.
     #[default]
     Unset,
-    /// Set to something that is no time; strict decoding reports it.
+    /// An invalid timestamp, which strict decoding reports.
     Unreadable,
     At(Time),
 }
@@ -77,7 +75,7 @@ impl fmt::Display for IntOrString<'_> {
     }
 }
 
-/// A place in a tree, maybe one that does not exist.
+/// A position in a tree. The field at that position may be absent.
 #[derive(Clone, Copy, Debug)]
 pub struct Cursor<'t> {
     tree: &'t Tree<'t>,
@@ -85,7 +83,7 @@ pub struct Cursor<'t> {
     node: Option<NodeId>,
     /// The key that leads here, or the nearest enclosing one that exists.
     at: Span,
-    /// Whether spans are marked as those of another text.
+    /// Whether spans are marked as belonging to another file.
     elsewhere: bool,
 }
 
@@ -102,7 +100,7 @@ impl<'t> Cursor<'t> {
         }
     }
 
-    /// The same place, with all further spans marked as those of another text.
+    /// Marks all spans from this cursor as belonging to another file.
     #[must_use]
     pub fn elsewhere(self) -> Self {
         Self {
@@ -125,7 +123,7 @@ impl<'t> Cursor<'t> {
         !matches!(self.value(), NodeValue::Null)
     }
 
-    /// The tree that it is a place of.
+    /// The underlying tree.
     #[must_use]
     pub fn tree(self) -> &'t Tree<'t> {
         self.tree
@@ -151,15 +149,15 @@ impl<'t> Cursor<'t> {
         }
     }
 
-    /// This place where a map has other fields than the usual ones; else the same place, with nothing
-    /// there. So a map with usual fields alone is not searched for each of the rare ones.
+    /// Returns an empty cursor if the map has only the `usual` fields, which avoids a lookup for
+    /// each rare field.
     #[must_use]
     pub fn beside(self, usual: &[&str]) -> Self {
         let node = self.node.filter(|_| self.has_others(usual));
         Self { node, ..self }
     }
 
-    /// Whether a map has other fields than these.
+    /// Whether the map has any field not in `names`.
     #[must_use]
     pub fn has_others(self, names: &[&str]) -> bool {
         let mut keys = self
@@ -170,15 +168,14 @@ impl<'t> Cursor<'t> {
         keys.any(|key| !names.contains(&key))
     }
 
-    /// Text that is not a pointer in Go: absent and empty are the same.
+    /// A non-pointer Go string, for which absent and empty are equivalent.
     #[must_use]
     pub fn string(self) -> Spanned<&'t str> {
         let value = self.optional_string();
         Spanned::new(value.value.unwrap_or_default(), value.span)
     }
 
-    /// Text that may be absent. A scalar of another type gives its raw text: `1.30` was meant as
-    /// `"1.30"`.
+    /// An optional string. Other scalars yield their source text, so `1.30` becomes `"1.30"`.
     #[must_use]
     pub fn optional_string(self) -> Spanned<Option<&'t str>> {
         let span = self.span();
@@ -246,7 +243,7 @@ impl<'t> Cursor<'t> {
         Spanned::new(value, self.span())
     }
 
-    /// Whether two places hold the same: both nothing, or equal values.
+    /// Whether both values are absent or equal.
     #[must_use]
     pub fn same_as(self, other: Cursor<'_>) -> bool {
         match (self.node, other.node) {
@@ -276,7 +273,7 @@ impl<'t> Cursor<'t> {
     pub fn quantity(self) -> Spanned<Option<Quantity>> {
         let value = match self.value() {
             NodeValue::String(text) => Quantity::decode(text).ok(),
-            // The server reads what kubectl makes of the number, not its spelling.
+            // The API server receives kubectl's JSON encoding of the number, not its spelling.
             NodeValue::Int(_) | NodeValue::Float(_) => self
                 .node
                 .and_then(|node| Quantity::parse(&self.tree.number_text(node)).ok()),
@@ -329,7 +326,7 @@ impl<'t> Cursor<'t> {
         Spanned::new(entries.collect(), self.at)
     }
 
-    /// An object that may be absent: absent, null and anything that is no map are the same.
+    /// An optional object. Null and non-map values count as absent.
     #[must_use]
     pub fn object<T>(self, read: impl FnOnce(Self) -> T) -> Option<T> {
         (self.value() == NodeValue::Mapping).then(|| read(self))
@@ -386,8 +383,7 @@ impl<'t> Cursor<'t> {
     }
 }
 
-/// The bytes to point at for a whole list element: the first entry of a map, on its line; else the
-/// element.
+/// The span that represents a list item: the first entry of a map, otherwise the item itself.
 fn head(tree: &Tree<'_>, node: NodeId) -> Span {
     let span = tree.span(node);
     if let NodeKind::Mapping(pairs) = tree.node(node).kind

@@ -1,5 +1,4 @@
-//! Durations in Go's syntax, such as `1h30m`, and the text in which the server prints them.
-//! Pure values: nothing here reads a clock.
+//! Parses and formats Go durations such as `1h30m`.
 
 use std::fmt;
 
@@ -10,7 +9,7 @@ pub struct Duration {
     nanoseconds: i64,
 }
 
-/// Why a text is not a duration. Offsets are bytes.
+/// A duration syntax error, with byte offsets.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DurationError {
     /// Nothing, or a sign only.
@@ -19,7 +18,7 @@ pub enum DurationError {
     NoNumber { at: usize },
     /// A number without a unit.
     NoUnit {
-        /// Where the unit should stand.
+        /// The offset at which a unit is expected.
         at: usize,
     },
     /// A unit that Go does not have, such as `d`.

@@ -1,5 +1,4 @@
-//! The lifecycle of an expirable version: which classification it has at a given time, and when
-//! that changes. *Now* is a parameter; whether a lifecycle is well formed is judged elsewhere.
+//! Computes a version's classification at a given time, and when it changes.
 
 use std::fmt;
 
@@ -63,12 +62,12 @@ pub fn classification_rank(word: &str) -> Classification {
 pub struct Stage<'a> {
     /// Its classification, known or not.
     pub classification: &'a str,
-    /// When it starts; `None` means that it has always begun.
+    /// The start time. `None` means that the stage has already started.
     pub start: Option<Time>,
 }
 
-/// The classification of a version at some time. The server uses the word as written, even if it
-/// does not know it: such a version is none of the five, ranks as `unavailable`, and yet is active.
+/// A version's classification at a given time. The API server keeps an unknown classification,
+/// which ranks as `unavailable` but counts as active.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CurrentClassification<'a> {
     /// One of the five classifications.
@@ -175,8 +174,8 @@ pub fn transitions<'a>(
     transitions
 }
 
-/// The stages that stand for the older pair of fields. Without an expiration date the second one
-/// never begins.
+/// The stages equivalent to `classification` and `expirationDate`. Without a date, the second stage
+/// never starts.
 fn implied_stages(classification: Option<&str>, expiration: Option<Time>) -> [Stage<'_>; 2] {
     [
         Stage {

@@ -1,5 +1,5 @@
-//! The three kinds as values with spans, and the texts inside them (versions, quantities, times,
-//! names). Decodes by hand and collects every shape problem; judges no meaning.
+//! Gardener's API types with source spans, and their value formats: versions, quantities, times and
+//! names. Decoding collects every type error; validation happens in higher layers.
 
 pub mod canonical;
 pub mod cloudprofile;

@@ -1,5 +1,4 @@
-//! The name rules of Kubernetes that profiles are subject to: DNS names, qualified names and label
-//! values. Says what is wrong with a name; where which rule applies is decided elsewhere.
+//! Validates Kubernetes DNS names, qualified names and label values.
 
 use std::fmt;
 
@@ -8,7 +7,7 @@ pub const MAX_SUBDOMAIN_BYTES: usize = 253;
 /// The longest DNS-1123 label, label value or name part of a qualified name, in bytes.
 pub const MAX_LABEL_BYTES: usize = 63;
 
-/// One fault of a name (`docs/gardener/cloudprofile.md#names`). Its text is a clause such as "is
+/// A problem with a name (`docs/gardener/cloudprofile.md#names`). Displays as a clause, such as "is
 /// longer than 63 bytes (70)".
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NameFault {
@@ -25,7 +24,7 @@ pub enum NameFault {
         /// The longest possible length in bytes.
         most: usize,
     },
-    /// A character that such names do not have.
+    /// A character that is not allowed.
     BadCharacter {
         /// Which part of the name.
         part: NamePart,
@@ -33,8 +32,7 @@ pub enum NameFault {
         /// The characters that are allowed.
         allowed: Alphabet,
     },
-    /// A character that may stand inside, but not at the beginning or the end (of a name or, in a
-    /// subdomain, of one of its labels).
+    /// A character that is not allowed at the start or end of a name or DNS label.
     BadEdge {
         /// Which part of the name.
         part: NamePart,
@@ -49,11 +47,11 @@ pub enum NameFault {
     },
     /// More than one `/`.
     SeveralSlashes,
-    /// A prefix and `/` where only a name may stand.
+    /// A prefix where none is allowed.
     Prefixed,
 }
 
-/// The part of a name that a fault is in.
+/// The part of a name that is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NamePart {
     /// The name as a whole.
@@ -64,7 +62,7 @@ pub enum NamePart {
     Name,
 }
 
-/// The characters of a sort of name.
+/// The characters that a kind of name allows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Alphabet {
     /// Lower-case letters, digits and `-`: DNS-1123 labels.
@@ -152,14 +150,12 @@ impl fmt::Display for NameFault {
     }
 }
 
-/// The faults of a lower-case DNS-1123 subdomain, such as an object's name
-/// (`docs/gardener/cloudprofile.md#names`).
+/// Validates a DNS-1123 subdomain, such as an object name (`docs/gardener/cloudprofile.md#names`).
 pub fn subdomain_faults(name: &str) -> Vec<NameFault> {
     subdomain_part_faults(name, NamePart::Whole).collect()
 }
 
-/// The faults of a lower-case DNS-1123 label: at most 63 of `[a-z0-9-]`, with a letter or digit at
-/// both ends.
+/// Validates a DNS-1123 label: up to 63 characters of `[a-z0-9-]`, alphanumeric at both ends.
 pub fn label_faults(name: &str) -> Vec<NameFault> {
     let part = NamePart::Whole;
     let empty = name.is_empty().then_some(NameFault::Empty { part });
@@ -169,7 +165,7 @@ pub fn label_faults(name: &str) -> Vec<NameFault> {
         .collect()
 }
 
-/// The faults of a label's value (`docs/gardener/cloudprofile.md#names`): it may be empty.
+/// Validates a label value, which may be empty (`docs/gardener/cloudprofile.md#names`).
 pub fn label_value_faults(value: &str) -> Vec<NameFault> {
     let part = NamePart::Whole;
     too_long(value, part, MAX_LABEL_BYTES)
@@ -178,9 +174,8 @@ pub fn label_value_faults(value: &str) -> Vec<NameFault> {
         .collect()
 }
 
-/// The faults of a qualified name, such as the key of a label
-/// (`docs/gardener/cloudprofile.md#names`). An empty name part has two: it is empty, and it has not
-/// the right form.
+/// Validates a qualified name, such as a label key (`docs/gardener/cloudprofile.md#names`). An
+/// empty name part yields two errors: empty and malformed.
 pub fn qualified_name_faults(name: &str) -> Vec<NameFault> {
     let mut faults = Vec::new();
     let (name, part) = match name.split_once('/') {
@@ -206,9 +201,9 @@ pub fn qualified_name_faults(name: &str) -> Vec<NameFault> {
     faults
 }
 
-/// The faults of the key of an annotation: a qualified name, whatever its case.
+/// Validates an annotation key, which is a case-insensitive qualified name.
 pub fn annotation_key_faults(key: &str) -> Vec<NameFault> {
-    // Lower case as Go has it: one character for one, where Unicode has two for `İ`.
+    // Go lowercases `İ` to one character, whereas Unicode specifies two.
     qualified_name_faults(&key.replace('\u{130}', "i").to_lowercase())
 }
 
@@ -217,14 +212,14 @@ pub fn is_unprefixed_qualified_name(name: &str) -> bool {
     unprefixed_fault(name).is_none()
 }
 
-/// The first fault of an unprefixed qualified name. The server reports one error for one bad name.
+/// The first problem of an unprefixed qualified name. The API server reports only one.
 pub fn unprefixed_fault(name: &str) -> Option<NameFault> {
     let part = NamePart::Whole;
     if name.is_empty() {
         return Some(NameFault::Empty { part });
     }
     if name.contains('/') {
-        // A name with a proper prefix is refused for that; else its real fault helps more.
+        // Report the prefix only if the name is otherwise valid.
         return Some(
             qualified_name_faults(name)
                 .first()
@@ -254,8 +249,7 @@ fn too_long(name: &str, part: NamePart, most: usize) -> Option<NameFault> {
     })
 }
 
-/// The first fault in the characters of a name; an empty name has none. However many there are,
-/// they are one error.
+/// The first invalid character. Any number of them counts as one error.
 fn characters(name: &str, part: NamePart, allowed: Alphabet) -> Option<NameFault> {
     if let Some(found) = name.chars().find(|c| !allowed.contains(*c)) {
         return Some(NameFault::BadCharacter {
@@ -267,7 +261,7 @@ fn characters(name: &str, part: NamePart, allowed: Alphabet) -> Option<NameFault
     if name.is_empty() {
         return None;
     }
-    // Each label of a subdomain has ends of its own; other names have none but their own.
+    // The first and last characters are checked for each label of a subdomain.
     let separator = if allowed == Alphabet::Subdomain {
         '.'
     } else {

@@ -1,6 +1,4 @@
-//! The NamespacedCloudProfile as rules read it: its parent, and what it shares with a CloudProfile.
-//! What it becomes together with its parent is the work of `merge`.
-//! A field that says nothing else is the field of the API of that name.
+//! The typed NamespacedCloudProfile. `gardener::merge` combines it with its parent.
 #![allow(missing_docs)]
 
 use crate::base::model::cloudprofile::CloudProfile;
@@ -10,7 +8,7 @@ use crate::base::source::Span;
 #[derive(Clone, Debug)]
 pub struct NamespacedCloudProfile<'t> {
     pub parent: ParentReference<'t>,
-    /// The fields that a CloudProfile has too; all others are empty, the vocabulary among them.
+    /// The fields shared with CloudProfile. The others, including `machineCapabilities`, are empty.
     pub spec: CloudProfile<'t>,
     /// The `kubernetes` key, where the field is set, also to `{}`.
     pub kubernetes: Option<Span>,

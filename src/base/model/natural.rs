@@ -1,9 +1,8 @@
-//! The order in which people look for names: numbers in them count as numbers, so that `s9` comes
-//! before `s10`.
+//! Natural sort order, in which `s9` comes before `s10`.
 
 use std::cmp::Ordering;
 
-/// Compares names by name: of the namespace, of the object and so on.
+/// Compares name tuples, such as namespace and name.
 #[must_use]
 pub fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Ordering {
     a.iter()
@@ -13,7 +12,7 @@ pub fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Ordering {
         .unwrap_or(Ordering::Equal)
 }
 
-/// Compares two names. Only what is equal byte for byte is equal.
+/// Compares two names. Only identical strings are equal.
 #[must_use]
 pub fn compare_naturally(a: &str, b: &str) -> Ordering {
     let (mut left, mut right) = (a.as_bytes(), b.as_bytes());
@@ -44,7 +43,7 @@ pub fn compare_naturally(a: &str, b: &str) -> Ordering {
     }
 }
 
-/// The digits in front, without zeros that say nothing, and what follows.
+/// Splits off the leading number, without leading zeros.
 fn number(text: &[u8]) -> (&[u8], &[u8]) {
     let end = text
         .iter()

@@ -30,7 +30,7 @@ pub fn cmp_normalised(a: &str, op: Operator, b: &str) -> Option<bool> {
     )
 }
 
-/// The number of a normalised text, for `Comparison`; none if that is no version.
+/// Parses a normalised version for [`NormalisedComparison`].
 pub fn number(text: &str) -> Option<Version<'static>> {
     let Version {
         major,

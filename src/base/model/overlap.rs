@@ -1,5 +1,4 @@
-//! The versions that may not be supported at the same time: the server allows one supported version
-//! in a minor. A version may be supported by a `lifecycle` or by its `classification` alone
+//! Finds versions of one minor that are supported at the same time, which the API server rejects
 //! (`docs/gardener/cloudprofile.md#supported-overlap`).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,16 +10,14 @@ use super::version::Version;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::release::{Behavior, GardenerRelease};
 
-/// A version of a list that is supported at the same time as others of it; all are positions in the
-/// list.
+/// A version and the versions that it overlaps with, as list indices.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Overlaps {
-    /// The version that is refused, once for each of the others.
+    /// The rejected version. It gets one error per peer.
     pub subject: usize,
     /// How many others there are.
     pub count: usize,
-    /// The others, and why the server thinks that they overlap; where there are more than asked for,
-    /// only the first.
+    /// The peers and the reasons. Only the first is listed if they exceed the requested limit.
     pub peers: Vec<(usize, OverlapReason)>,
 }
 
@@ -42,8 +39,8 @@ pub enum OverlapReason {
     },
 }
 
-/// The versions of a list that overlap with others at `now`, in order. `most`: of a version with more
-/// others than that, only one is named. (The others of all versions are as many as their pairs.)
+/// Finds the overlaps at `now`. A version with more than `most` peers lists only one, since the
+/// total would be quadratic.
 #[must_use]
 pub fn supported_overlaps(
     versions: &[&ExpirableVersion<'_>],
@@ -69,7 +66,7 @@ pub(crate) fn supported_overlaps_in(
         .filter(|(_, version)| may_be_supported(version))
         .filter(|(_, version)| counts_expired || version.classification_at(now).is_active())
     {
-        // One of them that cannot be compared, and the server gives up on the whole list.
+        // The API server skips the whole list if one version cannot be parsed.
         let Some(parsed) = Version::parse(version.version.value) else {
             return Vec::new();
         };
@@ -173,7 +170,7 @@ impl<'t> MinorVersionPeers<'t> {
             }
             None => (&[], &[]),
             Some(SupportPeriod { begin, end: None }) => {
-                // Nothing sorts below a time.
+                // `None` sorts before any time.
                 let begin = begin.start_time.time();
                 let first = if begin.is_none() {
                     0
@@ -219,7 +216,7 @@ impl<'m, 't> Peers<'m, 't> {
     }
 }
 
-/// Whether a version says anywhere that it is supported. One without classification takes no part.
+/// Whether the version is explicitly classified as supported at any time.
 fn may_be_supported(version: &ExpirableVersion<'_>) -> bool {
     let supported = Classification::Supported.as_str();
     *version.classification == Some(supported)
@@ -322,7 +319,7 @@ mod tests {
         let versions: Vec<_> = versions.iter().collect();
         supported_overlaps(&versions, Time::from_unix(100), usize::MAX)
             .iter()
-            .flat_map(|of| of.peers.iter().map(|(peer, _)| (of.subject, *peer)))
+            .flat_map(|overlap| overlap.peers.iter().map(|(peer, _)| (overlap.subject, *peer)))
             .collect()
     }
 
@@ -443,9 +440,9 @@ mod tests {
         }
         let versions: Vec<_> = versions.iter().collect();
         assert_eq!(supported_overlaps(&versions, now, usize::MAX), expected);
-        assert!(expected.iter().map(|of| of.count).sum::<usize>() > 50);
+        assert!(expected.iter().map(|overlap| overlap.count).sum::<usize>() > 50);
         let few = supported_overlaps(&versions, now, 7);
-        assert!(few.iter().any(|of| of.count > 7) && few.iter().any(|of| of.count <= 7));
+        assert!(few.iter().any(|overlap| overlap.count > 7) && few.iter().any(|overlap| overlap.count <= 7));
         for (few, all) in few.iter().zip(&expected) {
             assert_eq!((few.subject, few.count), (all.subject, all.count));
             assert!(few.peers.iter().all(|peer| all.peers.contains(peer)));

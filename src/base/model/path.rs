@@ -1,6 +1,5 @@
-//! Field paths as the API server prints them: built on the stack ([`Path`]), kept with findings
-//! ([`FieldPath`]), and rendered only in output. A name may hold dots and brackets, so nothing
-//! reads a path back from its text.
+//! Field paths as the API server prints them: borrowed ([`Path`]) and owned ([`FieldPath`]). Names
+//! can contain dots and brackets, so a printed path is never parsed.
 
 use std::borrow::{Borrow, Cow};
 use std::fmt;
@@ -30,7 +29,7 @@ impl<'p> Path<'p> {
         step: BorrowedStep::Root,
     };
 
-    /// A field of the object itself: one step, whatever its name holds.
+    /// A top-level field. `name` is one step, even if it contains dots.
     #[must_use]
     pub const fn new(name: &'p str) -> Self {
         Self {
@@ -57,7 +56,7 @@ impl<'p> Path<'p> {
         }
     }
 
-    /// The steps, from the root on, are pushed onto a path.
+    /// Appends all steps to `path`, starting at the root.
     fn push_onto(&self, path: &mut FieldPath) {
         if let Some(parent) = self.parent {
             parent.push_onto(path);
@@ -70,8 +69,7 @@ impl<'p> Path<'p> {
     }
 }
 
-/// A path that is kept: of a finding, of what decoding or a webhook refuses. Paths are in the order
-/// of their steps, so those below a path follow it.
+/// An owned field path. Paths sort by their steps, so descendants directly follow their ancestor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FieldPath(Vec<PathStep>);
 
@@ -84,7 +82,7 @@ pub enum PathStep {
     Name(Box<str>),
 }
 
-/// Paths are ordered as their steps are, so a set of paths can be asked about a part of one.
+/// Allows prefix lookups in an ordered set of paths.
 impl Borrow<[PathStep]> for FieldPath {
     fn borrow(&self) -> &[PathStep] {
         &self.0
@@ -105,7 +103,7 @@ impl PathStep {
 impl FieldPath {
     pub const ROOT: Self = Self(Vec::new());
 
-    /// Whether it is the object itself, or the text.
+    /// Whether the path is empty.
     #[must_use]
     pub fn is_root(&self) -> bool {
         self.0.is_empty()
@@ -131,7 +129,7 @@ impl FieldPath {
         self.field("")
     }
 
-    /// The path with any element instead of each that it names.
+    /// Replaces every index with a wildcard.
     #[must_use]
     pub fn pattern(&self) -> Self {
         self.0.iter().fold(Self::ROOT, |path, step| match step {
@@ -140,7 +138,7 @@ impl FieldPath {
         })
     }
 
-    /// This path with another below it.
+    /// Appends a relative path.
     #[must_use]
     pub fn join(mut self, below: &Self) -> Self {
         self.0.extend_from_slice(&below.0);
@@ -159,13 +157,13 @@ impl FieldPath {
         Self(steps.to_vec())
     }
 
-    /// The path that this one continues; none of the root.
+    /// The parent path, or `None` for the root.
     #[must_use]
     pub fn parent(&self) -> Option<Self> {
         self.0.split_last().map(|(_, rest)| Self::of(rest))
     }
 
-    /// The steps after another path that this one continues or is.
+    /// Strips the prefix `above`.
     #[must_use]
     pub fn below(&self, above: &Self) -> Option<&[PathStep]> {
         self.0.strip_prefix(above.0.as_slice())
@@ -179,8 +177,7 @@ impl FieldPath {
         first.iter().zip(names).all(same).then_some(rest)
     }
 
-    /// The last name, of the field itself or of the list that an element is of; empty where there
-    /// is none.
+    /// The last field name, ignoring indices. Empty if there is none.
     #[must_use]
     pub fn last_name(&self) -> &str {
         let mut names = self.0.iter().rev().filter_map(PathStep::name);
@@ -214,7 +211,7 @@ impl PathStep {
     }
 }
 
-/// The position after a list of that name at the beginning of these steps, and what follows.
+/// Splits a leading `list[N]` into the index and the remaining steps.
 #[must_use]
 pub fn element<'s>(steps: &'s [PathStep], list: &str) -> Option<(usize, &'s [PathStep])> {
     match steps {
@@ -262,7 +259,7 @@ impl fmt::Display for FieldPath {
     }
 }
 
-/// Prints a step as the API server does. `first`: nothing stands before it.
+/// Prints a step as the API server does. The `first` step has no leading dot.
 fn write_step(f: &mut fmt::Formatter<'_>, step: &PathStep, first: bool) -> fmt::Result {
     match step {
         PathStep::Index(index) => write!(f, "[{index}]"),

@@ -1,6 +1,5 @@
-//! The certificate that `caBundle` must begin with: PEM as Go decodes it, and in its first block an
-//! X.509 certificate. Whether the certificate is trusted, a CA or still valid is of no interest
-//! here.
+//! Checks that `caBundle` starts with a PEM-encoded X.509 certificate, as Go decodes it. Trust, CA
+//! status and expiry are not checked.
 
 use std::fmt;
 
@@ -232,7 +231,7 @@ mod tests {
         }
     }
 
-    /// With the verdicts of Go 1.26.
+    /// The expected results are those of Go 1.26.
     #[test]
     fn agrees_with_go_on_certificates() {
         macro_rules! pem {

@@ -1,6 +1,5 @@
-//! Strict decoding: walks an object along its field table and collects every value that the API
-//! server's decoder would refuse. The server stops at the first; a person wants all
-//! (`docs/gardener/reading.md#decoding`).
+//! Strict decoding: collects every value that the API server's decoder would reject, whereas the
+//! API server stops at the first (`docs/gardener/reading.md#decoding`).
 
 use crate::base::model::duration::{Duration, DurationError};
 use crate::base::model::path::{FieldPath, Path};
@@ -10,7 +9,7 @@ use crate::base::model::time::{Time, TimeError};
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree, template};
 
-/// A value that strict decoding refuses.
+/// A value that strict decoding rejects.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShapeProblem {
     pub kind: ShapeKind,
@@ -23,7 +22,7 @@ pub struct ShapeProblem {
     pub span: Span,
 }
 
-/// The fault of a value.
+/// The reason why a value cannot be decoded.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ShapeKind {
     /// A field that its object does not have.
@@ -31,22 +30,21 @@ pub enum ShapeKind {
         name: String,
         /// The type of the object.
         owner: &'static str,
-        /// One of too many fields to be a slip: a search for the intended one is not worth its
-        /// time.
+        /// There are too many unknown fields to search for spelling suggestions.
         crowd: bool,
     },
-    /// A value of another JSON type than its field.
+    /// A value of the wrong JSON type.
     WrongType {
         expected: ExpectedType,
         found: ActualValue,
     },
     /// An integer that does not fit its field.
     OutOfRange { range: (i64, i64) },
-    /// Text that is no time.
+    /// An invalid timestamp.
     Time(TimeError),
-    /// Text that is no duration.
+    /// An invalid duration.
     Duration(DurationError),
-    /// Text that is no quantity.
+    /// An invalid quantity.
     Quantity(QuantityError),
 }
 
@@ -77,14 +75,14 @@ pub enum ActualValue {
     Map,
 }
 
-/// Walks an object and collects its shape problems in the order of the text. The reader reports
-/// nodes without a value (an unknown alias, `.nan`).
+/// Collects an object's decoding problems in source order. Undefined aliases and `.nan` are
+/// reported by the parser instead.
 #[must_use]
 pub fn check(tree: &Tree<'_>, object: NodeId, root: &'static Type) -> Vec<ShapeProblem> {
     check_at(tree, object, root, &Path::ROOT)
 }
 
-/// The same with the fields of previews.
+/// Like [`check`], but also allows preview fields.
 #[must_use]
 pub fn check_with_preview(
     tree: &Tree<'_>,
@@ -94,7 +92,7 @@ pub fn check_with_preview(
     walk(tree, object, root, &Path::ROOT, true)
 }
 
-/// The same of an object that is part of another; the paths begin at that one.
+/// Like [`check`], for a nested object. Paths start at the enclosing object.
 #[must_use]
 pub fn check_at(
     tree: &Tree<'_>,
@@ -131,7 +129,7 @@ struct ShapeChecker<'a> {
     preview: bool,
 }
 
-/// The number of unknown fields in an object from which on cpcap does not look for intended names.
+/// The number of unknown fields per object after which no suggestions are computed.
 const CROWD: usize = 100;
 
 impl ShapeChecker<'_> {
@@ -163,7 +161,7 @@ impl ShapeChecker<'_> {
             (Shape::Quantity, NodeValue::Int(_) | NodeValue::Float(_)) => None,
             (Shape::List(inner), NodeValue::Sequence) => return self.list(node, inner, path),
             (Shape::Map(inner), NodeValue::Mapping) => return self.map(node, inner, path),
-            (Shape::Object(of), NodeValue::Mapping) => return self.object(node, of, path),
+            (Shape::Object(schema), NodeValue::Mapping) => return self.object(node, schema, path),
             _ => Some(ShapeKind::WrongType {
                 expected: expected(shape),
                 found: found(value),
@@ -196,19 +194,19 @@ impl ShapeChecker<'_> {
         }
     }
 
-    fn object(&mut self, node: NodeId, of: &'static Type, path: &Path<'_>) {
+    fn object(&mut self, node: NodeId, schema: &'static Type, path: &Path<'_>) {
         let tree = self.tree;
         for entry in tree.entries(node) {
             let name = tree.key(entry.key);
             let path = path.field(name);
             let of_preview = || {
                 if self.preview {
-                    of.preview_field(name)
+                    schema.preview_field(name)
                 } else {
                     None
                 }
             };
-            if let Some(field) = of.field(name).or_else(of_preview) {
+            if let Some(field) = schema.field(name).or_else(of_preview) {
                 self.value(entry.value, Some(entry.key), &field.shape, &path);
             } else if name == "sops"
                 && tree.root() == Some(node)
@@ -219,7 +217,7 @@ impl ShapeChecker<'_> {
                 self.unknown += 1;
                 let kind = ShapeKind::UnknownField {
                     name: name.to_owned(),
-                    owner: of.name,
+                    owner: schema.name,
                     crowd: self.unknown > CROWD,
                 };
                 self.problem(
@@ -254,7 +252,7 @@ impl ShapeChecker<'_> {
 fn integer(value: NodeValue<'_>, min: i64, max: i64) -> Option<ShapeKind> {
     let whole = match value {
         NodeValue::Int(value) => value,
-        // Beyond 2⁵³ a float has no fraction, and beyond 2⁶³ the range check answers.
+        // Floats above 2⁵³ have no fraction, and the range check rejects those above 2⁶³.
         NodeValue::Float(value) if value.fract() == 0.0 => value as i128,
         _ => {
             return Some(ShapeKind::WrongType {

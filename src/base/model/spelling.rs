@@ -1,4 +1,4 @@
-//! "Did you mean": the nearest of some names, when it is near enough to be meant.
+//! Spelling suggestions ("did you mean").
 
 /// The longest text that is compared, in bytes: comparing costs the product of the lengths, and
 /// names have at most 253.
@@ -7,15 +7,14 @@ const LONGEST: usize = 512;
 /// A longer difference is not a typing mistake.
 const MOST: usize = 5;
 
-/// The candidate nearest to a text, if a typing mistake explains the difference. Case is the
-/// cheapest mistake.
+/// The closest candidate that a typo could explain. Differences in case count least.
 pub fn near<'a>(text: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     measured(text, candidates)
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, candidate)| candidate)
 }
 
-/// The same where no other candidate is as near.
+/// Like [`near`], but returns `None` if several candidates are equally close.
 pub fn unique_closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
@@ -32,7 +31,7 @@ pub fn unique_closest_match<'a>(
     nearest.filter(|_| !tied).map(|(_, candidate)| candidate)
 }
 
-/// The candidates that a typing mistake explains, with how far they are.
+/// The candidates that a typo could explain, with their edit distances.
 fn measured<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
@@ -54,8 +53,8 @@ fn measured<'a>(
         })
 }
 
-/// Whether two names have the same numbers, or one has none: `1.34.2` and `m5.large` are other
-/// things than `1.35.0` and `m6.large`. In a word digits may be swapped.
+/// Whether two names contain the same numbers, or one has none. `m5.large` is not a typo of
+/// `m6.large`. Transposed digits within a word are allowed.
 fn same_numbers(a: &str, b: &str) -> bool {
     let is_word = a.starts_with(|first: char| first.is_alphabetic());
     let digits = |text: &str| {
@@ -69,7 +68,7 @@ fn same_numbers(a: &str, b: &str) -> bool {
     a == b || a.is_empty() || b.is_empty()
 }
 
-/// Letters that one of the two lacks count as differences: cheap to know beforehand.
+/// A cheap lower bound on the edit distance, from letters that only one name contains.
 fn may_be_near(text: &str, candidate: &str) -> bool {
     if text.len().max(candidate.len()) > LONGEST {
         return false;
@@ -78,27 +77,26 @@ fn may_be_near(text: &str, candidate: &str) -> bool {
     a.abs_diff(b) * 3 <= b.max(3)
 }
 
-/// Whether two names differ by one slip of the fingers: a letter too many, too few, wrong or
-/// swapped, or only in case.
+/// Whether two names differ only in case, or by one inserted, deleted, replaced or transposed
+/// letter.
 pub fn differs_by_one_typo(a: &str, b: &str) -> bool {
     a.len().abs_diff(b.len()) <= 4
         && a.len() <= LONGEST
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
 }
 
-/// Whether a name is that of a region or zone but for one slip of the fingers. Regions of one cloud are
-/// called alike: other numbers, and other words of few letters, are other regions (`eu-de-1`,
-/// `eu-de-2`, `eu-be-1`).
+/// Whether `name` is a typo of a region or zone. Different numbers or short words denote different
+/// regions (`eu-de-1`, `eu-de-2`, `eu-be-1`).
 #[must_use]
 pub fn is_place_slip(name: &str, region: &str) -> bool {
     let (name, region) = (name.to_lowercase(), region.to_lowercase());
-    let parts = |of: &str, belongs: fn(char) -> bool| -> Vec<String> {
-        of.split(|character| !belongs(character))
+    let parts = |text: &str, belongs: fn(char) -> bool| -> Vec<String> {
+        text.split(|character| !belongs(character))
             .filter(|part| !part.is_empty())
             .map(str::to_owned)
             .collect()
     };
-    let [words, others] = [&name, &region].map(|of| parts(of, char::is_alphabetic));
+    let [words, others] = [&name, &region].map(|text| parts(text, char::is_alphabetic));
     let long = |(word, other): (&String, &String)| {
         word == other || word.chars().count().min(other.chars().count()) >= 4
     };

@@ -1,8 +1,6 @@
-//! Whether bytes are an X.509 certificate to Go, as of 1.26: its parser reads the frame, keys, names
-//! and some extensions in order, stops at what is malformed and does not look at what is left over.
-//! Where its rules are intricate or young, everything is fine here: whether points lie on their
-//! elliptic curve, DSA and X25519 keys, URIs, domains and mail addresses, policy constraints and
-//! mappings, a policy named twice, key identifiers marked critical.
+//! Checks whether Go 1.26 would parse an X.509 certificate. Not checked: elliptic curve points, DSA
+//! and X25519 keys, URIs, domains, email addresses, policy constraints and mappings, duplicate
+//! policies, and critical key identifiers.
 
 const MALFORMED: &str = "its data is malformed";
 
@@ -15,14 +13,14 @@ const UTC_TIME: u8 = 0x17;
 const GENERALIZED_TIME: u8 = 0x18;
 const SEQUENCE: u8 = 0x30;
 const SET: u8 = 0x31;
-/// The first tags of a context, of simple and of constructed elements.
+/// The first context-specific tags for primitive and constructed elements.
 const SIMPLE: u8 = 0x80;
 const CONSTRUCTED: u8 = 0xA0;
 
-/// Says why Go would not take the bytes for a certificate.
+/// Validates a DER-encoded certificate.
 ///
 /// # Errors
-/// If it would not.
+/// Returns the reason why Go would reject it.
 pub(super) fn validate_certificate(der: &[u8]) -> Result<(), String> {
     let mut whole = DerReader(der);
     let mut parts = whole.list(SEQUENCE).ok_or_else(|| {
@@ -45,7 +43,7 @@ pub(super) fn validate_certificate(der: &[u8]) -> Result<(), String> {
     check_signed(signed, algorithm)
 }
 
-/// What the signature covers.
+/// Validates the `TBSCertificate`.
 fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), String> {
     let version = if signed.has(CONSTRUCTED) {
         let only = |mut version: DerReader<'_>| {
@@ -94,7 +92,7 @@ fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), Strin
     Ok(())
 }
 
-/// Elements that follow one another and are read in order.
+/// Reads a sequence of DER elements.
 #[derive(Clone, Copy)]
 struct DerReader<'a>(&'a [u8]);
 
@@ -121,7 +119,7 @@ impl<'a> DerReader<'a> {
         self.0.first() == Some(&tag)
     }
 
-    /// Whether all that follow are fine, of which `is_fine` reads at least one at a time.
+    /// Whether all remaining elements are valid. `is_fine` must consume at least one per call.
     fn all(mut self, is_fine: impl Fn(&mut Self) -> bool) -> bool {
         while !self.0.is_empty() {
             if !is_fine(&mut self) {
@@ -148,8 +146,7 @@ impl<'a> DerReader<'a> {
         filled.then_some(data)
     }
 
-    /// An object identifier: of each of its numbers the last byte has no mark, and no number begins
-    /// with a zero.
+    /// Reads an object identifier whose components are terminated and minimally encoded.
     fn long_oid(&mut self) -> Option<&'a [u8]> {
         let id = self.read(OBJECT_IDENTIFIER)?;
         let ends = id.last().is_some_and(|last| last & 0x80 == 0);
@@ -227,8 +224,7 @@ fn check_name(signed: &mut DerReader<'_>) -> Result<(), String> {
     Ok(())
 }
 
-/// Whether a value in a name is one of the sorts of text that Go knows, with the characters that it
-/// has.
+/// Whether a name attribute has a string type that Go supports, and valid characters for it.
 fn is_text((tag, data): (u8, &[u8])) -> bool {
     match tag {
         // UTF-8.
@@ -266,7 +262,7 @@ fn is_time((tag, data): (u8, &[u8])) -> bool {
         _ => 0,
     };
     let time = |at: usize| pair(time, century + at);
-    // Of two digits only 00 may be no leap year of those that end in it: 1900 is none of them.
+    // A two-digit year of 00 means 2000, which is a leap year.
     let year = time(0)
         + if century == 0 {
             2000
@@ -302,7 +298,7 @@ const CURVES: [(&[u8], usize); 4] = [
     (b"\x2b\x81\x04\x00\x23", 66),
 ];
 
-/// Go refuses malformed keys of the sorts that it knows and does not look at others.
+/// Go rejects malformed keys of known algorithms and ignores other keys.
 fn check_key(signed: &mut DerReader<'_>) -> Result<(), String> {
     const UNREAD: &str = "its key cannot be read";
     const UNREAD_RSA: &str = "its RSA key cannot be read";
@@ -347,7 +343,7 @@ fn check_key(signed: &mut DerReader<'_>) -> Result<(), String> {
 /// Whether the value of an extension can be read.
 type ExtensionValidator = fn(DerReader<'_>) -> bool;
 
-/// The extensions that Go reads. Of others it takes no notice.
+/// The extensions that Go parses. It ignores the others.
 const EXTENSIONS: [(&[u8], &str, ExtensionValidator); 10] = [
     (b"\x55\x1d\x0e", "2.5.29.14", |mut value| {
         value.read(OCTET_STRING).is_some()
@@ -414,7 +410,7 @@ fn is_uris(mut names: DerReader<'_>) -> bool {
     true
 }
 
-/// Whether it is the name of a host, a person, a place or the like, or an address that is fine.
+/// Whether a `GeneralName` is valid.
 fn is_name((tag, name): (u8, &[u8]), is_address: fn(&[u8]) -> bool) -> bool {
     match tag.wrapping_sub(SIMPLE) {
         1 | 2 | 6 => name.is_ascii(),
@@ -423,7 +419,7 @@ fn is_name((tag, name): (u8, &[u8]), is_address: fn(&[u8]) -> bool) -> bool {
     }
 }
 
-/// Whether it is an address and a mask, whose ones come first.
+/// Whether this is an IP address followed by a contiguous mask.
 fn is_network(data: &[u8]) -> bool {
     let (_, mask) = data.split_at(data.len() / 2);
     let zeros = !mask

@@ -1,6 +1,4 @@
-//! The configuration file: what it says, with the place of everything that it says, and what is
-//! wrong with it. It is read like any other text, and leniently: every problem is collected.
-//! Finding the file is the work of `cli`.
+//! Parses `.cpcap.yaml`, keeping source spans and collecting every problem.
 
 mod landscapes;
 mod policy;
@@ -48,21 +46,20 @@ impl std::ops::Deref for Configuration {
     }
 }
 
-/// The content of a configuration file. The spans of lists and maps are those of their entries; of
-/// what is not there, empty.
+/// The general settings of a configuration file. Each list or map entry has its own span.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ConfigFile {
     /// `select`, `ignore` and `severity` for all files.
     pub rules: RuleChoice,
     /// `deny`: the failing severity.
     pub deny: Option<Spanned<Severity>>,
-    /// `level`: from which severity on findings are shown.
+    /// `level`: the minimum severity to show.
     pub level: Option<Spanned<Severity>>,
     /// `gardener-version`: the minor version of 1.x.
     pub gardener_minor: Option<Spanned<u64>>,
     /// `feature-gates`: names of gates, and whether each is on.
     pub feature_gates: Vec<Spanned<(String, bool)>>,
-    /// `provider-rules`: which extensions look at the profiles.
+    /// `provider-rules`: which provider's validation applies.
     pub provider_rules: Option<Spanned<ProviderRules>>,
     /// `with`: paths relative to the file.
     pub with: Vec<Spanned<String>>,
@@ -70,11 +67,11 @@ pub struct ConfigFile {
     pub exclude: Vec<Spanned<String>>,
     /// `baseline`: a path relative to the file.
     pub baseline: Option<Spanned<String>>,
-    /// `overrides`: choices for some files.
+    /// `overrides`: rule settings for specific paths.
     pub overrides: Vec<PathOverride>,
 }
 
-/// The rules that count, with their severities.
+/// Rule selection and severity overrides.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RuleChoice {
     /// `select`: rule names, group names or `all`.
@@ -85,7 +82,7 @@ pub struct RuleChoice {
     pub severity: Vec<Spanned<(String, Severity)>>,
 }
 
-/// A choice for some files.
+/// Rule settings for specific paths.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PathOverride {
     /// Patterns of paths relative to the file.
@@ -101,7 +98,7 @@ pub struct ConfigProblem {
     pub span: Span,
     /// The path to the value.
     pub field: String,
-    /// The fault, with the reason.
+    /// A description of the problem.
     pub message: String,
     /// Advice, as an imperative.
     pub help: Option<String>,

@@ -1,5 +1,4 @@
-//! From the tree of a configuration file to its values. Every problem points at its bytes; a value
-//! with a problem is left out.
+//! Converts a configuration file's YAML tree to settings. Invalid values are reported and omitted.
 
 use crate::base::config::file::{
     ConfigFile, ConfigProblem, Configuration, PathOverride, RuleChoice,
@@ -34,14 +33,14 @@ pub(super) const EXTRA_KEYS: &[&str] = &["apply-mode", "landscapes", "check"];
 pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
 const NO_KEYS: [&str; 0] = [];
 
-/// Words that this room does not know.
+/// Parsers for values whose validity is known only to higher layers.
 #[derive(Clone, Copy, Debug)]
 pub struct ValueParsers {
-    /// Whether a text names rules; else what is wrong with it.
+    /// Validates a rule selector.
     pub selector: fn(&str) -> Result<String, String>,
-    /// Whose rules a word names; else what is wrong with it.
+    /// Parses a `provider-rules` value.
     pub provider: fn(&str) -> Result<ProviderRules, String>,
-    /// Whether a text is a pattern for paths; else what is wrong with it.
+    /// Validates a path pattern.
     pub pattern: fn(&str) -> Result<String, String>,
 }
 
@@ -170,7 +169,7 @@ impl<'t> ConfigParser<'t, '_> {
                 _ => file.overrides = self.overrides(node, key),
             }
         }
-        // A gate may stand before the version.
+        // Gates are checked last, because the version may follow them in the file.
         let minor = file.gardener_minor.map(|minor| minor.value);
         for gate in &file.feature_gates {
             if let Err(reason) = Gates::chosen(
@@ -186,7 +185,7 @@ impl<'t> ConfigParser<'t, '_> {
         }
     }
 
-    /// The known entries of a map. `known`: the keys that it may have; none: any.
+    /// Returns the entries whose keys are in `known`. An empty `known` allows any key.
     pub(super) fn entries(
         &mut self,
         node: NodeId,
@@ -245,7 +244,7 @@ impl<'t> ConfigParser<'t, '_> {
         found
     }
 
-    /// A scalar as it is written: `off` and `1.140` are meant as texts.
+    /// Returns a scalar's source text, since `off` and `1.140` are meant as strings.
     fn scalar(&mut self, node: NodeId, field: &str, expected: &str) -> Option<Spanned<&'t str>> {
         let target = self.tree.target(node);
         let span = self.tree.span(node);
@@ -317,7 +316,7 @@ impl<'t> ConfigParser<'t, '_> {
         }
     }
 
-    /// A list of scalars, or one.
+    /// Accepts a list of scalars or a single scalar.
     fn scalars(&mut self, node: NodeId, field: &str, expected: &str) -> Vec<Spanned<&'t str>> {
         match self.tree.value(node) {
             NodeValue::Null => Vec::new(),
@@ -370,7 +369,7 @@ impl<'t> ConfigParser<'t, '_> {
         good
     }
 
-    /// A reason that says after a semicolon what to do.
+    /// Reports a problem of the form `message; help`.
     fn reasoned(&mut self, span: Span, field: &str, reason: &str) {
         match reason.split_once("; ") {
             Some((message, help)) => self.helped(span, field, message, help),

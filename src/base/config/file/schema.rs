@@ -1,43 +1,39 @@
-//! The JSON Schema of the configuration file, for editors. Its keys are those that the reader
-//! knows, as a test says.
+//! The JSON Schema of the configuration file. A test keeps its keys in sync with the parser.
 #![allow(dead_code, reason = "only its schema is used")]
 
 use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
 
-/// The configuration file of cpcap, `.cpcap.yaml`: found upwards from the working directory. Flags
-/// win over it.
+/// The cpcap configuration file, `.cpcap.yaml`. Flags take precedence over it.
 #[derive(Debug, JsonSchema)]
 #[schemars(rename_all = "kebab-case", deny_unknown_fields)]
 pub struct Schema {
-    /// Only these rules or groups, or `all`.
+    /// Rules or groups to enable, or `all`.
     select: Option<Selectors>,
-    /// Not these rules or groups. The more exact of `select` and `ignore` wins.
+    /// Rules or groups to disable. If a rule is also selected, the more specific selector wins.
     ignore: Option<Selectors>,
-    /// Other severities for rules or groups.
+    /// Severity overrides for rules or groups.
     severity: Option<BTreeMap<String, Level>>,
-    /// From which severity on a finding fails the run.
+    /// Minimum severity that fails the run.
     deny: Option<Level>,
-    /// From which severity on findings are shown; those that fail the run and those of selected
-    /// rules always are.
+    /// Minimum severity to show. Failing findings and explicitly selected rules are always shown.
     level: Option<Level>,
     /// The Gardener release to validate against, such as "1.145".
     gardener_version: Option<Version>,
     /// Feature gates of the API server that differ from the defaults of that version.
     feature_gates: Option<BTreeMap<String, bool>>,
-    /// By whose rules `providerConfig`s are judged: `own` (those of the profile's type), `off`, or a
+    /// Provider validation for `providerConfig`: `own` (the profile's type), `off`, or a provider
     /// type.
     provider_rules: Option<Rules>,
-    /// Files and directories that are read but not judged, relative to this file.
+    /// Manifests that are only used to resolve references. Paths are relative to this file.
     with: Option<Texts>,
-    /// Files that a search of directories leaves out: patterns as in `.gitignore`, relative to this
-    /// file.
+    /// Paths to skip when searching directories, in `.gitignore` syntax, relative to this file.
     exclude: Option<Texts>,
     /// A file of accepted findings, relative to this file; written by `cpcap lint
     /// --write-baseline`.
     baseline: Option<String>,
-    /// Other choices for some files; later ones win.
+    /// Rule settings for specific paths. Later entries take precedence.
     overrides: Option<Vec<OverrideSchema>>,
     /// The Gardener installations in this repository. References resolve within one landscape.
     landscapes: Option<Vec<LandscapeSchema>>,
@@ -127,21 +123,21 @@ struct AcceptedRiskSchema {
 #[schemars(rename = "Risk", extend("enum" = super::RISK_NAMES))]
 struct RiskSchema(String);
 
-/// Choices for some files.
+/// Rule settings for specific paths.
 #[derive(Debug, JsonSchema)]
 #[schemars(rename = "Override", rename_all = "kebab-case", deny_unknown_fields)]
 struct OverrideSchema {
     /// The files: patterns as in `.gitignore`, relative to this file.
     paths: Texts,
-    /// Only these rules or groups, or `all`.
+    /// Rules or groups to enable, or `all`.
     select: Option<Selectors>,
-    /// Not these rules or groups.
+    /// Rules or groups to disable.
     ignore: Option<Selectors>,
-    /// Other severities for rules or groups.
+    /// Severity overrides for rules or groups.
     severity: Option<BTreeMap<String, Level>>,
 }
 
-/// One text or several.
+/// A string or a list of strings.
 #[derive(Debug, JsonSchema)]
 #[schemars(untagged)]
 enum Texts {
@@ -157,7 +153,7 @@ enum Selectors {
     Several(Vec<String>),
 }
 
-/// How bad something is.
+/// A severity.
 #[derive(Debug, JsonSchema)]
 #[schemars(rename_all = "kebab-case")]
 enum Level {
@@ -166,7 +162,7 @@ enum Level {
     Note,
 }
 
-/// A version such as "1.145"; without quotes it is a number, which is read as it is written.
+/// A version such as "1.145". Quotes are optional.
 #[derive(Debug, JsonSchema)]
 #[schemars(untagged)]
 enum Version {
@@ -174,7 +170,7 @@ enum Version {
     Number(f64),
 }
 
-/// A word; `off` without quotes is a boolean to some readers of YAML.
+/// A provider type, `own` or `off`. Some YAML parsers read an unquoted `off` as a boolean.
 #[derive(Debug, JsonSchema)]
 #[schemars(untagged)]
 enum Rules {

@@ -1,6 +1,4 @@
-//! Version constraints, as in `kubeletVersionConstraint`: alternatives of comparisons, with
-//! wildcards and ranges. Reads a constraint and checks versions against it; it does not know where
-//! constraints occur.
+//! Parses and evaluates version constraints such as `kubeletVersionConstraint`.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -58,7 +56,7 @@ impl fmt::Display for Operator {
     }
 }
 
-/// Why a text is not a constraint. Offsets are bytes in the text as it was given.
+/// A constraint syntax error. Offsets refer to the original string.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ConstraintError {
     /// More than [`MAX_CONSTRAINT_BYTES`] bytes.
@@ -70,15 +68,15 @@ pub enum ConstraintError {
     TooManyAlternatives { count: usize },
     /// An alternative without any comparison, also the whole text if it is blank.
     EmptyAlternative { at: usize },
-    /// Something that is not a comparison, or a comma too many.
+    /// Unexpected text or an extra comma.
     Unexpected {
-        /// Where the trouble begins; the end of the text if something is missing there.
+        /// The offset of the error, or the end of the string if something is missing.
         at: usize,
         /// The text from there to the next blank or comma, empty at the end of an alternative.
         found: String,
     },
-    /// A comparison whose version has the right look but is none: a number too large or with
-    /// letters in it, or a pre-release with a leading zero.
+    /// An invalid version: a number that is too large or contains letters, or a pre-release with a
+    /// leading zero.
     BadVersion { at: usize, version: String },
 }
 
@@ -116,7 +114,7 @@ impl fmt::Display for ConstraintError {
 impl std::error::Error for ConstraintError {}
 
 impl ConstraintError {
-    /// Where in the text the fault is, if it is not the text as a whole: a byte offset.
+    /// The byte offset of the error, unless it applies to the whole constraint.
     pub fn offset(&self) -> Option<usize> {
         match self {
             ConstraintError::TooLong { .. } | ConstraintError::TooManyAlternatives { .. } => None,
@@ -131,7 +129,7 @@ impl Constraint {
     /// Reads a constraint.
     ///
     /// # Errors
-    /// The first fault from the left, by `docs/gardener/versions.md#constraints`.
+    /// Returns the first syntax error (`docs/gardener/versions.md#constraints`).
     pub fn parse(text: &str) -> Result<Constraint, ConstraintError> {
         if text.len() > MAX_CONSTRAINT_BYTES {
             return Err(ConstraintError::TooLong { bytes: text.len() });
@@ -269,13 +267,11 @@ impl ConstraintTerm {
     }
 }
 
-/// The text to search for comparisons, with ranges already replaced, and the way back to the
-/// original text.
+/// A constraint with ranges expanded, and a map back to the original offsets.
 struct ConstraintText<'a> {
     given: &'a str,
     text: Cow<'a, str>,
-    /// For each byte of `text` the offset in `given` that it stands for. Empty where nothing was
-    /// replaced.
+    /// The offset in `given` of each byte of `text`. Empty if nothing was expanded.
     origins: Vec<usize>,
 }
 
@@ -382,8 +378,7 @@ fn parse_alternative(
         };
         at = skip_blanks(bytes, at);
         let Some(version) = scan_version(bytes, at) else {
-            // Point at what stands in the way, or at the whole comparison if its version is
-            // missing.
+            // Point at the unexpected text, or at the whole comparison if its version is missing.
             return Err(unexpected(
                 source,
                 if at == range.end { at } else { begin },
@@ -439,8 +434,7 @@ fn operator(text: &[u8]) -> Option<Operator> {
     })
 }
 
-/// A version of a constraint as it stands in the text: its numbers may be wildcards and need not
-/// make sense.
+/// A version in a constraint, before validation. Its components may be wildcards.
 struct ScannedVersion {
     start: usize,
     end: usize,

@@ -1,4 +1,4 @@
-//! Which objects a value holds: itself, or those of a list.
+//! Classifies a YAML value by `apiVersion` and `kind`, unpacking Lists.
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::object::{
@@ -9,16 +9,16 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::spelling;
 use crate::base::yaml::{self, MappingEntry, NodeId, NodeValue, Tree};
 
-/// What a value is a part of.
+/// The container of the value that is being classified.
 #[derive(Clone, Copy)]
 pub(super) enum EnclosingList {
-    /// It is a document.
+    /// None: the value is a document.
     Document,
-    /// A list without a kind around it.
+    /// A bare YAML sequence.
     Sequence,
-    /// A list object, and the kind of its items where that is its kind.
+    /// A List object, with the item kind of a typed list.
     List(Option<ObjectKind>),
-    /// The same without an object of the group, and with others.
+    /// A List that contains only objects of other API groups.
     OtherList,
 }
 
@@ -39,7 +39,7 @@ pub(super) fn dispatch<'t>(
     let cursor = Cursor::new(tree, text, node);
     let api_version = cursor.field("apiVersion").optional_string();
     let kind = cursor.field("kind").optional_string();
-    // The kinds' own lists are printed with and without the type in each item.
+    // Items of a typed list may omit `apiVersion` and `kind`.
     if let (EnclosingList::List(Some(listed)), None, None) = (within, *api_version, *kind) {
         units.push(DocumentContent::Object(object(
             cursor, node, listed, prefix,
@@ -107,32 +107,7 @@ pub(super) fn dispatch<'t>(
         }
         return;
     }
-    let is_listed = |entry: MappingEntry| {
-        let key = tree.key(entry.key);
-        ["apiVersion", "kind", "metadata", "items"]
-            .iter()
-            .any(|known| spelling::differs_by_one_typo(key, known))
-    };
-    // A landscape has tens of thousands of Shoots: known kinds are not compared.
-    let may_be_list = |kind: &str| {
-        let is_one = ObjectKind::from_name(kind).is_some();
-        !is_one && (spelling::differs_by_one_typo(kind, "List") || yaml::template(kind).is_some())
-    };
-    // What is no text has a fault of its own.
-    let is_text = |name| {
-        let field = cursor.field(name);
-        !field.is_set() || field.optional_string().is_some()
-    };
-    if kind.is_none_or(may_be_list)
-        && is_text("apiVersion")
-        && is_text("kind")
-        && tree.entries(node).all(is_listed)
-        && let Some(entry) = tree.get(node, "items").or_else(|| other_items(tree, node))
-        && tree
-            .items(entry.value)
-            .iter()
-            .any(|item| is_ours(tree, text, *item))
-    {
+if is_malformed_list(cursor, text, node, *kind) {
         units.push(DocumentContent::Foreign(ForeignObject {
             list: Some((ListFault::NoList, cursor.at())),
             looks_like_ours: true,
@@ -163,7 +138,36 @@ pub(super) fn dispatch<'t>(
     });
 }
 
-/// The items of a list, where their key has another case, or a slip of the fingers.
+/// Whether a map holds Gardener objects like a List, but has the wrong `apiVersion` or `kind`.
+fn is_malformed_list(cursor: Cursor<'_>, text: &str, node: NodeId, kind: Option<&str>) -> bool {
+let tree = cursor.tree();
+    let is_listed = |entry: MappingEntry| {
+        let key = tree.key(entry.key);
+        ["apiVersion", "kind", "metadata", "items"]
+            .iter()
+            .any(|known| spelling::differs_by_one_typo(key, known))
+    };
+    // Skip the typo check for known kinds, which occur tens of thousands of times.
+    let may_be_list = |kind: &str| {
+        let is_one = ObjectKind::from_name(kind).is_some();
+        !is_one && (spelling::differs_by_one_typo(kind, "List") || yaml::template(kind).is_some())
+    };
+    // A non-string value is reported separately.
+    let is_text = |name| {
+        let field = cursor.field(name);
+        !field.is_set() || field.optional_string().is_some()
+    };
+kind.is_none_or(may_be_list)
+        && is_text("apiVersion")
+        && is_text("kind")
+        && tree.entries(node).all(is_listed)
+        && tree.get(node, "items").or_else(|| other_items(tree, node)).is_some_and(|entry| tree
+            .items(entry.value)
+            .iter()
+            .any(|item| is_ours(tree, text, *item)))
+}
+
+/// Finds a misspelt `items` key.
 fn other_items(tree: &Tree<'_>, node: NodeId) -> Option<MappingEntry> {
     let is_it = |entry: &MappingEntry| {
         let key = tree.key(entry.key);
@@ -173,7 +177,7 @@ fn other_items(tree: &Tree<'_>, node: NodeId) -> Option<MappingEntry> {
     entries.find(|entry| tree.value(entry.value) == NodeValue::Sequence)
 }
 
-/// Whether an item of what may be a list is an object of the group, or says so.
+/// Whether a list item claims to be a Gardener object.
 fn is_ours(tree: &Tree<'_>, text: &str, node: NodeId) -> bool {
     let object = Cursor::new(tree, text, node);
     let version = object.field("apiVersion").optional_string();

@@ -1,6 +1,4 @@
-//! Kind dispatch: which objects a document holds, list kinds unpacked, and the metadata that all
-//! kinds share.
-//! A field that says nothing else is the field of the API of that name.
+//! Identifies the objects in a document and reads their metadata.
 #![allow(missing_docs)]
 
 mod dispatch;
@@ -16,9 +14,9 @@ use crate::base::yaml::{NodeId, NodeValue, Tree};
 pub const GROUP: &str = "core.gardener.cloud";
 /// The only served version of the group that cpcap knows.
 pub const API_VERSION: &str = "core.gardener.cloud/v1beta1";
-/// The API group that Gardener had before.
+/// Gardener's former API group.
 pub const RETIRED_GROUP: &str = "garden.sapcloud.io";
-/// Kinds of the group that exist beside the three and are none of cpcap's business.
+/// Kinds in the API group that cpcap skips.
 pub const OTHER_KINDS: &[&str] = &[
     "BackupBucket",
     "BackupEntry",
@@ -73,7 +71,7 @@ impl ObjectKind {
         Self::ALL.into_iter().find(|kind| kind.as_str() == name)
     }
 
-    /// Whether a name is that of one of the three, or of a list of one.
+    /// Whether `name` is a supported kind or its List kind.
     #[must_use]
     pub fn is_meant_by(name: &str) -> bool {
         Self::from_name(name.strip_suffix("List").unwrap_or(name)).is_some()
@@ -89,7 +87,7 @@ pub enum DocumentContent<'t> {
     Unknown(UnrecognizedObject<'t>),
     /// Anything else: skipped and counted.
     Foreign(ForeignObject<'t>),
-    /// A list of objects without a kind around it; its items follow.
+    /// A bare sequence of objects. Its items follow.
     List(Span),
 }
 
@@ -114,7 +112,7 @@ pub fn qualified_name(namespace: &str, name: &str) -> String {
 }
 
 impl<'t> RecognizedObject<'t> {
-    /// Its namespace. A CloudProfile has none, whatever its file says.
+    /// The namespace. Always empty for a CloudProfile.
     #[must_use]
     pub fn namespace(&self) -> &'t str {
         if self.kind.namespaced() {
@@ -136,7 +134,7 @@ impl<'t> RecognizedObject<'t> {
 pub struct UnrecognizedObject<'t> {
     pub api_version: Spanned<&'t str>,
     pub kind: Spanned<&'t str>,
-    /// Whether the version is one that is known; then the kind is not.
+    /// The API version is supported, so it is the kind that is unknown.
     pub known_version: bool,
     /// `metadata.name`
     pub name: Option<&'t str>,
@@ -144,7 +142,7 @@ pub struct UnrecognizedObject<'t> {
     pub prefix: FieldPath,
 }
 
-/// A document that is none of cpcap's business.
+/// A document that cpcap does not validate.
 #[derive(Clone, Debug)]
 pub struct ForeignObject<'t> {
     /// `apiVersion`, if there is one.
@@ -152,16 +150,14 @@ pub struct ForeignObject<'t> {
     /// `kind`, if there is one.
     pub kind: Option<&'t str>,
     pub at: Span,
-    /// `apiVersion` or `kind`, where it is there and no text; its span is none where the reader
-    /// could not read it at all.
+    /// An `apiVersion` or `kind` that is not a string. The span is `None` if the value is
+    /// unreadable.
     pub no_text: Option<(&'static str, Option<Span>)>,
-    /// It has keys that one of the three kinds has at its top, or names one of them, but does not
-    /// say all of what it is.
+    /// It resembles a supported object, but its `apiVersion` or `kind` is incomplete.
     pub looks_like_ours: bool,
     /// It is a list whose objects are not read.
     pub list: Option<(ListFault, Span)>,
-    /// It does not say what it is, and stands in a text with objects of the group: maybe a part of
-    /// one of them.
+    /// It has no kind and shares a file with Gardener objects, so it may be a fragment of one.
     pub is_fragment: bool,
     /// The path to it when it is an item of a list.
     pub prefix: FieldPath,
@@ -170,19 +166,19 @@ pub struct ForeignObject<'t> {
 /// Why the objects of a list are not read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ListFault {
-    /// `items` is no list.
+    /// `items` is not a list.
     NoItems,
-    /// The key of its items has another case.
+    /// The `items` key is misspelt.
     OtherItems,
     /// It is an item of another list.
     Nested,
-    /// It is no list, but an item of one, and no object.
+    /// A list item is not an object.
     NoObject,
-    /// Its `apiVersion` or `kind` is missing, or has another case.
+    /// Its `apiVersion` or `kind` is missing or misspelt.
     NoList,
 }
 
-/// The group of an API version. The core group of Kubernetes alone is left out.
+/// The group of an API version. The Kubernetes core group has none.
 #[must_use]
 pub fn group_of(version: &str) -> Option<&str> {
     match version.split_once('/') {
@@ -198,7 +194,7 @@ pub fn is_of_group(version: &str) -> bool {
 }
 
 impl UnrecognizedObject<'_> {
-    /// Whether it may be one of the three kinds: another kind of the group that is known is none.
+    /// Whether it could be a supported kind, rather than another known Gardener kind.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {
         !OTHER_KINDS.contains(&self.kind.value)
@@ -206,8 +202,7 @@ impl UnrecognizedObject<'_> {
 }
 
 impl ForeignObject<'_> {
-    /// Whether a mistake in `apiVersion` or `kind` may be all that keeps it from being one of the
-    /// three kinds.
+    /// Whether it could be a supported object with a mistake in `apiVersion` or `kind`.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {
         self.no_text.is_some()
@@ -216,8 +211,8 @@ impl ForeignObject<'_> {
             || self.kind.is_some_and(ObjectKind::is_meant_by) && self.may_be_in_group()
     }
 
-    /// Whether its `apiVersion` may mean the group: a template, a slip, or the group that Gardener
-    /// had before. Any other group may have a kind of the same name.
+    /// Whether `apiVersion` could mean Gardener's group: templated, misspelt or the former group.
+    /// Other groups may define kinds of the same name.
     fn may_be_in_group(&self) -> bool {
         let Some(version) = *self.api_version else {
             return true;
@@ -230,7 +225,7 @@ impl ForeignObject<'_> {
         })
     }
 
-    /// The same in a patch, which need not say what it is for.
+    /// Adjusts the classification for a patch, which may omit `apiVersion` and `kind`.
     #[must_use]
     pub fn in_patch(mut self, is_patch: bool) -> Self {
         if is_patch {
@@ -256,7 +251,7 @@ impl ForeignObject<'_> {
     }
 }
 
-/// The metadata that matters for judging.
+/// The metadata that validation uses.
 #[derive(Clone, Debug)]
 pub struct ObjectMeta<'t> {
     /// The `metadata` key, or the nearest enclosing one.
@@ -266,7 +261,7 @@ pub struct ObjectMeta<'t> {
     rest: Option<Box<MoreMeta<'t>>>,
 }
 
-/// The metadata beside name and namespace, which most objects in files do not have.
+/// Metadata other than name and namespace, which most manifests omit.
 #[derive(Clone, Debug)]
 pub struct MoreMeta<'t> {
     pub generate_name: Spanned<&'t str>,
@@ -312,20 +307,20 @@ impl<'t> ObjectMeta<'t> {
         }
     }
 
-    /// The rest of it. What is absent may have no place.
+    /// The remaining metadata. Absent fields may have no span.
     #[must_use]
     pub fn more(&self) -> &MoreMeta<'t> {
         self.rest.as_deref().unwrap_or(&NO_MORE)
     }
 
-    /// Its identity on the server, or the place where that is missing.
+    /// `metadata.uid`, or the span at which it is missing.
     #[must_use]
     pub fn uid(&self) -> Spanned<Option<&'t str>> {
         let absent = Spanned::new(None, self.at);
         self.rest.as_deref().map_or(absent, |rest| rest.uid)
     }
 
-    /// Whether the object is being deleted: then nothing that refers to others through it counts.
+    /// Whether the object is being deleted, in which case its references are ignored.
     #[must_use]
     pub fn is_deleted(&self) -> bool {
         self.more().deletion_timestamp.is_set()
@@ -354,7 +349,7 @@ impl<'t> MoreMeta<'t> {
     }
 }
 
-/// The units of a document, in order: one, or those of a list.
+/// Returns the document's object, or the items of its List, in order.
 #[must_use]
 pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentContent<'t>> {
     let mut units = Vec::new();
@@ -376,7 +371,7 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
             units.insert(0, DocumentContent::List(tree.span(root)));
             return units;
         }
-        // Any other list is one document that is none of our business.
+        // Any other sequence counts as one skipped document.
         units.clear();
     }
     let whole = EnclosingList::Document;
@@ -384,8 +379,7 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
     units
 }
 
-/// The path to an object in its list, of a path that leads into it; of an object that is in none the
-/// root.
+/// The `items[N]` prefix of a path, or the root if the object is not in a List.
 #[must_use]
 pub fn listed(path: &FieldPath) -> FieldPath {
     let steps = path.steps();
@@ -407,7 +401,7 @@ impl DocumentContent<'_> {
         }
     }
 
-    /// Whether it is none of the three kinds, and only a mistake may be the reason.
+    /// Whether it could be a supported object that contains a mistake.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {
         match self {

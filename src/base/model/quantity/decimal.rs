@@ -117,7 +117,7 @@ impl Decimal {
 
 /// The product of a decimal number and a factor, in decimal digits, maybe with zeros before them.
 pub(super) fn multiply_digits(digits: &str, factor: u64) -> String {
-    // Nearly all quantities fit into a machine's number.
+    // Almost all quantities fit in a machine integer.
     let small = digits.parse::<u64>().ok();
     if let Some(product) = small.and_then(|number| number.checked_mul(factor)) {
         return product.to_string();

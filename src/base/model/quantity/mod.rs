@@ -1,6 +1,4 @@
-//! Kubernetes quantities such as `8Gi`, `500m` or `1e3`: exact values, and the text in which the
-//! server prints them. Where a quantity must not be negative or must be there at all is not decided
-//! here.
+//! Parses Kubernetes quantities such as `8Gi`, `500m` or `1e3`, and prints their canonical form.
 
 mod decimal;
 
@@ -31,7 +29,7 @@ pub fn trimmed(text: &str) -> &str {
     })
 }
 
-/// The sort of suffix that a quantity was written with; the canonical text keeps to it.
+/// The kind of suffix, which the canonical form preserves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum QuantityFormat {
     /// The suffix is one of `Ki` to `Ei`.
@@ -97,8 +95,7 @@ impl QuantityError {
             .trim()
             .strip_suffix(['B', 'b'])
             .unwrap_or(suffix.trim());
-        // Only units that are likely in a profile: nobody means nano by `N`, and `M` is not a
-        // mistyped `m`.
+        // Suggest only plausible units: `N` does not mean nano, and `M` is not a mistyped `m`.
         ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei", "k", "M", "G", "T", "P"]
             .into_iter()
             .find(|known| known.eq_ignore_ascii_case(bare))
@@ -117,7 +114,7 @@ impl Quantity {
     /// Reads a quantity.
     ///
     /// # Errors
-    /// If the server would refuse the text (`docs/gardener/reading.md#string-formats`).
+    /// Fails if the API server would reject the string (`docs/gardener/reading.md#string-formats`).
     pub fn parse(text: &str) -> Result<Quantity, QuantityError> {
         if text.is_empty() {
             return Err(QuantityError::Empty);
@@ -171,8 +168,8 @@ impl Quantity {
         self.has_digits
     }
 
-    /// The form in which a server that compares field by field sees a quantity: equal values that
-    /// are written in another way may differ.
+    /// The API server's in-memory representation, in which different spellings of a value can
+    /// differ.
     pub fn in_memory(&self) -> &str {
         &self.in_memory
     }
@@ -223,7 +220,7 @@ impl Ord for Quantity {
     }
 }
 
-/// A quantity's text, taken apart.
+/// The components of a quantity string.
 struct QuantityParts<'a> {
     negative: bool,
     /// The digits before the point without leading zeros, but at least `0`.
@@ -410,7 +407,7 @@ const NANO_PLACES: i64 = 9;
 
 fn unit_text(format: QuantityFormat, exponent: i64) -> String {
     let unit = |units: &[(&'static str, i32)]| {
-        // The server has no word for 1000E and prints the number alone.
+        // There is no suffix for 1000E, so the API server prints only the number.
         units
             .iter()
             .find(|(_, known)| i64::from(*known) == exponent)

@@ -1,5 +1,4 @@
-//! The field tables of the three kinds and of everything that they contain, as data.
-//! The tables are generated from `testdata/schema.json`; see `docs/development/decisions.md`, "The schema".
+//! Field tables for the API types, generated from `testdata/schema.json`.
 
 mod preview;
 #[rustfmt::skip]
@@ -54,7 +53,7 @@ pub enum Shape {
     Time,
     Duration,
     IntOrString,
-    /// Opaque here: decoded by someone else (`providerConfig`) or by nobody (`managedFields`).
+    /// Opaque data, such as `providerConfig` or `managedFields`.
     Raw,
     List(&'static Shape),
     /// A map with free keys.
@@ -83,8 +82,8 @@ impl Type {
     /// The type of the objects at a path of fields, those in lists included.
     #[must_use]
     pub fn at(&'static self, path: &[&str]) -> Option<&'static Type> {
-        path.iter().try_fold(self, |of, name| {
-            let mut shape = &of.field(name)?.shape;
+        path.iter().try_fold(self, |owner, name| {
+            let mut shape = &owner.field(name)?.shape;
             while let Shape::List(inner) = shape {
                 shape = inner;
             }

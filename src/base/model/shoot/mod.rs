@@ -1,7 +1,5 @@
-//! The Shoot as rules read it: what of it depends on its profile, and its worker pools, with their
-//! bytes. The rest of a Shoot (networking, add-ons, DNS, ...) is only decoded strictly. What it
-//! becomes on the server is the work of `shoot`.
-//! A field that says nothing else is the field of the API of that name.
+//! The typed Shoot: its worker pools and the fields that depend on its profile.
+//! `gardener::shoot::validation` reads the other fields directly from the tree.
 #![allow(missing_docs)]
 
 mod worker;
@@ -39,12 +37,12 @@ pub struct Shoot<'t> {
     pub workers: Spanned<Vec<Worker<'t>>>,
 }
 
-/// A part that few Shoots have, so that the others are small.
+/// Boxes a rarely used section to keep Shoots small.
 fn boxed<T>(part: Option<T>) -> Option<Box<T>> {
     part.map(Box::new)
 }
 
-/// `provider` of a Shoot, but for its workers.
+/// A Shoot's `provider` section, without `workers`.
 #[derive(Clone, Debug)]
 pub struct ShootProvider<'t> {
     pub provider_type: Spanned<&'t str>,
@@ -66,7 +64,7 @@ pub struct ProfileReference<'t> {
     pub name: Spanned<&'t str>,
 }
 
-/// The versions that maintenance moves although it need not.
+/// Which versions maintenance updates automatically.
 #[derive(Clone, Copy, Debug)]
 pub struct AutoUpdate {
     pub at: Span,
@@ -74,7 +72,7 @@ pub struct AutoUpdate {
     pub machine_image_version: Spanned<Option<bool>>,
 }
 
-/// The part of a machine that kubelet settings reserve.
+/// The resources that the kubelet reserves.
 #[derive(Clone, Debug)]
 pub struct KubeletReservations {
     pub at: Span,
@@ -110,7 +108,7 @@ impl<'t> ProfileReference<'t> {
         }
     }
 
-    /// What `cloudProfileName` says.
+    /// The reference given by `cloudProfileName`.
     fn named(Spanned { value, span }: Spanned<Option<&'t str>>) -> Option<Self> {
         let name = value.filter(|name| !name.is_empty())?;
         Some(Self {
@@ -120,7 +118,7 @@ impl<'t> ProfileReference<'t> {
         })
     }
 
-    /// The kind of profile that is meant; none for a kind that is no profile.
+    /// The referenced kind, or `None` if it is not a profile kind.
     #[must_use]
     pub fn object_kind(&self) -> Option<ObjectKind> {
         match *self.kind {
@@ -172,14 +170,13 @@ impl<'t> Shoot<'t> {
         }
     }
 
-    /// The region of a Shoot, of which nothing else is read.
+    /// Reads only the region of a Shoot.
     #[must_use]
     pub fn region_of(object: Cursor<'t>) -> &'t str {
         *object.field("spec").field("region").string()
     }
 
-    /// The versions that a Shoot names, of Kubernetes and of the images of its pools; nothing else of
-    /// it is read.
+    /// Reads only the Kubernetes and image versions of a Shoot.
     #[must_use]
     pub fn versions_of(object: Cursor<'t>) -> Vec<&'t str> {
         let spec = object.field("spec");

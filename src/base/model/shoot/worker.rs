@@ -1,5 +1,4 @@
-//! A worker pool, with everything that static validation and admission look at.
-//! A field that says nothing else is the field of the API of that name.
+//! The typed worker pool. Undocumented fields correspond to the API field of the same name.
 #![allow(missing_docs)]
 
 use crate::base::model::cursor::{Cursor, IntOrString, Spanned};
@@ -7,13 +6,13 @@ use crate::base::model::duration::Duration;
 use crate::base::model::shoot::{KubeletReservations, ProviderConfig, boxed};
 use crate::base::source::Span;
 
-/// The entries of a map from text to text.
+/// The entries of a string-to-string map.
 pub type StringMapEntries<'t> = Vec<(Spanned<&'t str>, Spanned<&'t str>)>;
 
-/// A landscape has tens of thousands of them, so what few pools set takes room of its own.
+/// A worker pool. Rare sections are boxed, because a landscape has tens of thousands of pools.
 #[derive(Clone, Debug)]
 pub struct Worker<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub name: Spanned<&'t str>,
     pub minimum: Spanned<Option<i64>>,
@@ -47,7 +46,7 @@ pub struct Worker<'t> {
     pub priority: Spanned<Option<i64>>,
     pub cluster_autoscaler: Option<Box<ClusterAutoscaler>>,
     pub machine_controller_manager: Option<Box<MachineControllerManager>>,
-    /// `systemComponents`: what `allow` says in it, where the field is set.
+    /// `systemComponents.allow`, if `systemComponents` is set.
     pub system_components: Option<Spanned<bool>>,
     pub provider_config: Option<Box<ProviderConfig<'t>>>,
 }
@@ -94,7 +93,7 @@ pub struct WorkerCri<'t> {
 /// A container runtime of a worker pool.
 #[derive(Clone, Copy, Debug)]
 pub struct ContainerRuntime<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub runtime_type: Spanned<&'t str>,
     pub provider_config: Option<ProviderConfig<'t>>,
@@ -102,7 +101,7 @@ pub struct ContainerRuntime<'t> {
 
 #[derive(Clone, Copy, Debug)]
 pub struct Taint<'t> {
-    /// The first entry of the list element.
+    /// The span of the list item's first entry.
     pub at: Span,
     pub key: Spanned<&'t str>,
     pub value: Spanned<&'t str>,

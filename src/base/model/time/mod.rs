@@ -1,5 +1,4 @@
-//! Points in time: RFC 3339 as Go reads it, with faults exact enough to correct them.
-//! Pure values: nothing here reads a clock.
+//! RFC 3339 timestamps as Go parses them, with errors precise enough to suggest a correction.
 
 mod read;
 
@@ -17,7 +16,7 @@ pub struct Time {
     nanoseconds: u32,
 }
 
-/// The seconds of a day. Leap seconds have no number.
+/// Leap seconds are ignored.
 pub const SECONDS_PER_DAY: i64 = 86_400;
 
 impl Time {
@@ -29,7 +28,7 @@ impl Time {
     /// Reads a time.
     ///
     /// # Errors
-    /// The first fault from the left, if Go would not read the text
+    /// Returns the first error, if Go would reject the string
     /// (`docs/gardener/reading.md#string-formats`).
     pub fn parse(text: &str) -> Result<Time, TimeError> {
         match read(text) {
@@ -42,9 +41,8 @@ impl Time {
         }
     }
 
-    /// Reads a time that is to be *now*: a fraction is rounded up to the next second. A time of
-    /// whole seconds is strictly before the fractional *now* exactly if it is strictly before the
-    /// rounded one.
+    /// Parses a reference time, rounding a fraction up. This preserves which whole-second times are
+    /// strictly before it.
     ///
     /// # Errors
     /// As [`Time::parse`].
@@ -68,7 +66,7 @@ impl Time {
         self.seconds.div_euclid(SECONDS_PER_DAY)
     }
 
-    /// The day, in UTC: `2024-06-06`. It is exact enough for people, and the same all day.
+    /// The UTC date, such as `2024-06-06`.
     pub fn date(self) -> String {
         let (year, month, day) = civil(self.day());
         format!(
@@ -110,7 +108,7 @@ impl fmt::Display for Time {
     }
 }
 
-/// Why a text is not a time, where, and what was probably meant.
+/// A timestamp syntax error, with its location and a suggested correction.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TimeError {
     pub fault: TimeFault,
@@ -120,7 +118,7 @@ pub struct TimeError {
     pub suggestion: Option<String>,
 }
 
-/// The fault of a time.
+/// The kind of timestamp error.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum TimeFault {
     Empty,
@@ -150,9 +148,9 @@ pub enum TimeFault {
     },
     /// A `-` or `:` is missing.
     Separator {
-        /// The character that belongs there.
+        /// The expected character.
         expected: char,
-        /// The character that stands there.
+        /// The actual character.
         found: Option<char>,
     },
     /// A date without a time of day.
@@ -161,7 +159,7 @@ pub enum TimeFault {
     LowerCaseT,
     /// A blank between date and time of day.
     SpaceInsteadOfT,
-    /// Something else than `T` between date and time of day.
+    /// A separator other than `T` between date and time.
     NoT {
         found: char,
     },
@@ -173,7 +171,7 @@ pub enum TimeFault {
     LowerCaseZ,
     /// An offset such as `+0200`.
     OffsetWithoutColon,
-    /// Something else that is no offset from UTC.
+    /// An invalid UTC offset.
     BadZone {
         found: String,
     },

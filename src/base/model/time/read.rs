@@ -1,4 +1,4 @@
-//! Reads a time from the left, up to the first fault, and corrects what it can.
+//! Parses a timestamp up to its first error, and suggests corrections.
 
 use std::ops::Range;
 
@@ -124,7 +124,7 @@ impl TimeParser<'_> {
     ) -> Result<(u32, Range<usize>), TimeSyntaxError> {
         let range = self.at..self.at + digits;
         let value: u32 = self.text[range.clone()].parse().unwrap_or_default();
-        // Days are judged once month and year are known.
+        // The day is validated once the month and year are known.
         let too_small = unit == TimeUnit::Month && value == 0;
         if unit != TimeUnit::Day && (too_small || value > unit.largest()) {
             return Err((TimeFault::OutOfRange { unit, value }, range));
@@ -276,7 +276,7 @@ pub(super) fn suggestion(text: &str) -> Option<String> {
     let corrected = format!(
         "{year}-{month:0>2}-{day:0>2}T{hour:0>2}:{minute:0>2}:{second:0>2}{fraction}{zone}"
     );
-    // Whatever was overlooked above, nothing is suggested that would be refused again.
+    // Never suggest an invalid timestamp.
     read(&corrected).is_ok().then_some(corrected)
 }
 
