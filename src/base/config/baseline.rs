@@ -178,7 +178,7 @@ pub fn is_baseline(text: &str) -> bool {
 pub fn read(
     documents: &[YamlDocument<'_>],
 ) -> Result<BTreeMap<BaselineEntry, (u64, Span)>, (Span, String)> {
-    let expected = "expected a baseline as `cpcap lint --write-baseline` writes it";
+    let expected = "expected a baseline written by `cpcap lint --write-baseline`";
     let Some((document, root)) = documents
         .first()
         .and_then(|document| Some((document, document.tree.root()?)))
@@ -192,7 +192,7 @@ pub fn read(
     {
         return Err((
             problem.span,
-            format!("here the text breaks off; {expected}"),
+            format!("invalid or truncated JSON; {expected}"),
         ));
     }
     let tree = &document.tree;
@@ -204,7 +204,9 @@ pub fn read(
         Some((_, span)) => {
             return Err((
                 span,
-                format!("only `schemaVersion` {SCHEMA_VERSION} is known; write the baseline anew"),
+                format!(
+                    "only `schemaVersion` {SCHEMA_VERSION} is supported; regenerate the baseline"
+                ),
             ));
         }
         None => {

@@ -181,7 +181,7 @@ impl Gates {
                 && minor < gate.exists_from
             {
                 return Err(format!(
-                    "Gardener 1.{minor} has no feature gate {name}: it exists from 1.{} on",
+                    "Gardener 1.{minor} has no feature gate {name}: it requires 1.{} or later",
                     gate.exists_from
                 ));
             }

@@ -319,7 +319,12 @@ mod tests {
         let versions: Vec<_> = versions.iter().collect();
         supported_overlaps(&versions, Time::from_unix(100), usize::MAX)
             .iter()
-            .flat_map(|overlap| overlap.peers.iter().map(|(peer, _)| (overlap.subject, *peer)))
+            .flat_map(|overlap| {
+                overlap
+                    .peers
+                    .iter()
+                    .map(|(peer, _)| (overlap.subject, *peer))
+            })
             .collect()
     }
 
@@ -442,7 +447,10 @@ mod tests {
         assert_eq!(supported_overlaps(&versions, now, usize::MAX), expected);
         assert!(expected.iter().map(|overlap| overlap.count).sum::<usize>() > 50);
         let few = supported_overlaps(&versions, now, 7);
-        assert!(few.iter().any(|overlap| overlap.count > 7) && few.iter().any(|overlap| overlap.count <= 7));
+        assert!(
+            few.iter().any(|overlap| overlap.count > 7)
+                && few.iter().any(|overlap| overlap.count <= 7)
+        );
         for (few, all) in few.iter().zip(&expected) {
             assert_eq!((few.subject, few.count), (all.subject, all.count));
             assert!(few.peers.iter().all(|peer| all.peers.contains(peer)));

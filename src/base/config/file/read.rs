@@ -83,7 +83,7 @@ pub fn read_configuration(
         reader.problem(
             Span::new(start.start as usize, start.start as usize),
             "",
-            "a configuration file is one document, and another begins here",
+            "a configuration file must contain a single YAML document",
         );
     }
     reader.top(root, &mut file);
@@ -198,9 +198,9 @@ impl<'t> ConfigParser<'t, '_> {
             NodeValue::Null => return found,
             _ => {
                 let what = if field.is_empty() {
-                    "a configuration file is a map".to_owned()
+                    "a configuration file must be a map".to_owned()
                 } else {
-                    format!("`{field}` is a map")
+                    format!("`{field}` must be a map")
                 };
                 self.problem(
                     self.tree.span(node),
@@ -220,7 +220,7 @@ impl<'t> ConfigParser<'t, '_> {
                 });
                 continue;
             }
-            let list = || format!("the fields here are {}", known.join(", "));
+            let list = || format!("valid keys are {}", known.join(", "));
             let help = near(&key.replace('_', "-"), known.iter().copied())
                 .or_else(|| {
                     known
@@ -237,7 +237,7 @@ impl<'t> ConfigParser<'t, '_> {
             self.helped(
                 self.tree.span(entry.key),
                 &format!("{whole}{key}"),
-                format!("there is no setting `{key}`"),
+                format!("unknown setting `{key}`"),
                 help,
             );
         }
@@ -267,7 +267,7 @@ impl<'t> ConfigParser<'t, '_> {
             self.problem(
                 span,
                 field,
-                format!("expected {expected}, found an empty text"),
+                format!("expected {expected}, found an empty string"),
             );
             return None;
         }
@@ -410,7 +410,7 @@ impl<'t> ConfigParser<'t, '_> {
                     .find(|known| known.starts_with(word.value))
             });
             let message = format!(
-                "there is no severity `{}`, only error, warning and note",
+                "unknown severity `{}` (available: error, warning, note)",
                 word.value
             );
             match meant {
@@ -427,7 +427,7 @@ impl<'t> ConfigParser<'t, '_> {
                     word.span,
                     field,
                     message,
-                    "to silence a rule, list it under `ignore`",
+                    "to disable a rule, list it under `ignore`",
                 ),
             }
         }
@@ -439,7 +439,7 @@ impl<'t> ConfigParser<'t, '_> {
         node: NodeId,
         field: &str,
     ) -> Option<Spanned<GardenerRelease>> {
-        let word = self.scalar(node, field, "a version of Gardener such as \"1.145\"")?;
+        let word = self.scalar(node, field, "a Gardener version such as \"1.145\"")?;
         match word.value.parse::<GardenerRelease>() {
             Ok(release) => Some(Spanned::new(release, word.span)),
             Err(error) => {
@@ -491,7 +491,7 @@ impl<'t> ConfigParser<'t, '_> {
             self.helped(
                 self.tree.span(node),
                 field,
-                "`overrides` is a list of choices, each with its `paths`",
+                "`overrides` must be a list of entries with `paths`",
                 help,
             );
         }
@@ -532,7 +532,7 @@ impl<'t> ConfigParser<'t, '_> {
             self.helped(
                 span,
                 field,
-                "this override names no `paths`, so it would hold nowhere",
+                "this override has no `paths`, so it never applies",
                 "add patterns such as `paths: [legacy/]`",
             );
         }

@@ -107,7 +107,7 @@ pub(super) fn dispatch<'t>(
         }
         return;
     }
-if is_malformed_list(cursor, text, node, *kind) {
+    if is_malformed_list(cursor, text, node, *kind) {
         units.push(DocumentContent::Foreign(ForeignObject {
             list: Some((ListFault::NoList, cursor.at())),
             looks_like_ours: true,
@@ -140,7 +140,7 @@ if is_malformed_list(cursor, text, node, *kind) {
 
 /// Whether a map holds Gardener objects like a List, but has the wrong `apiVersion` or `kind`.
 fn is_malformed_list(cursor: Cursor<'_>, text: &str, node: NodeId, kind: Option<&str>) -> bool {
-let tree = cursor.tree();
+    let tree = cursor.tree();
     let is_listed = |entry: MappingEntry| {
         let key = tree.key(entry.key);
         ["apiVersion", "kind", "metadata", "items"]
@@ -157,14 +157,18 @@ let tree = cursor.tree();
         let field = cursor.field(name);
         !field.is_set() || field.optional_string().is_some()
     };
-kind.is_none_or(may_be_list)
+    kind.is_none_or(may_be_list)
         && is_text("apiVersion")
         && is_text("kind")
         && tree.entries(node).all(is_listed)
-        && tree.get(node, "items").or_else(|| other_items(tree, node)).is_some_and(|entry| tree
-            .items(entry.value)
-            .iter()
-            .any(|item| is_ours(tree, text, *item)))
+        && tree
+            .get(node, "items")
+            .or_else(|| other_items(tree, node))
+            .is_some_and(|entry| {
+                tree.items(entry.value)
+                    .iter()
+                    .any(|item| is_ours(tree, text, *item))
+            })
 }
 
 /// Finds a misspelt `items` key.

@@ -416,7 +416,7 @@ impl<'s> TreeBuilder<'s> {
                 .rposition(|byte| !byte.is_ascii_whitespace());
             if before.is_none_or(|at| bytes[at] != b'?') {
                 self.problem(
-                    ProblemKind::Unportable("a key that does not stand on one line with its colon"),
+                    ProblemKind::Unportable("a key that is not on the same line as its colon"),
                     key,
                 );
             }
