@@ -32,7 +32,7 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup component add clippy rustfmt
-      # The checkout belongs to another user than that of the container, which git refuses.
+      # git rejects a checkout that the container user does not own.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # `.ci/run` installs Helm and Kustomize with micromamba.
       - uses: mamba-org/setup-micromamba@v2

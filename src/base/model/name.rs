@@ -120,7 +120,7 @@ impl fmt::Display for NameFault {
                 };
                 write!(
                     f,
-                    "{part}contains `{}`, which is not among {allowed}",
+                    "{part}contains `{}`, but may contain only {allowed}",
                     found.escape_debug()
                 )
             }
@@ -140,7 +140,7 @@ impl fmt::Display for NameFault {
                 )
             }
             NameFault::EmptyLabel { part } => {
-                write!(f, "{part}has nothing before, after or between its dots")
+                write!(f, "{part}has a leading, trailing or repeated dot")
             }
             NameFault::SeveralSlashes => f.write_str("contains more than one `/`"),
             NameFault::Prefixed => {
@@ -347,11 +347,11 @@ mod tests {
             ("a/b/c", "contains more than one `/`"),
             (
                 "a b",
-                "contains ` `, which is not among letters, digits, `-`, `_` and `.`",
+                "contains ` `, but may contain only letters, digits, `-`, `_` and `.`",
             ),
             (
                 "a\n",
-                "contains `\\n`, which is not among letters, digits, `-`, `_` and `.`",
+                "contains `\\n`, but may contain only letters, digits, `-`, `_` and `.`",
             ),
             (
                 "a-",

@@ -238,7 +238,7 @@ fn bad_flags_say_what_was_expected() {
             "--feature-gate",
             "CloudProfileCapabilities=true",
         ],
-        &["exists from 1.117"],
+        &["requires 1.117 or later"],
     );
     assert_rejected(
         &["lint", "--select", "cloudprofile/mising-type"],

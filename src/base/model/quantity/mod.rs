@@ -61,13 +61,15 @@ impl fmt::Display for QuantityError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             QuantityError::Empty => f.write_str("the quantity is empty"),
-            QuantityError::UnknownSuffix { at: 0, suffix } => match suffix
-                .chars()
-                .find(|c| TYPOGRAPHIC.contains(c))
-            {
-                Some(quote) => write!(f, "`{quote}` is a typographic quote, which is text to YAML"),
-                None => f.write_str("it does not begin with a number, as `8Gi` and `500m` do"),
-            },
+            QuantityError::UnknownSuffix { at: 0, suffix } => {
+                match suffix.chars().find(|c| TYPOGRAPHIC.contains(c)) {
+                    Some(quote) => write!(
+                        f,
+                        "`{quote}` is a typographic quote, which YAML treats as part of the value"
+                    ),
+                    None => f.write_str("it does not begin with a number, as `8Gi` and `500m` do"),
+                }
+            }
             QuantityError::UnknownSuffix { suffix, .. } => match self.suggestion() {
                 Some(known) => write!(
                     f,

@@ -132,7 +132,9 @@ impl DiffArgs {
 
 const EXAMPLES: &str = "\
 Kinds of impact: impossible, noArtifact, incompatible, removed, flavor, artifact, default, \
-changed, maintenance, stuck, classification, format, vocabulary, compatible, added.
+changed, maintenance, stuck, classification, format, vocabulary, compatible, added. \
+`impossible` means that worker pools become invalid, `stuck` that a version has no upgrade path, \
+and `vocabulary` that machineCapabilities changes. An artifact is a provider image, such as an AMI.
 
 Exit codes:
   0  The API server would accept the change, or the verdict is unknown
