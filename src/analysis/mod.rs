@@ -5,6 +5,7 @@ pub(crate) mod garden;
 #[allow(missing_docs)]
 pub mod impact;
 pub mod landscape;
+pub(crate) mod maintenance_update;
 #[doc(hidden)]
 pub mod messages;
 pub mod resolution;

@@ -9,6 +9,7 @@ mod merging;
 mod pools;
 mod properties;
 mod rejected_pools;
+mod rejected_upgrades;
 mod revision;
 mod shoots;
 mod upgrade_paths;
@@ -126,7 +127,7 @@ pub enum ImpactCause {
     /// A zone no longer offers a machine type or volume type.
     UnavailableInZone,
     MinimumVolumeSize,
-    /// The `kubeletVersionConstraint` of an image version changes.
+    /// The `kubeletVersionConstraint` of an image version changes, or excludes an upgrade target.
     KubeletConstraint,
     /// The kubelet's reservations use up the machine type's CPU or memory.
     ReservedResources,

@@ -7,6 +7,9 @@ use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
 use crate::analysis::impact::merging::ImpactMerger;
 use crate::analysis::impact::properties::PROVIDER_TYPE;
 use crate::analysis::impact::rejected_pools::RejectedPools;
+use crate::analysis::impact::rejected_upgrades::{
+    add_maintenance_impact, report_rejected_upgrades,
+};
 use crate::analysis::impact::revision::{machine_key, version_key};
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
@@ -172,15 +175,18 @@ pub(super) fn compare_pools<'a>(
     }
     attach_affected_pools(found, &uses);
     let mut united = ImpactMerger::default();
+    let rejected = report_rejected_upgrades(choice, &alike, users, &mut united);
     for (cluster, users) in &alike {
         let pool = cluster.pools.first();
-        pool.and_then(|pool| {
+        if let Some(impact) = pool.and_then(|pool| {
             invalidated_pools(choice, pool, users)
                 .or_else(|| blocked_by_new_capabilities(choice, pool, users))
-        })
-        .into_iter()
-        .chain(compare_maintenance(choice, cluster, users))
-        .for_each(|impact| united.add(impact));
+        }) {
+            united.add(impact);
+        }
+        for impact in compare_maintenance(choice, cluster, users) {
+            add_maintenance_impact(impact, &rejected, &mut united);
+        }
     }
     refused.done(&mut united);
     found.extend(united.done());

@@ -221,7 +221,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     }
 
     /// Whether a kubelet version satisfies the image version's constraint.
-    pub(super) fn admits(&self, index: usize, kubelet: &Version<'_>) -> bool {
+    pub(crate) fn admits(&self, index: usize, kubelet: &Version<'_>) -> bool {
         match &self.constraints[index] {
             KubeletConstraint::Any => true,
             KubeletConstraint::Constraint(constraint) => constraint.check(kubelet),

@@ -3,14 +3,12 @@
 //! All new versions are sent in one request, so if it is rejected, none of them takes effect.
 
 use super::{UpdateOutcome, WindowForecast};
+use crate::analysis::maintenance_update::update_rejection;
 use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::config::Gates;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, SimulatedWindow};
-use crate::gardener::shoot::{
-    ProfileAvailability, ProfileCatalog, ShootErrorReason, ShootRequest, admit_shoot,
-};
+use crate::gardener::maintenance::SimulatedWindow;
+use crate::gardener::shoot::ProfileCatalog;
 
 /// The `fault` of a version whose update is rejected.
 pub(crate) const UPDATE_REJECTED: &str = "updateRejected";
@@ -25,16 +23,15 @@ pub(super) fn rejection<'v>(
     if !window.plan.moves() {
         return None;
     }
-    let old = with_versions(stored, &window.cluster);
-    let new = with_versions(stored, &window.cluster.after(&window.plan));
-    let error = first_new_error(&old, &new, &profile.offer)?;
+    let error = update_rejection(stored, &window.cluster, &window.plan, &profile.offer)?;
     if window.at == start {
         return Some(error);
     }
     // The target may only become available after `start`.
-    first_new_error(
-        &old,
-        &new,
+    update_rejection(
+        stored,
+        &window.cluster,
+        &window.plan,
         &ProfileCatalog::for_release(
             profile.usable.item.release(),
             profile.maintenance.matcher(),
@@ -42,51 +39,6 @@ pub(super) fn rejection<'v>(
             window.at,
         ),
     )
-}
-
-fn with_versions<'v>(stored: &Shoot<'v>, cluster: &Cluster<'v>) -> Shoot<'v> {
-    let mut shoot = stored.clone();
-    shoot.kubernetes_version.value = cluster.kubernetes;
-    for (worker, pool) in shoot.workers.value.iter_mut().zip(&cluster.pools) {
-        if let (Some(image), Some(planned)) = (&mut worker.image, pool.image) {
-            image.version.value = Some(planned.version);
-        }
-        if let Some(kubernetes) = &mut worker.kubernetes {
-            kubernetes.version.value = pool.kubernetes;
-        }
-    }
-    shoot
-}
-
-fn first_new_error<'v>(
-    old: &Shoot<'v>,
-    new: &Shoot<'v>,
-    offer: &ProfileCatalog<'v>,
-) -> Option<String> {
-    let profile = ProfileAvailability::Offer(offer);
-    let validate = |shoot: &Shoot<'v>| {
-        admit_shoot(
-            shoot,
-            ShootRequest {
-                profile,
-                old: Some((old, profile)),
-                create: false,
-                gates: Gates::default(),
-            },
-        )
-    };
-    let after = validate(new);
-    after.faults().next()?;
-    let before = validate(old);
-    let fault = after.faults().find(|fault| {
-        fault.error.is_some() && before.faults().all(|known| known.path != fault.path)
-    })?;
-    Some(match fault.reason {
-        ShootErrorReason::KubeletConstraint { kubelet, .. } => {
-            format!("{} does not support kubelet {kubelet}", fault.path)
-        }
-        _ => format!("{} becomes invalid", fault.path),
-    })
 }
 
 /// Turns every update in a window into a failure.

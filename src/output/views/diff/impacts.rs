@@ -351,6 +351,11 @@ impl ImpactDescription<'_> {
                 describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain),
             ),
             ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
+            ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => Some(
+                "the API server would reject the maintenance update, because an image's \
+                 `kubeletVersionConstraint` excludes the new Kubernetes version"
+                    .to_owned(),
+            ),
             ImpactDetail::Maintenance(_) if impact.list() == Some(ImpactEntryKind::MachineType) => {
                 Some("the machine type is no longer in the profile".to_owned())
             }
