@@ -2,24 +2,24 @@
 <testsuites name="cpcap" tests="9" failures="7" errors="0">
   <testsuite name="a%,:ü.yaml" tests="6" failures="6" errors="0" skipped="0">
     <testcase name="cloudprofile/duplicate-version at 13:16" classname="a%,:ü.yaml">
-      <failure type="error" message="Kubernetes version `1.36.0` is listed twice, and only one of the two life cycles can apply">a%,:ü.yaml:13:16: error[cloudprofile/duplicate-version] spec.kubernetes.versions[1].version: Kubernetes version `1.36.0` is listed twice, and only one of the two life cycles can apply
+      <failure type="error" message="Kubernetes version `1.36.0` is listed twice, and only one of the two lifecycles can apply">a%,:ü.yaml:13:16: error[cloudprofile/duplicate-version] spec.kubernetes.versions[1].version: Kubernetes version `1.36.0` is listed twice, and only one of the two lifecycles can apply
 help: keep the entry with the intended classification and dates, and remove the other</failure>
     </testcase>
     <testcase name="capability/malformed-definition at 17:11" classname="a%,:ü.yaml">
-      <failure type="error" message="`50%: a,b\u{d}&#10;::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'&quot;\u{1b}[31m\u{202e}` cannot name a capability: contains `%`, which is not among letters, digits, `-`, `_` and `.`">a%,:ü.yaml:17:11: error[capability/malformed-definition] spec.machineCapabilities: `50%: a,b\u{d}
-::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}` cannot name a capability: contains `%`, which is not among letters, digits, `-`, `_` and `.`
+      <failure type="error" message="invalid capability name `50%: a,b\u{d}&#10;::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'&quot;\u{1b}[31m\u{202e}`: contains `%`, but may contain only letters, digits, `-`, `_` and `.`">a%,:ü.yaml:17:11: error[capability/malformed-definition] spec.machineCapabilities: invalid capability name `50%: a,b\u{d}
+::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}`: contains `%`, but may contain only letters, digits, `-`, `_` and `.`
 help: use 1 to 63 letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit</failure>
     </testcase>
     <testcase name="capability/malformed-definition at 18:14" classname="a%,:ü.yaml">
-      <failure type="error" message="`&#9;%0A` cannot be a value of capability `50%: a,b\u{d}&#10;::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'&quot;\u{1b}[31m\u{202e}`: contains `\t`, which is not among letters, digits, `-`, `_` and `.`">a%,:ü.yaml:18:14: error[capability/malformed-definition] spec.machineCapabilities.50%: a,b\u{d}
+      <failure type="error" message="`&#9;%0A` cannot be a value of capability `50%: a,b\u{d}&#10;::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'&quot;\u{1b}[31m\u{202e}`: contains `\t`, but may contain only letters, digits, `-`, `_` and `.`">a%,:ü.yaml:18:14: error[capability/malformed-definition] spec.machineCapabilities.50%: a,b\u{d}
 ::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}[0]: `	%0A` cannot be a value of capability `50%: a,b\u{d}
-::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}`: contains `\t`, which is not among letters, digits, `-`, `_` and `.`
+::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}`: contains `\t`, but may contain only letters, digits, `-`, `_` and `.`
 help: use 1 to 63 letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit</failure>
     </testcase>
     <testcase name="capability/malformed-definition at 18:23" classname="a%,:ü.yaml">
-      <failure type="error" message="`{0} [x](1)` cannot be a value of capability `50%: a,b\u{d}&#10;::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'&quot;\u{1b}[31m\u{202e}`: contains `{`, which is not among letters, digits, `-`, `_` and `.`">a%,:ü.yaml:18:23: error[capability/malformed-definition] spec.machineCapabilities.50%: a,b\u{d}
+      <failure type="error" message="`{0} [x](1)` cannot be a value of capability `50%: a,b\u{d}&#10;::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'&quot;\u{1b}[31m\u{202e}`: contains `{`, but may contain only letters, digits, `-`, `_` and `.`">a%,:ü.yaml:18:23: error[capability/malformed-definition] spec.machineCapabilities.50%: a,b\u{d}
 ::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}[1]: `{0} [x](1)` cannot be a value of capability `50%: a,b\u{d}
-::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}`: contains `{`, which is not among letters, digits, `-`, `_` and `.`
+::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}`: contains `{`, but may contain only letters, digits, `-`, `_` and `.`
 help: use 1 to 63 letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit</failure>
     </testcase>
     <testcase name="capability/unregistered-value at 25:65" classname="a%,:ü.yaml">
@@ -30,14 +30,14 @@ help: did you mean `	%0A`? the values of `50%: a,b\u{d}
 ::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}` are `	%0A` and `{0} [x](1)`; add a new value to the definition first</failure>
     </testcase>
     <testcase name="schema/unknown-field at 31:5" classname="a%,:ü.yaml">
-      <failure type="error" message="`spec.machineTypes[]` has no field `größe`: the server refuses the whole object">a%,:ü.yaml:31:5: error[schema/unknown-field] spec.machineTypes[0].größe: `spec.machineTypes[]` has no field `größe`: the server refuses the whole object
-help: the fields here are `cpu`, `gpu`, `memory`, `name`, `storage`, `usable`, `architecture`, `capabilities` and `machineControllerManager`</failure>
+      <failure type="error" message="`spec.machineTypes[]` has no field `größe`: the API server rejects the object when kubectl sends it, and silently drops the field for lenient clients">a%,:ü.yaml:31:5: error[schema/unknown-field] spec.machineTypes[0].größe: `spec.machineTypes[]` has no field `größe`: the API server rejects the object when kubectl sends it, and silently drops the field for lenient clients
+help: valid fields here: `cpu`, `gpu`, `memory`, `name`, `storage`, `usable`, `architecture`, `capabilities` and `machineControllerManager`</failure>
     </testcase>
   </testsuite>
   <testsuite name="broken.yaml" tests="1" failures="1" errors="0" skipped="0">
     <testcase name="yaml/syntax-error at 2:5" classname="broken.yaml">
-      <failure type="error" message="a `: ` is at a place where no key can be: kubectl refuses the document, and cpcap read it only up to here">broken.yaml:2:5: error[yaml/syntax-error] a `: ` is at a place where no key can be: kubectl refuses the document, and cpcap read it only up to here
-help: put a value that contains `: ` in quotes, or give the line the indentation of the keys that it belongs to</failure>
+      <failure type="error" message="unexpected `: ` where no key is allowed: kubectl rejects the document, and cpcap read it only up to here">broken.yaml:2:5: error[yaml/syntax-error] unexpected `: ` where no key is allowed: kubectl rejects the document, and cpcap read it only up to here
+help: quote values that contain `: `, or align the line with its sibling keys</failure>
     </testcase>
   </testsuite>
   <testsuite name="none.yaml" tests="1" failures="0" errors="0" skipped="0">
@@ -45,8 +45,8 @@ help: put a value that contains `: ` in quotes, or give the line the indentation
   </testsuite>
   <testsuite name="valid.yaml" tests="1" failures="0" errors="0" skipped="0">
     <testcase name="design/redundant-all-values at 50:9" classname="valid.yaml">
-      <system-out>valid.yaml:50:9: note[design/redundant-all-values] spec.machineImages[0].versions[0].capabilityFlavors[0].storageAccess: a flavor of image `local` lists all values of `storageAccess`, which means the same as leaving it out: it takes 32 bytes for nothing
-help: leave the capability out, in `providerConfig` too; a value that the definition gains later then counts as well</system-out>
+      <system-out>valid.yaml:50:9: note[design/redundant-all-values] spec.machineImages[0].versions[0].capabilityFlavors[0].storageAccess: a flavor of image `local` lists all values of `storageAccess`, which is the same as omitting it: it wastes 32 bytes
+help: omit the capability here and in `providerConfig`; values added to the definition later will then apply automatically</system-out>
     </testcase>
   </testsuite>
 </testsuites>
