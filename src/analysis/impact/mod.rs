@@ -5,6 +5,7 @@ mod artifacts;
 mod causes;
 mod compatibility;
 mod entries;
+mod later_windows;
 mod merging;
 mod pools;
 mod properties;

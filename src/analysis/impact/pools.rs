@@ -4,13 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
+use crate::analysis::impact::later_windows::compare_later_windows;
 use crate::analysis::impact::merging::ImpactMerger;
 use crate::analysis::impact::properties::PROVIDER_TYPE;
 use crate::analysis::impact::rejected_pools::RejectedPools;
 use crate::analysis::impact::rejected_upgrades::{
     add_maintenance_impact, report_rejected_upgrades,
 };
-use crate::analysis::impact::revision::{machine_key, version_key};
+use crate::analysis::impact::revision::{machine_key, missing_artifact, version_key};
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
     Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind, ProfileRevision,
@@ -188,6 +189,7 @@ pub(super) fn compare_pools<'a>(
             add_maintenance_impact(impact, &rejected, &mut united);
         }
     }
+    compare_later_windows(choice, &alike, found, &mut united);
     refused.done(&mut united);
     found.extend(united.done());
 }
@@ -424,24 +426,6 @@ fn blocked_by_new_capabilities<'a>(
     impact.new = new.place(new.usable.profile.machine_capabilities.span);
     impact.pools.extend(users);
     Some(impact)
-}
-
-/// Why there is no provider image for the `target` version of a pool, if that is certain.
-pub(super) fn missing_artifact<'a>(
-    side: &ProfileRevision<'a>,
-    pool: &MaintainedPool<'a>,
-    target: Option<&str>,
-    region: &'a str,
-) -> Option<MissingArtifact> {
-    let image = (pool.image?.name, target?);
-    let artifact = side.catalog.as_ref()?.find_for(
-        image,
-        region,
-        pool.machine_type,
-        pool.architecture,
-        pool.demand,
-    );
-    artifact.err().filter(MissingArtifact::is_certain)
 }
 
 /// Compares the next maintenance window.

@@ -12,8 +12,10 @@ use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::maintenance::MaintainedPool;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
+use crate::gardener::provider::lookup::MissingArtifact;
 use crate::gardener::provider::lookup::{Artifact, Catalog};
 use crate::gardener::shoot::ProfileCatalog;
 
@@ -263,4 +265,22 @@ pub(super) fn select_flavor(
         ),
     };
     (answer.compatible, flavor)
+}
+
+/// Why there is no provider image for the `target` version of a pool, if that is certain.
+pub(super) fn missing_artifact<'a>(
+    side: &ProfileRevision<'a>,
+    pool: &MaintainedPool<'a>,
+    target: Option<&str>,
+    region: &'a str,
+) -> Option<MissingArtifact> {
+    let image = (pool.image?.name, target?);
+    let artifact = side.catalog.as_ref()?.find_for(
+        image,
+        region,
+        pool.machine_type,
+        pool.architecture,
+        pool.demand,
+    );
+    artifact.err().filter(MissingArtifact::is_certain)
 }

@@ -369,6 +369,15 @@ impl<'a> ManifestLoader<'a> {
                 .extend(rendered.map_err(|error| source_error(kustomization.file, tree, error))?);
             fragments.extend(kustomization.inputs);
         }
+        // A file that was dropped from a kustomization is no longer deployed, even if it still exists.
+        if let Some(base) = self.base.filter(|_| self.is_head(tree)) {
+            let previous = self.inventory(base, directory).kustomizations.into_iter();
+            fragments.extend(
+                previous
+                    .filter(|root| tree.contains(&root.file))
+                    .flat_map(|root| root.inputs),
+            );
+        }
         manifests.extend(self.load_plain(tree, directory, &fragments));
         self.add_embedded(&mut manifests);
         Ok(manifests)

@@ -6,6 +6,7 @@ mod helm;
 mod inventory;
 mod kustomize;
 mod loader;
+mod mentions;
 mod proposal;
 mod render;
 mod sections;
@@ -14,6 +15,7 @@ mod variables;
 mod workspace;
 
 pub(super) use loader::LandscapeManifests;
+pub(super) use mentions::find_unevaluated_mentions;
 pub(super) use proposal::propose_landscapes;
 pub(super) use sections::{for_each_landscape, require_one_landscape};
 pub(super) use selection::select_landscapes;

@@ -475,7 +475,10 @@ fn a_malformed_baseline_is_an_error() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     for (text, expected) in [
         ("", "expected a baseline"),
-        ("{\"schemaVersion\": 2}", "only `schemaVersion` 1 is known"),
+        (
+            "{\"schemaVersion\": 2}",
+            "only `schemaVersion` 1 is supported",
+        ),
         (
             "{\"schemaVersion\": 1, \"findings\": [{}]}",
             "without `file` or `rule`",

@@ -1,7 +1,8 @@
 //! Compares the next maintenance window of a changed Shoot.
 
 use super::ShootComparison;
-use crate::analysis::impact::pools::{image_window, kubernetes_window, missing_artifact};
+use crate::analysis::impact::pools::{image_window, kubernetes_window};
+use crate::analysis::impact::revision::missing_artifact;
 use crate::analysis::impact::{ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision};
 use crate::base::source::Place;
 use crate::gardener::maintenance::{Cluster, MaintainedPool, MaintenancePlan};

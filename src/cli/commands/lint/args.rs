@@ -58,13 +58,7 @@ pub(in crate::cli) struct LintArgs {
     #[command(flatten)]
     pub display: DisplayArgs,
     /// List skipped documents and parser statistics.
-    #[arg(
-        long,
-        short = 'v',
-        overrides_with = "quiet",
-        hide_short_help = true,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'v', overrides_with = "quiet", help_heading = "Output")]
     pub verbose: bool,
 
     #[command(flatten)]
@@ -73,15 +67,15 @@ pub(in crate::cli) struct LintArgs {
     /// Apply safe fixes and report what remains.
     ///
     /// When reading from stdin, prints the fixed manifest to stdout and the findings to stderr.
-    #[arg(long, help_heading = "Fixes")]
+    #[arg(long, help_heading = None)]
     pub fix: bool,
     /// Include fixes that need review.
     ///
     /// Requires `--fix` or `--diff`.
-    #[arg(long, requires = "fixing", help_heading = "Fixes")]
+    #[arg(long, requires = "fixing", help_heading = None)]
     pub unsafe_fixes: bool,
     /// Print the fixes as a diff without applying them.
-    #[arg(long, conflicts_with_all = ["format", "output"], help_heading = "Fixes")]
+    #[arg(long, conflicts_with_all = ["format", "output"], help_heading = None)]
     pub diff: bool,
 
     /// Record the current findings in the baseline.

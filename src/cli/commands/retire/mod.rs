@@ -8,6 +8,7 @@ use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::time::Time;
 use crate::cli::edits::{PendingEdits, expiration_date, focus_inputs};
+use crate::cli::landscapes::find_unevaluated_mentions;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values::{self, TimeArg};
@@ -39,13 +40,13 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &paths)
     };
     runner::run(&request, io, |loaded, io| {
-        execute(args, entry, notice, loaded, io)
+        execute(args, (entry, &paths), notice, loaded, io)
     })
 }
 
 fn execute(
     args: &RetireArgs,
-    entry: EntryKey<'_>,
+    (entry, paths): (EntryKey<'_>, &[PathBuf]),
     notice: Time,
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
@@ -120,6 +121,7 @@ fn execute(
                         RetireFormat::Json => json::text(&report)?,
                     });
                     record_edit(args, plan, &report, &mut edits);
+                    guard_removal(args, plan, (paths, &io.cwd), loaded, &mut edits)?;
                     edits.is_blocked |= args.all_profiles && plan.remaining > 0;
                     is_complete &= plan.unjudged.is_empty() && plan.is_editable;
                     fails |= report.fails || plan.remaining > 0;
@@ -190,6 +192,46 @@ fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<P
         WhatArg::MachineType => EntryKind::MachineType,
     };
     values::parse_entry(what, &args.names, "cpcap retire image NAME VERSION", cwd)
+}
+
+/// Blocks writing a removal if a searched directory mentions the entry in a file that was not evaluated.
+fn guard_removal(
+    args: &RetireArgs,
+    plan: &Retirement<'_>,
+    (paths, cwd): (&[PathBuf], &Path),
+    loaded: &LoadedInputs<'_>,
+    edits: &mut PendingEdits<'_>,
+) -> CliResult<()> {
+    let is_rendered =
+        args.input.landscapes.render || !loaded.reader.landscapes().is_empty() && paths.is_empty();
+    if !args.edit.write || plan.removal.is_none() || is_rendered {
+        return Ok(());
+    }
+    let uses_cwd = paths.is_empty()
+        && args
+            .profile
+            .profiles
+            .iter()
+            .all(|profile| !cwd.join(profile).exists());
+    let searched = paths
+        .iter()
+        .chain(&args.context.with)
+        .map(|path| cwd.join(path))
+        .chain(uses_cwd.then(|| cwd.to_owned()));
+    for directory in searched.filter(|path| path.is_dir()) {
+        for file in find_unevaluated_mentions(plan.entry.name, &directory, &loaded.reader)? {
+            edits.is_blocked = true;
+            edits.warnings.push(format!(
+                "{} may still be in use: it appears in {}, which is hidden or was not rendered",
+                plan.entry.name,
+                file.strip_prefix(cwd).unwrap_or(&file).display()
+            ));
+            edits.warnings.push(
+                "  help: use --no-ignore or --render, or add the file to `exclude`".to_owned(),
+            );
+        }
+    }
+    Ok(())
 }
 
 fn new_errors<'a>(plan: &'a Retirement<'_>) -> &'a [String] {

@@ -11,6 +11,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::ops::check::LintComparison;
 use crate::ops::check::policy::{LandscapePolicy, RiskDecision};
@@ -61,6 +62,7 @@ pub(crate) struct CheckReport {
     matrices: Vec<ChangeMatrix>,
     landscapes: Vec<json::LandscapeJson>,
     changed_objects: usize,
+    removed_shoots: usize,
     unlisted_findings: usize,
 }
 
@@ -157,6 +159,13 @@ impl CheckReport {
             .objects
             .iter()
             .filter(|object| object.state != ChangeState::Same)
+            .count();
+        self.removed_shoots += diff
+            .objects
+            .iter()
+            .filter(|object| {
+                object.state == ChangeState::Removed && object.item.object.kind == ObjectKind::Shoot
+            })
             .count();
         self.unlisted_findings += lint.unlisted;
         self.landscapes.push(json::LandscapeJson {

@@ -63,6 +63,16 @@ impl CheckReport {
         ]);
         match (failures, caveats) {
             (Some(failures), _) => (ReportStatus::Failed, format!("Failed: {failures}")),
+            (None, caveats) if self.removed_shoots > 0 => {
+                let caveats = caveats
+                    .map(|caveats| format!(" with {caveats}"))
+                    .unwrap_or_default();
+                let shoots = pluralize(self.removed_shoots, "Shoot");
+                (
+                    ReportStatus::Risky,
+                    format!("Passed{caveats}, but the change removes {shoots}"),
+                )
+            }
             (None, Some(caveats)) => (ReportStatus::Risky, format!("Passed with {caveats}")),
             (None, None) if self.changed_objects == 0 => (
                 ReportStatus::Passed,

@@ -276,7 +276,7 @@ fn a_first_migration_that_changes_nothing_else_says_so() {
     assert_eq!(ran.exit.code(), 0, "{}", ran.stdout);
     let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
-        said.contains("from this manifest also works")
+        said.contains("is also valid as a new profile")
             && !said.contains("from this manifest fails"),
         "{said}"
     );

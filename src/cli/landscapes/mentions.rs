@@ -1,0 +1,48 @@
+//! Finds references to a profile entry in files that a plain directory search does not evaluate.
+
+use std::path::{Path, PathBuf};
+
+use crate::cli::CliResult;
+use crate::cli::landscapes::inventory::{SourceInventory, names_gardener_kind};
+use crate::cli::landscapes::workspace::open_work_tree;
+use crate::cli::paths::matches_patterns;
+use crate::cli::paths::normalize_path;
+use crate::cli::reader::InputReader;
+
+/// Returns the hidden manifests, patches and chart files in `directory` that contain `name`.
+pub(in crate::cli) fn find_unevaluated_mentions(
+    name: &str,
+    directory: &Path,
+    reader: &InputReader<'_>,
+) -> CliResult<Vec<PathBuf>> {
+    let options = reader.options();
+    let tree = open_work_tree(directory, options.max_file_size)?;
+    let directory = tree
+        .relative_path(&normalize_path(directory))
+        .unwrap_or_default();
+    let is_excluded = |path: &str| {
+        !reader.exclude().is_empty() && matches_patterns(reader.exclude(), &tree.root.join(path))
+    };
+    let inventory = SourceInventory::scan(&tree, &directory, &is_excluded);
+    let mentions_name = |text: &str| {
+        text.split(|character: char| character.is_whitespace() || "\"':,[]{}".contains(character))
+            .any(|word| word == name)
+    };
+    let mut paths = tree.manifests_in(&directory);
+    paths.retain(|path| {
+        let is_hidden = !options.no_ignore
+            && path[directory.len()..]
+                .split('/')
+                .any(|part| part.starts_with('.'));
+        let is_rendered = inventory.fragments.contains(*path)
+            && (inventory.is_in_chart(path)
+                || inventory
+                    .kustomizations
+                    .iter()
+                    .any(|root| root.fragments().any(|file| file == path)));
+        (is_rendered || is_hidden && names_gardener_kind(&tree.read_lossy(path)))
+            && !is_excluded(path)
+            && mentions_name(&tree.read_lossy(path))
+    });
+    Ok(paths.iter().map(|path| tree.root.join(path)).collect())
+}

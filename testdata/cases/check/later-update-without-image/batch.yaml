@@ -1,0 +1,27 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: batch, namespace: garden-shop}
+spec:
+  cloudProfile: {kind: CloudProfile, name: aws}
+  credentialsBindingName: aws
+  region: eu-west-1
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  kubernetes: {version: 1.32.8}
+  maintenance:
+    autoUpdate: {kubernetesVersion: false, machineImageVersion: false}
+  provider:
+    type: aws
+    infrastructureConfig:
+      apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1
+      kind: InfrastructureConfig
+      networks:
+        vpc: {cidr: 10.250.0.0/16}
+        zones:
+        - {name: eu-west-1a, workers: 10.250.0.0/19, public: 10.250.32.0/20, internal: 10.250.48.0/20}
+    workers:
+    - name: main
+      minimum: 1
+      maximum: 3
+      machine: {type: m5.large, architecture: amd64, image: {name: gardenlinux, version: 1877.2.0}}
+      volume: {type: gp3, size: 50Gi}
+      zones: [eu-west-1a]

@@ -1,0 +1,1 @@
+resources: [profile.yaml, web.yaml, batch.yaml]
