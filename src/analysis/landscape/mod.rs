@@ -518,7 +518,7 @@ impl<'t> Landscape<'t> {
                 }
                 DocumentContent::List(span) => self.lists.push(other(OtherKind::List(span))),
                 DocumentContent::Unknown(unknown) => {
-                    self.others.push(other(OtherKind::Unknown(unknown)))
+                    self.others.push(other(OtherKind::Unknown(unknown)));
                 }
                 DocumentContent::Foreign(foreign) => {
                     let foreign = foreign.in_patch(read.patch_of.is_some());

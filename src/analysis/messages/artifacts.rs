@@ -41,7 +41,7 @@ pub fn describe_lookup_failure(why: &NoArtifact) -> String {
                 }
                 [] => "no `providerConfig` flavor is compatible with the machine type".to_owned(),
                 common => format!(
-                    "every `providerConfig` flavor is incompatible in {}",
+                    "every available provider image is incompatible in {}",
                     common.join(", ")
                 ),
             }

@@ -147,7 +147,7 @@ impl<'t> MinorVersionPeers<'t> {
                 self.endless.push((begin.start_time.time(), peer));
             }
             Some(SupportPeriod { end: Some(end), .. }) => {
-                self.ended.push((end.start_time.time(), peer))
+                self.ended.push((end.start_time.time(), peer));
             }
             None => {}
         }

@@ -78,7 +78,7 @@ impl SuppressionIndex {
         match &silence.reach {
             _ if silence.fault.is_some() => {}
             SuppressionScope::Line(line) => {
-                self.of_line.entry((file, *line)).or_default().push(index)
+                self.of_line.entry((file, *line)).or_default().push(index);
             }
             SuppressionScope::File => self.of_file.entry(file).or_default().push(index),
             SuppressionScope::Object { subject, span } => {

@@ -277,7 +277,7 @@ impl LoadedFolder {
         let bytes = inputs::read_path(path, environment.args.input.max_file_size);
         match bytes.map(decode_text) {
             Ok(Ok(text)) if is_context || self.on_disk.contains(&file) => {
-                self.set_contents(file, &text)
+                self.set_contents(file, &text);
             }
             _ => {
                 self.inputs.retain(|input| input.file != file);

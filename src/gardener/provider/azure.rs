@@ -214,7 +214,7 @@ fn structure<'t>(
     if outside.iter().any(|(_, span)| span.is_some()) {
         for (path, span) in outside {
             span.into_iter().for_each(|span| {
-                faults.add(&path, span, WebhookErrorKind::BothFormats(entry.of()))
+                faults.add(&path, span, WebhookErrorKind::BothFormats(entry.of()));
             });
         }
         return;

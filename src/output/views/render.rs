@@ -124,7 +124,7 @@ impl OverrideWriter {
         };
         match change.how {
             OverrideKind::Added => {
-                self.line(depth, OverrideMarker::Added, &format!("{name}: added"))
+                self.line(depth, OverrideMarker::Added, &format!("{name}: added"));
             }
             OverrideKind::Replaced if change.fields.is_empty() => {
                 self.line(
@@ -142,7 +142,7 @@ impl OverrideWriter {
                 self.line(depth, OverrideMarker::Same, &format!("{name}: unchanged"));
             }
             OverrideKind::Adjusted => {
-                self.line(depth, OverrideMarker::Changed, &format!("{name}:"))
+                self.line(depth, OverrideMarker::Changed, &format!("{name}:"));
             }
         }
         change

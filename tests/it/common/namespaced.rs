@@ -332,7 +332,7 @@ fn without_parent_lookup(mut findings: Vec<Finding>) -> Vec<Finding> {
     for finding in findings.iter_mut().filter(|_| lookup_fails) {
         match finding.rule {
             "namespaced/unsupported-parent-kind" => {
-                finding.error_type = Some(ErrorType::NotSupported)
+                finding.error_type = Some(ErrorType::NotSupported);
             }
             "namespaced/missing-parent-name" => finding.error_type = Some(ErrorType::Required),
             _ => finding.afterwards &= finding.stage != Some(Stage::Validation),

@@ -200,7 +200,8 @@ fn a_shoot_with_many_mistakes_reports_all() {
             printed
                 .split_whitespace()
                 .collect::<String>()
-                .matches("(afterwards)")
+                .replace('│', "")
+                .matches("reportsthisonceearliererrorsarefixed")
                 .count()
                 >= marked,
             "{format}: {printed}"

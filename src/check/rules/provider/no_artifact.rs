@@ -94,7 +94,7 @@ fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'
             | WebhookErrorKind::NoFormat(key)
             | WebhookErrorKind::BothFormats(key)
             | WebhookErrorKind::Missing(MissingProviderField::Regions(key)) => {
-                _ = refused.insert((key.image, key.version))
+                _ = refused.insert((key.image, key.version));
             }
             WebhookErrorKind::Missing(MissingProviderField::Reference(_))
             | WebhookErrorKind::NotOneReference { .. }

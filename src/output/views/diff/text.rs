@@ -52,7 +52,7 @@ fn write_section(
         }
         for entry in entries {
             out.item(ListMarker::Bullet, |out| {
-                write_entry(entry, indent, style, out)
+                write_entry(entry, indent, style, out);
             });
         }
     }

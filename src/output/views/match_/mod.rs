@@ -152,7 +152,7 @@ pub(crate) fn text(profiles: &[MatchView<'_, '_, '_>], look: MatchDisplayOptions
             QueriedSide::MachineType => listing::images(profile, printer, &mut out),
             QueriedSide::Pairs if images > machines => listing::images(profile, printer, &mut out),
             QueriedSide::Pairs | QueriedSide::Image => {
-                listing::machine_types(profile, printer, &mut out)
+                listing::machine_types(profile, printer, &mut out);
             }
         }
     }
