@@ -29,7 +29,7 @@ GROWTH_COMMANDS = [
     "table profile.yaml",
     f"report profile.yaml {CONTEXT} -o .site",
     "render project.yaml --with profile.yaml",
-    "verbs project.yaml --with profile.yaml",
+    "verbs .",
     f"uses profile.yaml {CONTEXT}",
     "resolve shoots.yaml --with profile.yaml --with project.yaml",
     "maintain shoots.yaml --with profile.yaml --with project.yaml",
