@@ -185,7 +185,7 @@ pub enum RuleCheck {
     Shoot(fn(&ShootView<'_>, &mut Reporter<'_>)),
     /// A profile handled by a provider extension, and its `providerConfig`.
     Provided(fn(&ProviderConfigView<'_>, &mut Reporter<'_>)),
-    /// A provider extension error, which [`provider::shoot_errors`] maps to its rule.
+    /// A provider extension error, which `provider::errors` maps to its rule.
     ProviderFault,
     /// A CloudProfile and the stored one that it replaces.
     ProfileUpdate(fn(&ProfileView<'_>, &StoredProfile<'_>, &mut Reporter<'_>)),
