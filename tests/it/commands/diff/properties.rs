@@ -867,5 +867,5 @@ fn public_files_do_not_differ_from_themselves() {
         "{}",
         ran.stderr
     );
-    assert!(ran.stderr.contains("cannot read"), "{}", ran.stderr);
+    assert!(ran.stderr.contains("cannot parse"), "{}", ran.stderr);
 }
