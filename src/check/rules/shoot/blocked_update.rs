@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Update that is not allowed in the current state of the Shoot.",
+    "An update is not allowed in the Shoot's current state.",
     Part
 );

@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Shoot settings that cannot be combined, or that depend on each other.",
+    "A Shoot setting conflicts with another setting, or requires a setting that is missing.",
     Part
 );

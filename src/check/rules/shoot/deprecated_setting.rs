@@ -3,6 +3,6 @@ rule!(
     Documented,
     Warning,
     Fault,
-    "Shoot setting for which the API server returns a deprecation warning.",
+    "A Shoot uses a setting for which the API server returns a deprecation warning.",
     Part
 );

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "Two worker pools, volumes, taints or container runtimes with the same name.",
+    "Two worker pools, volumes, taints or container runtimes have the same name.",
     reads: Pool(&[])
 );
 

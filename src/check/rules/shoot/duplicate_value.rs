@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Duplicate entry in a list of a Shoot.",
+    "A list in a Shoot contains a duplicate entry.",
     Part
 );

@@ -7,8 +7,8 @@ rule!(
     Time,
     Warning,
     Shoot(check),
-    "An image version is no longer compatible with its worker pool, so maintenance force-updates \
-     it."
+    "A worker pool's image version is no longer compatible with the pool, so maintenance forces \
+     an update."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {

@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Setting that Gardener or the provider does not allow.",
+    "A Shoot uses a setting that Gardener or the provider does not allow.",
     Part
 );

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "An update that changes an immutable field of a Shoot."
+    "An update changes an immutable field of a Shoot."
 );
 
 pub(in crate::check::rules) fn report(

@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A Kubernetes version that is expired or not yet available."
+    "A Shoot uses a Kubernetes version that is expired or not yet available."
 );
 
 pub(in crate::check::rules) fn report(

@@ -3,6 +3,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "Network range that overlaps another, is outside its parent, or is too small.",
+    "A network range overlaps another range, lies outside the network that must contain it, or is \
+     too small.",
     Part
 );

@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Operation annotation that is unknown or cannot run now.",
+    "An annotation requests an operation that is unknown or cannot run now.",
     Part
 );

@@ -3,6 +3,6 @@ rule!(
     Provider,
     Error,
     Fault,
-    "Provider configuration of a Shoot that cannot be decoded.",
+    "A Shoot's `infrastructureConfig` or `controlPlaneConfig` cannot be decoded.",
     Part
 );

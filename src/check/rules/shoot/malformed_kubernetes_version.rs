@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Kubernetes version with three parts that cannot be parsed.",
+    "A three-part Kubernetes version is not a valid semantic version.",
     Part
 );

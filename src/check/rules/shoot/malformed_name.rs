@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A name in a Shoot that is not a DNS label, or is too long.",
+    "A name in a Shoot has an invalid format or is too long.",
     reads: Pool(&[])
 );
 

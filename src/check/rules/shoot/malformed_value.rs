@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Shoot field that does not have the required format.",
+    "A Shoot field does not have the required format.",
     Part
 );

@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A Shoot without a profile."
+    "A Shoot does not reference a profile."
 );
 
 pub(in crate::check::rules) fn report(fault: &ShootError<'_>, retired: bool) -> FindingBuilder {

@@ -3,6 +3,6 @@ rule!(
     Admission,
     Error,
     Fault,
-    "Name of a new Shoot that exceeds the length limit.",
+    "The name of a new Shoot exceeds the length limit.",
     Part
 );

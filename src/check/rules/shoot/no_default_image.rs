@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "The API server cannot default a worker pool's machine image."
+    "The API server cannot choose a default machine image for a worker pool."
 );
 
 pub(in crate::check::rules) fn report(

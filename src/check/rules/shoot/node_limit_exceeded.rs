@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "Worker pools that need more nodes than the profile allows."
+    "A Shoot's worker pools need more nodes than the profile allows."
 );
 
 pub(in crate::check::rules) fn report(

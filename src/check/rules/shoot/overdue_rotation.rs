@@ -3,6 +3,6 @@ rule!(
     Documented,
     Warning,
     Fault,
-    "Credential rotation that is overdue or was never completed.",
+    "A credential rotation is overdue or was never completed.",
     Part
 );

@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "`cloudProfileName` on a Shoot with Kubernetes 1.34 or later."
+    "A Shoot with Kubernetes 1.34 or later sets `cloudProfileName`."
 );
 
 pub(in crate::check::rules) fn report(

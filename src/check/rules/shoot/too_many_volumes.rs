@@ -3,6 +3,6 @@ rule!(
     Provider,
     Error,
     Fault,
-    "Worker pool with more data volumes than the provider allows.",
+    "A worker pool has more data volumes than the provider allows.",
     Part
 );

@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "Kubelet settings that reserve a whole machine."
+    "A worker pool's kubelet settings reserve all of a machine's CPU or memory."
 );
 
 pub(in crate::check::rules) fn report(

@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Setting that the Shoot's Kubernetes version does not support.",
+    "A Shoot uses a setting that its Kubernetes version does not support.",
     Part
 );

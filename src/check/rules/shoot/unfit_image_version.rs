@@ -8,7 +8,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "An image version that a pool cannot use.",
+    "A worker pool uses an image version that is expired or otherwise unusable for the pool.",
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 

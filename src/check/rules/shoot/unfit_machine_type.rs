@@ -6,7 +6,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A machine type that a pool cannot use.",
+    "A worker pool's machine type is unusable, is unavailable in a zone, or has the wrong \
+     architecture.",
     reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] }
 );
 

@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A volume type that a pool cannot use.",
+    "A worker pool's volume type is unusable, or is unavailable in one of the pool's zones.",
     reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] }
 );
 

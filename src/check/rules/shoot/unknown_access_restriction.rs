@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "An access restriction that the region does not offer."
+    "A Shoot requests an access restriction that its region does not offer."
 );
 
 pub(in crate::check::rules) fn report(

@@ -3,6 +3,6 @@ rule!(
     Static,
     Error,
     Fault,
-    "Unknown feature gate, admission plugin or API.",
+    "A Shoot configures an unknown feature gate, admission plugin or API.",
     Part
 );

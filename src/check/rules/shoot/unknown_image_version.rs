@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A machine image or image version that the profile does not have.",
+    "A worker pool uses a machine image or image version that is not in the profile.",
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 

@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A Kubernetes version that the profile does not have.",
+    "A Shoot uses a Kubernetes version that is not in the profile.",
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
 );
 

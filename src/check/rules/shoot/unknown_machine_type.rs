@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A machine type that the profile does not have.",
+    "A worker pool uses a machine type that is not in the profile.",
     reads: Lookup { spec: &[], pool: &["machine"] }
 );
 

@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A region that the profile does not have.",
+    "A Shoot uses a region that is not in the profile.",
     reads: Lookup { spec: &["spec.region"], pool: &[] }
 );
 

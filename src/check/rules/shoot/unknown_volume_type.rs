@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A volume type that the profile does not have.",
+    "A worker pool uses a volume type that is not in the profile.",
     reads: Lookup { spec: &[], pool: &["volume"] }
 );
 

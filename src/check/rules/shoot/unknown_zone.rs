@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A zone that the region does not have.",
+    "A Shoot uses a zone that is not in its region.",
     reads: Lookup { spec: &["spec.region"], pool: &["zones"] }
 );
 

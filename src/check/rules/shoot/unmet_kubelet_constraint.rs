@@ -8,8 +8,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "An image version whose kubelet constraint excludes the Kubernetes version of the \
-        pool."
+    "A worker pool's image version does not support the pool's Kubernetes version."
 );
 
 pub(in crate::check::rules) fn report(

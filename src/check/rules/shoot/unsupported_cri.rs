@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A worker pool's image version does not support its container runtime.",
+    "A worker pool uses a container runtime that its image version does not support.",
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 

@@ -3,6 +3,6 @@ rule!(
     Time,
     Note,
     Fault,
-    "Setting that must change before a Kubernetes upgrade.",
+    "A Shoot setting must change before Kubernetes can be upgraded.",
     Part
 );

@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A root volume smaller than the machine type or volume type needs.",
+    "A root volume is smaller than its machine type or volume type requires.",
     reads: Lookup { spec: &[], pool: &["machine", "volume"] }
 );
 

@@ -3,6 +3,6 @@ rule!(
     Provider,
     Error,
     Fault,
-    "Worker pool zone that has no subnet.",
+    "A worker pool uses a zone that has no subnet.",
     Part
 );
