@@ -9,7 +9,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A `providerConfig` version mixes the legacy format with flavors.",
+    "A `providerConfig` version mixes legacy image fields with `capabilityFlavors`.",
     Part
 );
 

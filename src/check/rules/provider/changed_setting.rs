@@ -8,7 +8,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "An update of `providerConfig` that changes an immutable setting.",
+    "An update makes a forbidden change to the network isolation of a metal-stack profile.",
     Part
 );
 

@@ -10,7 +10,8 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A flavor or architecture in `providerConfig` that the version itself does not list."
+    "A NamespacedCloudProfile's `providerConfig` maps a flavor or architecture that \
+     `spec.machineImages` does not list."
 );
 
 pub(super) fn flavor<'a>(

@@ -8,7 +8,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "Flavors in `providerConfig` of a profile that defines no capabilities."
+    "`providerConfig` has flavors, but the profile defines no capabilities."
 );
 
 pub(super) fn report(

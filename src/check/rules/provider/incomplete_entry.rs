@@ -8,7 +8,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A `providerConfig` entry lacks a required value."
+    "A `providerConfig` entry lacks a required field, such as its name, version or regions."
 );
 
 pub(super) fn images(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> FindingBuilder {

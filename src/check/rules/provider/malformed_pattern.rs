@@ -8,7 +8,7 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "Floating pool or subnet pattern that is not a valid regular expression."
+    "A floating pool or subnet name starts with `~` but is not a valid regular expression."
 );
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {

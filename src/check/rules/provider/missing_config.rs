@@ -10,7 +10,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A profile without the `spec.providerConfig` that its extension requires."
+    "A profile lacks the `spec.providerConfig` that its provider extension requires."
 );
 
 pub(super) fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> FindingBuilder {

@@ -17,8 +17,8 @@ rule!(
     Selection,
     Warning,
     Provided(check),
-    "An image version is compatible with a machine type, but `providerConfig` has no provider \
-     image for it."
+    "`providerConfig` has no provider image for a compatible combination of image version and \
+     machine type."
 );
 
 const NAMED: usize = 3;

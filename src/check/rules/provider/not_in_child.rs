@@ -10,7 +10,8 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A NamespacedCloudProfile's `providerConfig` maps an entry that the profile does not add."
+    "A NamespacedCloudProfile's `providerConfig` maps an image, version or machine type that the \
+     profile does not add."
 );
 
 pub(super) fn report(

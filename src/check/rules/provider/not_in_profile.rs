@@ -8,8 +8,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "`providerConfig` has an entry that the CloudProfile does not list, and the extension \
-     rejects this."
+    "The provider extension rejects a `providerConfig` entry that the CloudProfile does not list."
 );
 
 pub(super) fn report(

@@ -8,8 +8,8 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A setting in `providerConfig` of a NamespacedCloudProfile that only a CloudProfile \
-        may have.",
+    "A NamespacedCloudProfile's `providerConfig` has a setting that is allowed only in a \
+     CloudProfile.",
     Part
 );
 

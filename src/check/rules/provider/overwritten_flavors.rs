@@ -10,7 +10,8 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "Flavors of an image version that the provider's webhook replaces."
+    "The provider's webhook overwrites an image version's flavors with those from \
+     `providerConfig`."
 );
 
 /// Maximum number of flavors listed.

@@ -7,8 +7,8 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "A mistake in `providerConfig` of a NamespacedCloudProfile that the extension rejects only \
-     in a CloudProfile."
+    "A NamespacedCloudProfile's `providerConfig` has a mistake that would be rejected in a \
+     CloudProfile."
 );
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {

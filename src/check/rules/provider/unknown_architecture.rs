@@ -11,7 +11,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "`providerConfig` uses an architecture that Gardener does not support.",
+    "A provider image has an architecture other than `amd64` or `arm64`.",
     Part
 );
 

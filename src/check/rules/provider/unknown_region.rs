@@ -15,7 +15,7 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "A provider image or a setting for a region that the profile does not have."
+    "`providerConfig` has an image or setting for a region that the profile does not list."
 );
 
 /// Maximum number of regions listed.

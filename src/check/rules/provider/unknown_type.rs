@@ -10,7 +10,7 @@ rule!(
     Input,
     Note,
     CloudProfile(check),
-    "A `providerConfig` of a type that cpcap does not know.",
+    "A CloudProfile has a `providerConfig`, but `cpcap` does not know its `spec.type`.",
     Part
 );
 

@@ -13,7 +13,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A flavor or architecture of an image version has no exact match in `providerConfig`."
+    "A flavor or an architecture of an image version has no provider image in `providerConfig`."
 );
 
 /// Returns `None` if a matching flavor could be in an undecodable part.

@@ -10,7 +10,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "An image of the profile that `providerConfig` does not map."
+    "An image in `spec.machineImages` is missing from `providerConfig`."
 );
 
 /// Returns `None` if some images are undecodable.

@@ -11,7 +11,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A version of an image that `providerConfig` does not map."
+    "`providerConfig` lists an image, but lacks one of the image's versions."
 );
 
 /// Returns `None` if some versions are undecodable.

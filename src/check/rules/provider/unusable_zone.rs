@@ -9,7 +9,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "Zones that the extension cannot use: an unknown partition, or several zones of one region."
+    "A metal-stack partition is not a zone of the profile, or an hcloud region has several zones."
 );
 
 pub(super) fn unknown(

@@ -11,7 +11,7 @@ rule!(
     Design,
     Note,
     Provided(check),
-    "An image or version of `providerConfig` that the profile does not have."
+    "`providerConfig` maps an image or version that is not in `spec.machineImages`."
 );
 
 const NAMED: usize = 5;

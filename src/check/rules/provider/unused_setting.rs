@@ -12,8 +12,8 @@ rule!(
     Design,
     Note,
     Provided(check),
-    "A `providerConfig` setting for a region, a zone or a machine type that the profile does not \
-     have."
+    "`providerConfig` has a setting for a region, zone or machine type that is not in the \
+     profile."
 );
 
 /// Maximum number of names shown.
