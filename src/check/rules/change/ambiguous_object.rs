@@ -7,7 +7,8 @@ rule!(
     Change,
     Error,
     Pairing(check),
-    "Objects with the same name cannot be paired with their stored versions."
+    "Several objects have the same kind and name, so cpcap cannot tell which stored object \
+     (`--old`) each one replaces."
 );
 
 /// Maximum number of locations shown.

@@ -8,7 +8,8 @@ rule!(
     Admission,
     Error,
     References(check),
-    "An update that adds an image which a NamespacedCloudProfile already defines."
+    "An update adds a machine image to a CloudProfile, but one of its NamespacedCloudProfiles \
+     already uses the image name."
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {

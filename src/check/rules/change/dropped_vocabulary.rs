@@ -8,8 +8,7 @@ rule!(
     Change,
     Warning,
     ProfileUpdate(check),
-    "An update that removes `machineCapabilities`, and with it all flavors and \
-        capabilities."
+    "An update removes `spec.machineCapabilities`."
 );
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {

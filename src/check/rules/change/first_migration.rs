@@ -7,8 +7,8 @@ rule!(
     Change,
     Note,
     ProfileUpdate(check),
-    "An update that adds `machineCapabilities` to a legacy profile, which the API server \
-     converts first."
+    "An update adds `spec.machineCapabilities`, but relies on the API server to derive flavors \
+     and capabilities."
 );
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {

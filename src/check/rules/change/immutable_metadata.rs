@@ -11,7 +11,8 @@ rule!(
     Admission,
     Error,
     Object(check),
-    "An update that changes the name, namespace or uid of an object, or marks it as being deleted.",
+    "An update changes `name`, `namespace` or `uid`, or adds `deletionTimestamp` or \
+     `deletionGracePeriodSeconds`.",
     Part
 );
 

@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     References(check),
-    "An update that sets `limits.maxNodesTotal` below the minimum number of nodes of a Shoot."
+    "An update sets `limits.maxNodesTotal` below a Shoot's minimum number of nodes."
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {

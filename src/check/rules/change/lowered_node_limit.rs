@@ -8,7 +8,7 @@ rule!(
     Admission,
     Error,
     ProfileUpdate(check),
-    "An update that lowers `limits.maxNodesTotal`.",
+    "An update lowers `spec.limits.maxNodesTotal`.",
     Part
 );
 

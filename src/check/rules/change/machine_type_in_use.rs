@@ -9,8 +9,8 @@ rule!(
     Change,
     Error,
     References(check),
-    "An update removes a machine type that is in use, which blocks all further updates of the \
-     Shoot."
+    "An update to a profile with `machineCapabilities` removes a machine type that is still in \
+     use."
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {

@@ -12,7 +12,7 @@ rule!(
     Admission,
     Error,
     ProfileUpdate(check),
-    "An update that makes a version unavailable.",
+    "An update makes an available version unavailable.",
     Part
 );
 

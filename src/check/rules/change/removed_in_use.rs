@@ -11,8 +11,8 @@ rule!(
     Admission,
     Error,
     References(check),
-    "An update that removes a version, an image or a capability value that a \
-        NamespacedCloudProfile or a Shoot uses.",
+    "An update removes a version, machine image or capability value that a Shoot or \
+     NamespacedCloudProfile still uses.",
     reads: Section(&["spec.machineCapabilities"])
 );
 

@@ -13,7 +13,7 @@ rule!(
     Change,
     Warning,
     Apply,
-    "The result of an apply depends on stored state that the input does not determine."
+    "The result of an apply depends on cluster state that cpcap cannot infer from the input."
 );
 
 /// Reports an exported object that cannot be matched to exactly one manifest.
