@@ -6,7 +6,7 @@ rule!(
     Input,
     Warning,
     Silence(check),
-    "A suppression comment or annotation is malformed.",
+    "A `# cpcap:` suppression comment is malformed, or a `cpcap/ignore` annotation is empty.",
     Part
 );
 
