@@ -32,7 +32,7 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let message = format!(
-        "{} in the input and {} in the stored state are all {}: cpcap cannot pair them, so it \
+        "{} in the input and {} in the stored state all define {}. cpcap cannot pair them, so it \
          validates them without stored state",
         pluralize(ambiguous.new.len(), "object"),
         ambiguous.old.len(),
@@ -48,7 +48,7 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
     let stored = ambiguous.old.iter().map(|item| (item, "stored here"));
     for (item, text) in rest
         .iter()
-        .map(|item| (item, "and here"))
+        .map(|item| (item, "also defined here"))
         .chain(stored)
         .take(SHOWN)
     {

@@ -24,7 +24,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             messages::pluralize(flavors, "image version"),
             messages::pluralize(types, "machine type"),
         );
-        format!(", including from {flavors} and {types} in this file")
+        format!(" (including those of {flavors} and {types} in this file)")
     };
     let spec = Path::new("spec");
     reporter.report(
@@ -32,8 +32,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             view.written.machine_capabilities.span,
             spec.field("machineCapabilities"),
             format!(
-                "the update removes `machineCapabilities`: the API server then silently removes \
-                 all `capabilityFlavors` and `capabilities`{left}, and matches images by \
+                "the update removes `machineCapabilities`, so the API server silently removes all \
+                 `capabilityFlavors` and `capabilities`{left}. Images are then matched by \
                  architecture only"
             ),
         )

@@ -28,12 +28,13 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         "{} `architecture` as a capability",
         gets(types, "machine type")
     );
-    let create_fails = "creating the profile from this file would fail because flavors are missing";
+    let create_fails = "Creating the profile from this file would fail because flavors are \
+        missing";
     let what = match (versions, types) {
         (0, 0) => return,
         (0, _) => types_get,
-        (_, 0) => format!("{versions_get}; {create_fails}"),
-        _ => format!("{versions_get}, {types_get}; {create_fails}"),
+        (_, 0) => format!("{versions_get}. {create_fails}"),
+        _ => format!("{versions_get}, and {types_get}. {create_fails}"),
     };
     let spec = Path::new("spec");
     reporter.report(
@@ -41,8 +42,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             view.written.machine_capabilities.span,
             spec.field("machineCapabilities"),
             format!(
-                "the update adds `machineCapabilities` to a stored legacy CloudProfile, which \
-                 the API server converts first: {what}"
+                "the update adds `machineCapabilities` to a stored legacy CloudProfile. The API \
+                 server converts the profile: {what}"
             ),
         )
         .also_in(

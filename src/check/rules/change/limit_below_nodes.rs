@@ -67,8 +67,8 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         .value(limit);
         reporter.report(
             users::label_references(report, &users, "these pools").help(format!(
-                "set the limit to at least {most}, or first lower the minimums \
-                    there; maximums may exceed the limit"
+                "set the limit to at least {most}, or first lower the pool minimums; maximums may \
+                 exceed the limit"
             )),
         );
     }

@@ -31,8 +31,8 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             view.profile.machine_types.span,
             Path::new("spec").field("machineTypes"),
             format!(
-                "the machine type {} is removed, but {} still {verb} it: the API server accepts \
-                 this, but then fails with an internal error on every update of {whose}",
+                "the machine type {} is removed, but {} still {verb} it. The API server accepts \
+                 the removal, but then fails with an internal error on every update of {whose}",
                 messages::quoted(name),
                 users::format_users(&users)
             ),
@@ -47,7 +47,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(
             users::label_references(report, &users, "still used here").help(
                 "first switch these worker pools to a different machine type; until then, set \
-             `usable: false` to prevent new ones",
+                 `usable: false` so that new pools cannot use the type",
             ),
         );
     }

@@ -38,7 +38,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                 version.version.span,
                 path,
                 format!(
-                    "{} is {was} and cannot become unavailable again: Shoots may already use it",
+                    "{} is classified as {was} and cannot become unavailable again: Shoots may \
+                     already use it",
                     owner.version(*version.version)
                 ),
             )

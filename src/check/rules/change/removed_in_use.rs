@@ -161,7 +161,7 @@ fn help(what: &ConflictingChange<'_>) -> &'static str {
         | ConflictingChange::KubernetesVersion(_)
         | ConflictingChange::ImageVersion { .. } => {
             "set an `expirationDate` now, and remove the version once nothing uses it; `cpcap \
-             uses` lists what does"
+             uses` lists the objects that use it"
         }
     }
 }

@@ -103,8 +103,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 false => "machine creation fails although admission succeeds",
             };
             let message = format!(
-                "version {} of image {} has {} provider images for the same machine \
-                 types{place}: the {} extension cannot choose, and {effect}",
+                "version {} of image {} has {} provider images for the same machine types{place}. \
+                 The {} extension cannot choose between them, and {effect}",
                 messages::quoted(*version.version),
                 messages::quoted(*image.name),
                 if several { "several" } else { "two" },

@@ -47,7 +47,7 @@ pub(super) fn value(
     new: &str,
 ) -> FindingBuilder {
     let message = format!(
-        "{} was {} in the stored object, and must not change",
+        "this value must not change, but the update sets {} instead of the stored {}",
         messages::quoted(new),
         messages::quoted(old)
     );

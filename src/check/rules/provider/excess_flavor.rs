@@ -68,13 +68,12 @@ pub(super) fn architecture<'a>(
     // `architectures` defaults to `amd64` only in CloudProfiles.
     if view.vocabulary.is_empty() && version.architectures.is_empty() {
         return report(format!(
-            "{message}, but the version lists no architectures: a NamespacedCloudProfile has no \
-             default for them"
+            "{message}, but the version lists no architectures. In a NamespacedCloudProfile, \
+             `architectures` has no default"
         ))
         .also(version.version().span, "without `architectures`")
         .help(format!(
-            "set `architectures: [{architecture}]` at the version in \
-                `spec.machineImages`"
+            "set `architectures: [{architecture}]` on the version in `spec.machineImages`"
         ));
     }
     let (span, list) = if view.vocabulary.is_empty() {

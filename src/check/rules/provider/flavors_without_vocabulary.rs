@@ -30,12 +30,12 @@ pub(super) fn report(
     };
     match view.parent {
         Some(_) => report(format!("the parent {} defines", names::parent(view))).help(format!(
-            "write {legacy} directly at the version: the parent is in the legacy format"
+            "write {legacy} directly on the version: the parent is in the legacy format"
         )),
         None => report("`spec.machineCapabilities` defines".to_owned())
             .help(format!(
                 "define every capability in `spec.machineCapabilities`, or write {legacy} \
-                 directly at the version"
+                 directly on the version"
             ))
             .needs("spec.machineCapabilities"),
     }

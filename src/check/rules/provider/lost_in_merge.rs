@@ -112,7 +112,7 @@ fn report_child_losses(view: &ProviderConfigView<'_>, all: &[LostEntry<'_, '_>])
         ("these entries", "their")
     };
     let message = format!(
-        "merging with the parent drops {entries} of {version}: {why}; Shoots that use this \
+        "merging with the parent drops {entries} of {version}: {why}. Shoots that use this \
          NamespacedCloudProfile cannot find {whose} provider images{}",
         architectures(view, all)
     );
@@ -156,7 +156,7 @@ fn report_parent_losses(
         None => "the parent lists the image twice, and only the last entry is kept",
     };
     let message = format!(
-        "merging drops the parent's entries for version{} {} of image {}: {why}; Shoots that use \
+        "merging drops the parent's entries for version{} {} of image {}: {why}. Shoots that use \
          this NamespacedCloudProfile cannot find their provider images{}",
         if names.len() == 1 { "" } else { "s" },
         messages::quoted_short_list(names.iter().copied(), NAMED),

@@ -46,12 +46,12 @@ pub(super) fn report(
     );
     let help = if several {
         "add its provider images for these regions to `providerConfig`, or remove the regions \
-         from the others"
+         from the other variants"
             .to_owned()
     } else {
         format!(
             "add its provider image for {} to `providerConfig`, or remove the region from the \
-             others",
+             other variants",
             messages::quoted(region)
         )
     };

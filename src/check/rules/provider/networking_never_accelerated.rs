@@ -65,14 +65,14 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some((span, path)) = first else { return };
     let message = format!(
         "this entry asks for accelerated networking, but `spec.machineCapabilities` does not \
-         define {}: the {} extension then never turns it on",
+         define {}, so the {} extension never enables accelerated networking",
         messages::quoted(NETWORKING),
         view.title()
     );
     let report = FindingBuilder::new(span, path, message)
         .help(format!(
             "define `{{name: {NETWORKING}, values: [accelerated, basic]}}`, and set `[basic]` on \
-             machine types without it"
+             machine types that do not support acceleration"
         ))
         .also(
             view.whole.machine_capabilities.span,

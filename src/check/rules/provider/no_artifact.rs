@@ -170,7 +170,8 @@ fn report(
         (false, false) => "machine creation fails there, and deleting an affected Shoot may hang",
     };
     let message = format!(
-        "version{} {names} of image {} {fits} machine type{} {}{place}, but {why}: {effect}",
+        "version{} {names} of image {} {fits} machine type{} {}{place}, but {why}. As a result, \
+         {effect}",
         if versions.len() == 1 { "" } else { "s" },
         messages::quoted(*first.image.name),
         if machines.len() == 1 { "" } else { "s" },

@@ -24,8 +24,8 @@ pub(super) fn report(
         UnlistedEntry::Image(_) | UnlistedEntry::MachineType(_) => entry.suggestion(view),
     };
     let message = format!(
-        "`providerConfig` has {}, which `{}` of this NamespacedCloudProfile does not have: {} \
-         rejects unused entries",
+        "`providerConfig` has {}, which is not in this NamespacedCloudProfile's `{}`: {} rejects \
+         unused entries",
         entry.describe(),
         entry.list(),
         names::extension(view)

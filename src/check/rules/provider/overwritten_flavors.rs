@@ -74,7 +74,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 )
             };
             let message = format!(
-                "the {} webhook {does} the flavors of version {} of image {}{effective}; the \
+                "the {} webhook {does} the flavors of version {} of image {}{effective}. The \
                  flavors written here have no effect, and GitOps tools will always report drift",
                 view.title(),
                 messages::quoted(*before.version()),

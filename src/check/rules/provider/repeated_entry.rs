@@ -137,8 +137,8 @@ fn repeated(
                     format!("a different provider image, {}", messages::quoted(artifact))
                 };
                 let message = format!(
-                    "region {} has two entries for architecture {}, the first with {what}: the \
-                     last entry is used",
+                    "region {} has two entries for architecture {}, and only the last entry is \
+                     used. The first entry has {what}",
                     messages::quoted(*region.name),
                     messages::quoted(region.architecture())
                 );

@@ -39,8 +39,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                     continue;
                 }
                 let message = format!(
-                    "provider image {} is used for {} here and for {} elsewhere: an image has \
-                     one architecture, so machines of the other will not boot",
+                    "provider image {} is used for {} here and for {} elsewhere, but an image can \
+                     boot on only one architecture",
                     messages::quoted(*artifact),
                     messages::quoted(architecture),
                     messages::quoted(first.0),

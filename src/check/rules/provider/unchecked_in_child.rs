@@ -24,7 +24,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let message = format!(
-            "{what}: {} rejects that in a CloudProfile, but accepts it in a NamespacedCloudProfile",
+            "{what}. Note that {} rejects this mistake in a CloudProfile, but accepts it in a \
+             NamespacedCloudProfile",
             names::extension(view)
         );
         reporter.report(FindingBuilder::new(fault.span, fault.field, message).help(help));

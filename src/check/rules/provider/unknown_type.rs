@@ -61,8 +61,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .value(*provider_type)
         .also(part.at(), "not checked")
         .help(format!(
-            "{}the types are {}; if an extension reads the same `providerConfig` under another \
-             type name, choose its rules with `--provider-rules TYPE`",
+            "{}the types are {}. If a known extension is registered under a custom type, select \
+             its rules with `--provider-rules TYPE`",
             messages::did_you_mean(near),
             messages::quoted_list(names())
         ));

@@ -60,8 +60,7 @@ pub(super) fn flavor<'a>(
         Some((nearest, difference)) => report
             .also(nearest.at, format!("closest match: {difference}"))
             .help(format!(
-                "{add}; \
-                add it, or make the two equal"
+                "{add}; add such a flavor, or correct the closest match"
             )),
         None => match entries.last() {
             Some(entry) => report

@@ -80,8 +80,8 @@ pub(super) fn value(
         listed.iter().any(|value| value.value == near)
     });
     let message = format!(
-        "a flavor{} has value {} for capability {}, whose definition does not list it: no valid \
-         machine type would match",
+        "a flavor{} has value {} for capability {}, but `spec.machineCapabilities` does not \
+         define this value, so no valid machine type would match",
         at.owner_suffix(),
         messages::quoted(value),
         messages::quoted(name)

@@ -48,7 +48,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         if !is_checked {
             "none of them, because several conflicting ones are equally close"
         } else if tied {
-            "the first of the closest ones"
+            "the first of those nearest to its file"
         } else {
             "the one in the nearest directory"
         }

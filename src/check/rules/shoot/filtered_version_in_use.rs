@@ -25,7 +25,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         };
         let message = format!(
             "the next maintenance window force-updates {} from {} to {}{although}: the current \
-             version {}, so it counts as missing",
+             version {}, so maintenance treats it as missing from the profile",
             moving.describe_component(),
             moving.version(),
             messages::quoted(to.to),
@@ -33,7 +33,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         );
         let mut report = moving.report(message).help(
             "correct the profile if this is a mistake; otherwise plan the update before \
-             maintenance does it",
+             maintenance forces it",
         );
         if let Some(listed) = moving.listed(moving.index) {
             report = moving.in_profile(report, listed.version.span, "the version in use");

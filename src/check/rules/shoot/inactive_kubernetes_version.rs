@@ -36,7 +36,8 @@ pub(in crate::check::rules) fn report(
     let mut help = versions::describe_available(supported, preview);
     if view.old.is_none() {
         help.push_str(
-            "; an existing Shoot can keep this version: pass the stored object with `--old`",
+            ". An existing Shoot can keep its version; to check an update, pass the stored object \
+             with `--old`",
         );
     }
     let report = ShootView::report(fault, message).help(help);

@@ -32,7 +32,13 @@ pub(in crate::check::rules) fn report(
         .iter()
         .enumerate()
         .take(MOST_FLAVORS)
-        .map(|(index, clashes)| format!("{}: {}", names::flavor(index), names::clashes(clashes)))
+        .map(|(index, clashes)| {
+            format!(
+                "{} does not match ({})",
+                names::flavor(index),
+                names::clashes(clashes)
+            )
+        })
         .collect();
     let more = match reasons.flavors.len() - flavors.len() {
         0 => String::new(),

@@ -38,7 +38,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let how = if cause.forces() { " (forced)" } else { "" };
         let message = format!(
             "the next maintenance window updates {} from {} to {}{how}, which is \
-             deprecated{until}: {}{}",
+             deprecated{until}. Reason for the update: {}{}",
             moving.describe_component(),
             moving.version(),
             messages::quoted(to.to),

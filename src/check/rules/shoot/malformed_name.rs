@@ -35,16 +35,19 @@ pub(in crate::check::rules) fn report(
     let (what, why) = match kind {
         NameKind::ProviderType => (
             "the provider type",
-            "it identifies the extension that manages the Shoot",
+            "the type identifies the extension that manages the Shoot",
         ),
         NameKind::Worker => (
             "the name of a worker pool",
-            "it becomes part of machine names",
+            "pool names become part of machine names",
         ),
-        NameKind::Volume => ("the name of a volume", "it becomes part of disk names"),
+        NameKind::Volume => (
+            "the name of a volume",
+            "volume names become part of disk names",
+        ),
     };
     let message = format!(
-        "{} cannot be {what}: it {clause}; {why}",
+        "{} cannot be {what}: it {clause} ({why})",
         messages::quoted(fault.value)
     );
     let help = if kind == NameKind::ProviderType {

@@ -31,9 +31,9 @@ pub(in crate::check::rules) fn report(
         artifacts::describe_lookup_failure(why),
     );
     let message = if refused {
-        format!("{what}; the extension's webhook rejects the Shoot")
+        format!("{what}. The extension's webhook rejects the Shoot")
     } else {
-        format!("{what}; the API server admits the Shoot, but machine creation fails")
+        format!("{what}. The API server admits the Shoot, but machine creation fails")
     };
     let mut report = ShootView::report(fault, message).help(help(why));
     if !refused {

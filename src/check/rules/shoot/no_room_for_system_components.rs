@@ -16,8 +16,8 @@ pub(in crate::check::rules) fn nowhere(
 ) -> Option<FindingBuilder> {
     let message = "no worker pool can run system components such as cluster DNS: each pool \
          disallows them or has `maximum: 0`";
-    let help = "remove `systemComponents` from a pool, or set its `allow: true` (`allow` \
-         defaults to false)";
+    let help = "remove `systemComponents` from a pool, or set `systemComponents.allow: true` (an \
+        empty `systemComponents` means `allow: false`)";
     is_certain(view).then(|| ShootView::report(fault, message).help(help))
 }
 

@@ -232,7 +232,7 @@ impl<'a> PendingUpdate<'_, 'a> {
         let line = |(reason, versions): (String, Vec<&str>)| {
             let each = if versions.len() > 1 { "each " } else { "" };
             format!(
-                "{}: {each}{reason}",
+                "{} ({each}{reason})",
                 messages::quoted_short_list(versions, MAX_LISTED)
             )
         };

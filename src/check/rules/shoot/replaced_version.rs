@@ -71,7 +71,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             let listed = offer
                 .version(*image.name, taken)
                 .map(|at| offer.version_at(at).version.version().span);
-            let who = format!("{who}, with image {},", messages::quoted(*image.name));
+            let who = format!("{who} (image {})", messages::quoted(*image.name));
             say(
                 &path.field("machine").field("image").field("version"),
                 &who,
@@ -91,7 +91,7 @@ fn report(
     taken: &str,
 ) -> FindingBuilder {
     let message = format!(
-        "{who} resolves to version {} instead of {}, which {} does not list: if a version has \
+        "{who} resolves to version {} instead of {}, which {} does not list. If a version has \
          more than three parts, the API server uses only the major version",
         messages::quoted(taken),
         messages::quoted(*written),

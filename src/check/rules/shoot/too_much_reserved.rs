@@ -21,7 +21,8 @@ pub(in crate::check::rules) fn report(
     let worker = view.worker(fault)?;
     let reserved = reserved.map_or_else(|| "nothing".to_owned(), messages::quoted);
     let message = format!(
-        "{} reserves {reserved} of its {what}, but machine type {} has {}: nothing is left for pods",
+        "{} reserves {reserved} in `kubeReserved.{what}`, but machine type {} has only {}: \
+         nothing is left for pods",
         view.describe_pool(fault),
         messages::quoted(*worker.machine_type),
         messages::quoted(machine)
@@ -31,6 +32,6 @@ pub(in crate::check::rules) fn report(
     Some(view.label_in_profile(
         ShootView::report(fault, message).help(help),
         at,
-        format!("its {what}"),
+        format!("the machine type's {what}"),
     ))
 }

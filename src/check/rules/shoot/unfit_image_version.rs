@@ -37,7 +37,7 @@ pub(in crate::check::rules) fn report(
                     "it {}{like}",
                     versions::describe_state(state, Some(expirable), view.settings.now)
                 ));
-                places.push((expirable.because(), "inactive because of this"));
+                places.push((expirable.because(), "this makes the version unusable"));
             }
             ImageCause::Architecture { pool } => {
                 let has = messages::quoted_list(version.architectures.iter().copied());
@@ -116,7 +116,8 @@ pub(in crate::check::rules) fn report(
             .any(|cause| matches!(cause, ImageCause::Inactive(_)))
     {
         help.push_str(
-            "; an existing pool can keep this version: pass the stored object with `--old`",
+            ". An existing pool can keep its version; to check an update, pass the stored object \
+             with `--old`",
         );
     }
     let mut report = ShootView::report(fault, message).help(help);

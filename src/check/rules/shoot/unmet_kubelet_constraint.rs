@@ -25,13 +25,13 @@ pub(in crate::check::rules) fn report(
         .worker(fault)
         .is_some_and(|worker| worker.kubernetes_version().is_none());
     let whose = if follows {
-        "the control plane, which the pool follows,"
+        "the pool follows the control plane, which has"
     } else {
-        "the pool"
+        "the pool has"
     };
     let message = format!(
-        "{} cannot use version {} of image {}: it needs a kubelet {}, but {whose} has Kubernetes \
-         {}",
+        "{} cannot use version {} of image {}: the image requires kubelet {}, but {whose} \
+         Kubernetes {}",
         view.describe_pool(fault),
         messages::quoted(fault.value),
         messages::quoted(*version.image.name),

@@ -66,7 +66,8 @@ fn report(
         view.describe_pool(fault)
     );
     let help = if offered.is_empty() {
-        "remove it, or choose an image version that offers it; this one offers none".to_owned()
+        "remove the runtime, or choose an image version that offers it; this version offers none"
+            .to_owned()
     } else {
         format!(
             "choose an image version that offers it, or use one of: {}",

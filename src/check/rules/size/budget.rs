@@ -118,7 +118,7 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
         number => format!("about {number} more image versions"),
     };
     let cleanup = match (removable, profile.shoots.is_empty()) {
-        (0, _) => "no version is both expired and unused".to_owned(),
+        (0, _) => "there are no expired, unused versions to remove".to_owned(),
         (_, true) => format!(
             "removing {} would free up to {} (pass the Shoots to see which are unused)",
             pluralize(removable, "expired version"),

@@ -29,8 +29,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     }
     let measured = SizeBreakdown::new(view.item);
     let message = format!(
-        "client-side `kubectl apply` fails: it keeps a copy of the object in an annotation, and \
-         annotations would total {}, which exceeds their limit of {}{}",
+        "client-side `kubectl apply` fails because it keeps a copy of the object in an \
+         annotation. The annotations would total {}, which exceeds their limit of {}{}",
         ByteSize(needed),
         ByteSize(ANNOTATIONS_LIMIT),
         measured.describe_largest_parts()

@@ -77,8 +77,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 format!("the parent is {}", ByteSize(parent.size())),
             )
             .help(format!(
-                "remove unused entries from `{name}`, then from this object: a child is at least \
-                 as large as its parent"
+                "remove unused entries from `{name}`, then from this object: a \
+                 NamespacedCloudProfile is at least as large as its parent"
             )),
     );
 }

@@ -76,7 +76,7 @@ pub static PROVIDER: Provider = Provider {
         of_regions: &[OfRegions {
             name: "keystoneURLs",
             otherwise: Some("keystoneURL"),
-            lack: "the extension has no address of Keystone there, and no Shoot can be created",
+            lack: "the extension needs a Keystone URL to create Shoots there",
             severity: Severity::Warning,
         }],
         ..SETTINGS
