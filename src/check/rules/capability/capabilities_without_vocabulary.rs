@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine type with capabilities in a CloudProfile that defines none."
+    "A machine type has `capabilities`, but the CloudProfile has no `spec.machineCapabilities`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

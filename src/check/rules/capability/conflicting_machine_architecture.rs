@@ -8,7 +8,8 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine type whose legacy `architecture` differs from that of its capabilities.",
+    "The legacy field `architecture` of a machine type differs from the architecture in its \
+     capabilities.",
     Part
 );
 

@@ -7,7 +7,8 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "`machineCapabilities` is set while its feature gate is disabled.",
+    "`spec.machineCapabilities` is set, but the feature gate `CloudProfileCapabilities` of \
+     gardener-apiserver is off.",
     Part
 );
 

@@ -9,7 +9,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A capability with two definitions.",
+    "A capability has two entries in `spec.machineCapabilities`.",
     Part
 );
 

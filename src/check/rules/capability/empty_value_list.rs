@@ -9,7 +9,7 @@ rule!(
     Selection,
     Error,
     Effective(check),
-    "A flavor or machine type with a capability whose list of values is empty."
+    "A flavor or machine type sets a capability to `[]` or null."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -6,7 +6,8 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "Flavors in a CloudProfile that defines no capabilities."
+    "An image version has `capabilityFlavors`, but the CloudProfile has no \
+     `spec.machineCapabilities`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

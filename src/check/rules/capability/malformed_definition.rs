@@ -9,7 +9,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A capability definition without a name or values, or with malformed ones."
+    "A capability definition has a missing or invalid name or value."
 );
 
 /// The help for an invalid name or value.

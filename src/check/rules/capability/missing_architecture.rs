@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "`machineCapabilities` does not define `architecture`."
+    "`spec.machineCapabilities` defines capabilities, but not `architecture`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

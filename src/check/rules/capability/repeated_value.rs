@@ -9,7 +9,7 @@ rule!(
     Documented,
     Warning,
     CloudProfile(check),
-    "A value that the definition of a capability lists twice.",
+    "A capability lists the same value twice.",
     Part
 );
 

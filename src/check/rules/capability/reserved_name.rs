@@ -15,7 +15,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A capability whose name begins with `gardener-`.",
+    "The name of a capability begins with `gardener-`.",
     Part
 );
 

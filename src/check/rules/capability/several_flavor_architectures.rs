@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A flavor with more than one architecture.",
+    "A flavor has more than one architecture.",
     Part
 );
 

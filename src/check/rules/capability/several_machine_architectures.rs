@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine type with more than one architecture in its capabilities.",
+    "A machine type has more than one architecture in its capabilities.",
     Part
 );
 

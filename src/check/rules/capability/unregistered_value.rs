@@ -14,8 +14,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A flavor or machine type with a value that the definition of the capability does \
-        not list."
+    "A flavor or machine type uses a capability value that `machineCapabilities` does not define."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "`machineCapabilities` defines an architecture that Gardener does not support.",
+    "The capability `architecture` has a value other than `amd64` and `arm64`.",
     Part
 );
 

@@ -12,7 +12,8 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A legacy architecture field has an unsupported or undefined value."
+    "An image version's `architectures` or a machine type's `architecture` has an unsupported or \
+     undefined value."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
