@@ -13,7 +13,7 @@ rule!(
     Selection,
     Error,
     Effective(check),
-    "Flavors of an image version that are ambiguous for some machine type."
+    "Several flavors of an image version match a machine type equally well."
 );
 
 /// The versions that have these flavors, each with their positions.

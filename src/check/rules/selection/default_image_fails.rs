@@ -17,7 +17,7 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "Image defaulting fails for a machine type, so Shoots must specify an image."
+    "Gardener finds no usable default image for a machine type, so Shoots must specify an image."
 );
 
 /// Maximum number of machine class and version pairs compared.

@@ -15,8 +15,7 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A flavor is never selected: it is incompatible with all machine types, or another is always \
-     preferred."
+    "A flavor is never selected for any machine type."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
