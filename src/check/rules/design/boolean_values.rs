@@ -7,7 +7,8 @@ rule!(
     Design,
     Note,
     CloudProfile(check),
-    "A capability is a yes/no flag instead of a list of supported values.",
+    "A capability has boolean or negated values (`no-nvme`), or is named like a flag \
+     (`supportsNVMe`).",
     Part
 );
 

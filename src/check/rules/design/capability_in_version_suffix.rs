@@ -12,7 +12,8 @@ rule!(
     Design,
     Note,
     CloudProfile(check),
-    "An image version encodes a hardware feature in its suffix.",
+    "An image version encodes a hardware feature in its suffix, such as `-metal`, `-gen2` or \
+     `-arm64`.",
     Part
 );
 

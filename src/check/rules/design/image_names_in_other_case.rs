@@ -8,7 +8,7 @@ rule!(
     Design,
     Warning,
     CloudProfile(check),
-    "Two images whose names differ only in case."
+    "Two machine images have names that differ by case only."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -14,7 +14,7 @@ rule!(
     Design,
     Note,
     CloudProfile(check),
-    "A flavor lists all values of a capability, which is the same as omitting it.",
+    "A flavor lists all values of a capability, which is the same as omitting the capability.",
     Part
 );
 

@@ -7,7 +7,7 @@ rule!(
     Design,
     Note,
     CloudProfile(check),
-    "A capability with a single value, which restricts nothing.",
+    "A capability other than `architecture` is defined with only one value.",
     Part
 );
 
