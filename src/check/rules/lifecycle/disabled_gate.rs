@@ -6,7 +6,8 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A version has a `lifecycle` while its feature gate is disabled.",
+    "A version has a `lifecycle`, but the feature gate `VersionClassificationLifecycle` of \
+     gardener-apiserver is off.",
     Part
 );
 

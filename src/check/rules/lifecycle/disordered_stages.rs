@@ -9,7 +9,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A lifecycle that goes back to an earlier classification.",
+    "The stages of a lifecycle are out of order.",
     Part
 );
 

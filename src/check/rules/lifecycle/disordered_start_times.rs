@@ -11,7 +11,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A stage of a lifecycle that starts before an earlier one.",
+    "A lifecycle stage starts before a stage listed earlier.",
     Part
 );
 

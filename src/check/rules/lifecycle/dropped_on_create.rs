@@ -11,7 +11,7 @@ rule!(
     Time,
     Note,
     CloudProfile(check),
-    "An inactive version that the API server silently drops when the CloudProfile is created.",
+    "The API server drops an expired or unavailable version when the CloudProfile is created.",
     Part
 );
 

@@ -8,7 +8,8 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "The latest Kubernetes version has an expiration date."
+    "The highest Kubernetes version has an `expirationDate`, or its `lifecycle` ends in \
+     `expired`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

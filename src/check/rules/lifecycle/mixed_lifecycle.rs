@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A version with both a `lifecycle` and `classification` or `expirationDate`.",
+    "A version has a `lifecycle` and also `classification` or `expirationDate`.",
     Part
 );
 

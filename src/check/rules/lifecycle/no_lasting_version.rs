@@ -10,7 +10,7 @@ rule!(
     Time,
     Warning,
     CloudProfile(check),
-    "Every version of a machine image expires."
+    "Every version of a machine image expires, or has expired."
 );
 
 const SOON: i64 = 365 * 24 * 60 * 60;

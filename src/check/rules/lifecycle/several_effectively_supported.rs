@@ -15,7 +15,8 @@ rule!(
     Time,
     Warning,
     CloudProfile(check),
-    "Several patch versions of one minor count as supported because they have no classification."
+    "Several patch versions of one minor version count as supported because they have no \
+     classification."
 );
 
 /// Maximum number of versions listed.

@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "Two versions of one minor that are supported at the same time."
+    "Two patch versions of the same minor version are `supported` at the same time."
 );
 
 const HELP: &str = "classify the older one as `deprecated`";

@@ -11,7 +11,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A classification that is not one of the allowed values.",
+    "A `classification` is not `preview`, `supported`, `deprecated` or `expired`.",
     Part
 );
 

@@ -9,7 +9,7 @@ rule!(
     Design,
     Warning,
     Used(check),
-    "A Kubernetes version that the Gardener release cannot run."
+    "A Kubernetes version is not supported by the Gardener release."
 );
 
 fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {

@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A version with the classification `expired`."
+    "A version has `classification: expired`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
