@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A root disk with both a size and a minimum size, or with neither."
+    "A machine type's `storage` sets both `size` and `minSize`, or neither."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

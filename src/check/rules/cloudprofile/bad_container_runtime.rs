@@ -11,7 +11,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A container runtime whose type is malformed or listed twice.",
+    "A container runtime's `type` is missing, malformed or listed twice.",
     Part
 );
 

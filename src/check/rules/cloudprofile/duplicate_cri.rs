@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A container runtime interface that an image version lists twice.",
+    "An image version lists the same container runtime interface twice.",
     Part
 );
 

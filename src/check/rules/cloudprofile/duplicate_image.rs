@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine image that is listed twice.",
+    "Two machine images have the same name.",
     Part
 );
 

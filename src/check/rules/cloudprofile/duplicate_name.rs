@@ -11,7 +11,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine type, volume type, region or zone that is listed twice.",
+    "A machine type, volume type, region or zone is listed twice.",
     Part
 );
 

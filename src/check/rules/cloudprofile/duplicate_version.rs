@@ -14,7 +14,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A version that is listed twice.",
+    "A Kubernetes version or machine image version is listed twice.",
     Part
 );
 

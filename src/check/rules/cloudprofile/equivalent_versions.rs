@@ -11,7 +11,7 @@ rule!(
     Design,
     Warning,
     CloudProfile(check),
-    "Two spellings of one version in one list.",
+    "A list contains two spellings of the same version, such as `1921.0` and `1921.0.0`.",
     Part
 );
 

@@ -6,7 +6,7 @@ rule!(
     Design,
     Warning,
     CloudProfile(check),
-    "An image version supports in-place updates but has no `minVersionForUpdate`."
+    "An image version has `inPlaceUpdates.supported: true` but no `minVersionForUpdate`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A CA bundle that does not begin with a certificate.",
+    "`spec.caBundle` does not begin with a certificate.",
     Part
 );
 

@@ -9,7 +9,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine image version that is not a version number.",
+    "A machine image version is missing or is not a version number.",
     Part
 );
 

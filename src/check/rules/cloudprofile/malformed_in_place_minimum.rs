@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A minimum version for in-place updates that is not a version number.",
+    "`inPlaceUpdates.minVersionForUpdate` is not a version number.",
     Part
 );
 

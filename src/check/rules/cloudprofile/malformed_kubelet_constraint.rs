@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A kubelet version constraint is invalid.",
+    "A `kubeletVersionConstraint` cannot be parsed.",
     Part
 );
 

@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A Kubernetes version that is not three numbers separated by dots.",
+    "A Kubernetes version does not have the form `major.minor.patch`.",
     Part
 );
 

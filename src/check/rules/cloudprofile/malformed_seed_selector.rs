@@ -12,7 +12,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A seed selector that is not a valid Kubernetes label selector.",
+    "`spec.seedSelector` is not a valid Kubernetes label selector.",
     Part
 );
 

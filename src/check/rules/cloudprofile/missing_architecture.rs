@@ -8,7 +8,8 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine type whose architecture is an empty string.",
+    "A machine type's `architecture` is an empty string in a profile without \
+     `machineCapabilities`.",
     Part
 );
 

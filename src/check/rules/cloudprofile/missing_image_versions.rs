@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine image without versions."
+    "A machine image has no versions."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

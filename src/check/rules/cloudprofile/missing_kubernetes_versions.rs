@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A CloudProfile that offers no Kubernetes version."
+    "`spec.kubernetes.versions` is missing or empty."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A CloudProfile that offers no machine image."
+    "`spec.machineImages` is missing or empty."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

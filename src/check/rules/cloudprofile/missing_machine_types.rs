@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A CloudProfile that offers no machine type."
+    "`spec.machineTypes` is missing or empty."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -7,7 +7,8 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A list entry has no name."
+    "A machine image, machine type, volume type, region or zone has no name, or a volume type \
+     has no class."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

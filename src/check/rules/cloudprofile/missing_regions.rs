@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A CloudProfile without regions."
+    "`spec.regions` is missing or empty."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A CloudProfile has no provider type."
+    "`spec.type` is missing or empty."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -11,7 +11,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A resource quantity is negative.",
+    "A `cpu`, `gpu`, `memory` or size value is negative.",
     Part
 );
 

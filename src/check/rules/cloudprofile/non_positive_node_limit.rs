@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "The node limit is zero or negative.",
+    "`limits.maxNodesTotal` is zero or negative.",
     Part
 );
 

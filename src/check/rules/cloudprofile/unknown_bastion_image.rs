@@ -12,8 +12,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A bastion with a machine image, or a version of it, that the CloudProfile does not \
-        list."
+    "The bastion's machine image or image version is not in `spec.machineImages`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

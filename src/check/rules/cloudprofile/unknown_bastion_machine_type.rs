@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A bastion with a machine type that the CloudProfile does not list."
+    "The bastion's machine type is not in `spec.machineTypes`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

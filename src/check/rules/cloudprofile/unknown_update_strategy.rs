@@ -9,7 +9,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "An update strategy that does not exist.",
+    "A machine image's `updateStrategy` is not `patch`, `minor` or `major`.",
     Part
 );
 

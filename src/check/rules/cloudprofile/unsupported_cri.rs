@@ -11,7 +11,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A container runtime interface other than containerd.",
+    "An image version lists a container runtime interface other than `containerd`.",
     Part
 );
 

@@ -9,7 +9,8 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "The bastion's machine image is not classified as supported, or has the wrong architecture."
+    "The bastion's image is not classified as supported, or does not support the machine type's \
+     architecture."
 );
 
 /// Maximum number of versions explained.
