@@ -8,7 +8,7 @@ rule!(
     Input,
     Note,
     Admission(check),
-    "Several CloudProfiles in the input match a parent reference.",
+    "Several CloudProfiles in the input have the name of a NamespacedCloudProfile's parent.",
     Part
 );
 

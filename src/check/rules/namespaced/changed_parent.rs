@@ -8,7 +8,7 @@ rule!(
     Admission,
     Error,
     Namespaced(check),
-    "An update changes the parent of a NamespacedCloudProfile.",
+    "An update changes a NamespacedCloudProfile's `spec.parent`.",
     Part
 );
 

@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An update changes the update strategy of an inherited image."
+    "An update changes the `updateStrategy` of an image that the parent also defines."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {

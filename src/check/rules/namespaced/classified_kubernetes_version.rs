@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Namespaced(check),
-    "A NamespacedCloudProfile sets the classification of a Kubernetes version.",
+    "A NamespacedCloudProfile sets the `classification` of a Kubernetes version.",
     Part
 );
 

@@ -10,7 +10,7 @@ rule!(
     Time,
     Note,
     Namespaced(check),
-    "An entry that the API server silently drops before it validates the object.",
+    "The API server silently drops an expired or unavailable version, or an empty image entry.",
     Part
 );
 

@@ -13,7 +13,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An update changes a version's expiration date to one in the past."
+    "An update changes a version's expiration date to a date in the past."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {

@@ -9,7 +9,8 @@ rule!(
     Design,
     Warning,
     Admission(check),
-    "An added image whose name differs from another one only in case."
+    "A NamespacedCloudProfile adds an image whose name differs only in case from another image's \
+     name."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {

@@ -6,7 +6,7 @@ rule!(
     Change,
     Note,
     Used(check),
-    "A NamespacedCloudProfile that cannot be deleted yet because Shoots refer to it.",
+    "Shoots in the input refer to the NamespacedCloudProfile.",
     Part
 );
 

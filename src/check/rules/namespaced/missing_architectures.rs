@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Spec(check),
-    "An image version added to a legacy parent has no `architectures`."
+    "An added image version has no `architectures`, and the parent does not define capabilities."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

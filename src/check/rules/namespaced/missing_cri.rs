@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Spec(check),
-    "An image version without a container runtime interface."
+    "A NamespacedCloudProfile adds an image version without `cri`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

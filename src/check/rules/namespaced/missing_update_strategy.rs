@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Spec(check),
-    "An added image without an update strategy."
+    "A NamespacedCloudProfile adds an image without `updateStrategy`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -12,7 +12,7 @@ rule!(
     Design,
     Warning,
     Admission(check),
-    "An override that repeats the expiration date of the parent."
+    "A version override has the same expiration date as the parent."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {

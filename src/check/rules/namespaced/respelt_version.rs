@@ -11,7 +11,7 @@ rule!(
     Design,
     Warning,
     Admission(check),
-    "An image version equals one of the parent's, but is spelled differently."
+    "An image version equals a version in the parent CloudProfile, but is spelled differently."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {

@@ -22,7 +22,8 @@ rule!(
     Design,
     Warning,
     Admission(check),
-    "An entry replaces the parent's entry of the same name entirely."
+    "A machine type, volume type or image version completely replaces the parent's entry of the \
+     same name."
 );
 
 /// A named list entry of the NamespacedCloudProfile or its parent.

@@ -6,7 +6,7 @@ rule!(
     Design,
     Warning,
     Admission(check),
-    "Merging corrupts the CA bundles, because the parent's has no trailing newline."
+    "The merged CA bundle is corrupt because the parent's bundle has no trailing newline."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {

@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "A Kubernetes version that the parent does not have."
+    "A NamespacedCloudProfile lists a Kubernetes version that its parent does not have."
 );
 
 /// Maximum number of parent versions listed.

@@ -9,7 +9,7 @@ rule!(
     Input,
     Warning,
     Admission(check),
-    "A NamespacedCloudProfile whose parent is not in the input."
+    "A NamespacedCloudProfile's parent is not in the input."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
