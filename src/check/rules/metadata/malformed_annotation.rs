@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     Object(check),
-    "An annotation whose key is not a qualified name.",
+    "An annotation has an invalid key.",
     Part
 );
 

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Object(check),
-    "A finalizer that is not a qualified name.",
+    "A finalizer has an invalid name.",
     Part
 );
 

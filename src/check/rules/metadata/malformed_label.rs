@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     Object(check),
-    "A label whose key is not a qualified name, or whose value is not a valid label value.",
+    "A label has an invalid key or value.",
     Part
 );
 

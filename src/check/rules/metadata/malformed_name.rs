@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     Object(check),
-    "A `name` or `generateName` that is not a lower-case DNS subdomain.",
+    "`metadata.name` or `metadata.generateName` is not a lower-case DNS subdomain.",
     Part
 );
 

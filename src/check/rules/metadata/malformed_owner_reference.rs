@@ -9,7 +9,7 @@ rule!(
     Static,
     Error,
     Object(check),
-    "An owner reference is incomplete, or more than one is marked as the controller.",
+    "An owner reference is incomplete, or several owners are marked as the controller.",
     Part
 );
 

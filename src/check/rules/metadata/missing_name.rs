@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Object(check),
-    "A profile without a name."
+    "`metadata.name` is missing or empty."
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {

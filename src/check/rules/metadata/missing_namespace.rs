@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Object(check),
-    "A namespaced profile without a namespace."
+    "A NamespacedCloudProfile has no namespace."
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {

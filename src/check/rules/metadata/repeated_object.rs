@@ -6,7 +6,7 @@ rule!(
     Input,
     Warning,
     Repeated(check),
-    "Duplicate object in the same file."
+    "A file contains several objects with the same kind, namespace and name."
 );
 
 fn check(item: &DecodedObject<'_>, last: &DecodedObject<'_>, reporter: &mut Reporter<'_>) {
