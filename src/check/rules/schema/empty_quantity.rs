@@ -11,7 +11,7 @@ rule!(
     Design,
     Warning,
     Object(check),
-    "A quantity that is only a unit, which the API server reads as 0.",
+    "A quantity has a unit, such as `Gi`, but no number.",
     Part
 );
 

@@ -8,7 +8,7 @@ rule!(
     Input,
     Error,
     Other(check),
-    "A malformed List, whose objects cannot be validated."
+    "A `List` object has an invalid structure."
 );
 
 fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {

@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Other(check),
-    "A document looks like a profile or Shoot, but lacks `apiVersion` or `kind`."
+    "A document has no `apiVersion` or no `kind`."
 );
 
 fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {

@@ -11,7 +11,7 @@ rule!(
     Design,
     Warning,
     Object(check),
-    "A machine type without `cpu`, `gpu` or `memory`, which then counts as 0."
+    "A machine type lacks `cpu`, `gpu` or `memory`."
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {

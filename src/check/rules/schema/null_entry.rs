@@ -9,7 +9,7 @@ rule!(
     Input,
     Warning,
     Object(check),
-    "A list entry is null."
+    "A list entry is null, typically a dash with nothing after it."
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {

@@ -12,7 +12,8 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A field with a name from a draft or an earlier version of the API.",
+    "A field comes from a draft or an earlier version of the API, and has been renamed or \
+     removed.",
     Part
 );
 

@@ -7,7 +7,8 @@ rule!(
     Input,
     Error,
     Other(check),
-    "An object uses the removed API group `garden.sapcloud.io`.",
+    "A CloudProfile or Shoot uses `garden.sapcloud.io`, the API group that preceded \
+     `core.gardener.cloud`.",
     Part
 );
 
