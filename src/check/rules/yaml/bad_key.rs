@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A YAML key cannot be converted to a string.",
+    "A key is null, a list, a map or an integer above 9223372036854775807.",
     Part
 );
 

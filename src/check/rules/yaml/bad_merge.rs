@@ -6,7 +6,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A merge key `<<` whose value is not a map.",
+    "The value of a merge key `<<` is not a map or a list of maps.",
     Part
 );
 

@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "An explicit YAML tag does not match its value.",
+    "An explicit tag such as `!!int` does not match its value.",
     Part
 );
 

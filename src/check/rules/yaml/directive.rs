@@ -8,7 +8,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A `%YAML` or `%TAG` line, which kubectl cannot read.",
+    "The file contains a `%YAML` or `%TAG` directive.",
     Part
 );
 

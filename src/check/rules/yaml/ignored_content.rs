@@ -7,7 +7,7 @@ rule!(
     Input,
     Warning,
     Document(check),
-    "Text after the end of a document, which kubectl silently drops.",
+    "Text follows the end of a YAML document, so kubectl ignores it.",
     Part
 );
 

@@ -8,7 +8,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A merge key `<<` follows an explicit key, which it overrides in kubectl.",
+    "A merge key `<<` comes after an explicit key, so kubectl overwrites the explicit value.",
     Part
 );
 

@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "Infinity or NaN, which JSON cannot represent.",
+    "A value is `.inf` or `.nan`, which JSON cannot represent.",
     Part
 );
 

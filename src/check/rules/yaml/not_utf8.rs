@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "Invalid character encoding.",
+    "The file contains invalid UTF-8 outside a comment, or is UTF-16 without a byte order mark.",
     Part
 );
 

@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A node that contains itself through an alias.",
+    "A value contains itself through an alias.",
     Part
 );
 

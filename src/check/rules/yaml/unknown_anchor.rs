@@ -13,7 +13,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "An alias to an anchor that does not exist before it in the same document.",
+    "An alias `*name` has no anchor `&name` before it in the same document.",
     Part
 );
 

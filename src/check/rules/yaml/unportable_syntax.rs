@@ -9,7 +9,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "YAML that other readers accept but kubectl rejects.",
+    "The file uses YAML syntax that newer parsers accept but kubectl rejects.",
     Part
 );
 

@@ -9,7 +9,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "An unrendered template: Helm, Go, Jinja, shell, Mako or ERB markers in the text.",
+    "The file is an unrendered Helm, Go, Jinja, shell, Mako or ERB template.",
     Part
 );
 
