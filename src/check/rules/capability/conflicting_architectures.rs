@@ -46,7 +46,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let by_flavors: Vec<&str> = named.iter().copied().collect();
         let message = format!(
             "architecture field values set ({}) conflict with the capability architectures ({}): \
-             {} is claimed for version {} of image {}, but no flavor has it",
+             `architectures` lists {} for version {} of image {}, but the flavors do not",
             listed.join(","),
             by_flavors.join(","),
             messages::quoted(stray.value),

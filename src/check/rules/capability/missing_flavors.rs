@@ -31,14 +31,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .map(|value| format!("`- architecture: [{}]`", value.value))
                 .collect();
             format!(
-                "`architectures` would become `capabilityFlavors` with {}",
+                "replace `architectures` with `capabilityFlavors` that lists {}",
                 flavors.join(" and ")
             )
         };
         if view.old.is_none() && matches!(view.part, ValidatedPart::CloudProfile) {
             help.push_str(
-                "; the API server does this automatically when a stored legacy CloudProfile is \
-                 updated (pass it with `--old`)",
+                ". The API server does this automatically when you update a legacy CloudProfile. \
+                 To validate that update, pass the stored profile with `--old`",
             );
         }
         reporter.report(

@@ -34,8 +34,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 path.field("architecture"),
                 format!(
                     "machine type {} has architecture `{legacy}`, but its capabilities default \
-                     to the only defined architecture, `{}`: it would get images that do not \
-                     boot on it",
+                     to the only defined architecture, `{}`. Its machines would get images that \
+                     do not boot",
                     messages::quoted(*machine_type.name),
                     only.value
                 ),

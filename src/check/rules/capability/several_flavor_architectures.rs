@@ -26,7 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 first.span.to(last.span),
                 path.field(ARCHITECTURE),
                 format!(
-                    "must not define more than one architecture within an image flavor: it \
+                    "must not define more than one architecture within an image flavor: a flavor \
                      represents one provider image, which cannot run on {}",
                     messages::quoted_list(names())
                 ),

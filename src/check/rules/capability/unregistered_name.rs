@@ -77,7 +77,7 @@ fn check_capabilities(
             path,
             format!(
                 "Unsupported value: {}: `spec.machineCapabilities` does not define this \
-                 capability, so nothing can match it",
+                 capability",
                 *name
             ),
         )

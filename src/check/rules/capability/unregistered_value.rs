@@ -89,8 +89,7 @@ fn worker_values(
             });
         let name = messages::quoted(known.name);
         let message = format!(
-            "Unsupported value: {}: worker capability {name} does not have this value, so no \
-             worker pool asks for it",
+            "Unsupported value: {}: worker capability {name} does not have this value",
             value.value
         );
         let help = format!(
@@ -118,15 +117,15 @@ fn report(
     let known = || definition.values.iter().map(|value| value.value);
     let near = messages::closest_unused_match(value.value, known(), |near| named.contains(near));
     let message = format!(
-        "Unsupported value: {}: the definition of capability {name} does not list it, so it would \
-         match no valid flavor or machine type",
+        "Unsupported value: {}: capability {name} does not define this value",
         value.value
     );
     let help = if definition.values.is_empty() {
         format!("the definition of {name} lists no value")
     } else {
         format!(
-            "{}the values of {name} are {}; add a new value to the definition first",
+            "{}the values of {name} are {}. To use another value, add it to \
+             `spec.machineCapabilities`",
             messages::did_you_mean(near),
             messages::quoted_unique_list(known())
         )

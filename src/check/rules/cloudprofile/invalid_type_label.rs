@@ -20,7 +20,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let key = format!("provider.extensions.gardener.cloud/{}", *provider_type);
     for fault in qualified_name_faults(&key) {
         let message = format!(
-            "the API server derives a label from `spec.type`, and its key {} {fault}",
+            "the API server derives a label from `spec.type`. The label key {} {fault}",
             quoted(&key)
         );
         reporter.report(FindingBuilder::new(provider_type.span, "metadata.labels", message).error(ErrorType::Invalid).value(&key).needs("spec.type")

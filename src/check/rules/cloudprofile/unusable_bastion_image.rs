@@ -61,7 +61,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         if reasons.len() < MOST_LISTED {
             reasons.push(format!(
-                "`{}`: {}",
+                "`{}` is unusable because {}",
                 *version.version(),
                 explain(&fault, &need, view)
             ));
@@ -83,7 +83,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let help = if reasons.is_empty() {
         help.to_owned()
     } else {
-        format!("{}{more}; {help}", reasons.join("; "))
+        format!("{}{more}. To fix this, {help}", reasons.join("; "))
     };
     reporter.report(
         report

@@ -78,7 +78,7 @@ fn report(
     let first = found.versions.first()?;
     let traits = messages::quoted_list(found.traits.iter().map(String::as_str));
     let message = format!(
-        "image {} has {traits} in the suffix of version{} {}: Gardener treats this as a \
+        "image {} has {traits} in the suffix of version{} {}. Gardener treats a suffix as a \
          pre-release, so defaulting and automatic updates can switch worker pools between the \
          variants",
         messages::quoted(image),
@@ -90,8 +90,8 @@ fn report(
     );
     let help = if view.vocabulary.is_empty() {
         format!(
-            "define a capability in `spec.machineCapabilities` with the values {traits}, and make \
-             the versions flavors of one version without suffix"
+            "define a capability in `spec.machineCapabilities` with the values {traits}, and \
+             turn the variants into flavors of one version without a suffix"
         )
     } else {
         "turn the variants into flavors of one version without a suffix; the capability then \

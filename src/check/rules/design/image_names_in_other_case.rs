@@ -31,8 +31,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .value(*image.name)
                 .also(other.span, "the other image")
                 .help(
-                    "list the versions under one name; first move the Shoots that use the other \
-                     name",
+                    "list all versions under one name, and switch Shoots to that name before you \
+                     remove the other image",
                 ),
         );
     }

@@ -39,8 +39,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(first.span, definitions.index(i).field("values"), message)
                 .value(first.value)
                 .help(
-                    "add values for machine types and flavors that do not have it, or remove the \
-                     capability until you need it",
+                    "define the other values that your machine types and flavors need, or remove \
+                     the capability until you need it",
                 ),
         );
     }

@@ -83,8 +83,8 @@ fn report<'a>(
     known: impl Iterator<Item = &'a str>,
 ) -> FindingBuilder {
     let message = format!(
-        "zone {} marks {what} {} as unavailable, but the profile does not list it: if this is a \
-         typo, Shoots that use the intended type there get no machines",
+        "zone {} marks {what} {} as unavailable, but the profile does not list that type. If \
+         this is a typo, Shoots that use the intended type there get no machines",
         messages::quoted(zone),
         messages::quoted(name.value)
     );

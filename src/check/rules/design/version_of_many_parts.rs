@@ -40,9 +40,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let path = list.index(index);
         let path = path.field("versions");
         let message = format!(
-            "more than three parts in version{} {} of image {}: a Shoot that misspells such a \
-             version, or uses it before the profile lists it, silently gets a different \
-             {major}.x version if there is one",
+            "more than three parts in version{} {} of image {}. If a Shoot requests such a \
+             version and the profile does not list it exactly, the Shoot can silently get a \
+             different {major}.x version",
             if long.len() == 1 { "" } else { "s" },
             messages::quoted_short_list(long.iter().map(|(_, version)| *version.version()), NAMED),
             messages::quoted(*image.name),

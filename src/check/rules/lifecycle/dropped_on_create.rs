@@ -87,8 +87,8 @@ fn emptied(
         FindingBuilder::new(span, version_list(image), message)
             .severity(Severity::Error)
             .help(
-                "add an active version; if the CloudProfile exists already, pass it with `--old`: \
-                 an update keeps its versions",
+                "add an active version. If the CloudProfile already exists, pass it with \
+                 `--old`, because updates do not drop versions",
             ),
     );
 }

@@ -29,7 +29,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     word.span,
                     lifecycle.index(k).field("classification"),
                     format!(
-                        "the lifecycle of {} has two stages {}, but a version goes through each \
+                        "the lifecycle of {} has two {} stages, but a version goes through each \
                          classification once",
                         owner.version(*version.version),
                         messages::quoted(*word)

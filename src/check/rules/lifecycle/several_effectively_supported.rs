@@ -83,9 +83,9 @@ fn report(
         .values()
         .all(|(_, version)| version.classification.is_none() && !version.stages().is_empty());
     let why = if all_staged {
-        "the API server checks for overlaps only if `classification` is set"
+        "The API server checks for overlaps only if `classification` is set"
     } else {
-        "a version without `classification` counts as supported, and the API server accepts \
+        "A version without `classification` counts as supported, and the API server accepts \
          several of them"
     };
     let mut newest_first = versions.values().rev();
@@ -97,7 +97,7 @@ fn report(
         list.index(index),
         format!(
             "{} versions of {whose} are supported at once ({names}), so users cannot tell which \
-             to avoid: {why}",
+             to avoid. {why}",
             versions.len()
         ),
     )

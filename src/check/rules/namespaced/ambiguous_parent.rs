@@ -40,7 +40,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             found.candidates.len(),
             messages::quoted(*name),
             if is_open {
-                "none of them, because several conflicting ones are equally close"
+                "none of them, because several different profiles are equally close in the \
+                 directory tree"
             } else if found.tied {
                 "the first of the closest ones"
             } else {

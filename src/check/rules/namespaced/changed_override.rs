@@ -35,8 +35,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 version.version().span,
                 path.field("versions").index(fault.version),
                 format!(
-                    "{} changes in {}, but the parent has it too, so an update may only change \
-                     its expiration date",
+                    "{} changes in {}. The parent also defines this version, so an update may \
+                     only change its expiration date",
                     VersionOwner::Image(*image.name).version(*version.version()),
                     messages::quoted_list(fields.iter().copied())
                 ),

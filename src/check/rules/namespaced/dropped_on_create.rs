@@ -67,8 +67,8 @@ fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> Findin
             help.to_owned(),
         ),
         (Operation::Update, false) if state == Classification::Expired => (
-            "it is silently dropped unless it is already stored; if it is stored and overrides a \
-             parent version, changing its date is rejected",
+            "it is silently dropped unless it is already stored. For a stored override of a \
+             parent version, changing the date to a past date is rejected",
             format!("{help}; pass the stored object with `--old` to see which case applies"),
         ),
         (Operation::Update, false) => (

@@ -74,7 +74,7 @@ fn report(
         version.expiration_date.span,
         path.field("expirationDate"),
         format!(
-            "{} would already be expired as of {}, because this entry sets {} instead of {}: an \
+            "{} would already be expired as of {}, because this entry sets {} instead of {}. An \
              update cannot expire a version retroactively",
             owner.version(*version.version),
             view.own.settings.now,

@@ -41,7 +41,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         ),
     )
     .help(format!(
-        "grant them with this Role rule: `{{apiGroups: [core.gardener.cloud], resources: \
+        "grant access with this Role rule: `{{apiGroups: [core.gardener.cloud], resources: \
          [namespacedcloudprofiles], verbs: [{}]}}`",
         verbs().collect::<Vec<_>>().join(", ")
     ));

@@ -52,8 +52,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 .index(fault.index)
                 .field("version"),
             format!(
-                "the parent does not have Kubernetes version {}: a project can change the \
-                 expiration dates of the versions of {}, but cannot add versions",
+                "the parent does not have Kubernetes version {}: a project can change when the \
+                 versions in {} expire, but cannot add versions",
                 messages::quoted(*version.version),
                 messages::quoted(parent)
             ),

@@ -33,7 +33,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let message = format!(
-            "the machine type has no {}: the API server defaults to 0",
+            "the machine type has no {}: the API server stores missing quantities as 0",
             messages::quoted_list(missing.iter().copied())
         );
         let report = FindingBuilder::new(machine_type.at, list.index(index), message);

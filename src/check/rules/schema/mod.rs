@@ -130,8 +130,8 @@ fn filter_problems<'a>(
 }
 
 /// The API server's handling of an unknown field depends on the client's field validation mode.
-const UNKNOWN_FIELD_OUTCOME: &str =
-    "rejects the object when kubectl sends it, and silently drops the field for lenient clients";
+const UNKNOWN_FIELD_OUTCOME: &str = "rejects the object when kubectl sends it, or drops the field if a client does not request \
+     strict validation";
 
 /// The consequence of a problem: the API server cannot decode the object, or the extension cannot
 /// decode its `providerConfig`.

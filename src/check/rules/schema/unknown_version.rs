@@ -32,7 +32,7 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let mut report = FindingBuilder::new(unknown.api_version.span, "apiVersion", message)
         .value(version)
         .help(format!(
-            "write `apiVersion: {API_VERSION}`, the only version known"
+            "write `apiVersion: {API_VERSION}`, the only supported version"
         ));
     if let Some(edit) = replace_scalar(other.text, unknown.api_version, API_VERSION) {
         report = report.unsafe_fix(format!("write `{API_VERSION}`"), vec![edit]);

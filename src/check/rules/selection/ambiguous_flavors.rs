@@ -66,8 +66,8 @@ fn report(
         .map_or((0, group), |(first, others)| (*first, others));
     let last = others.last().copied().unwrap_or(first);
     let message = format!(
-        "{} of {} have the same values and are equally compatible with {}: admission accepts \
-         this, but flavor selection is ambiguous, so machine creation fails",
+        "{} of {} have the same values and are equally compatible with {}. The API server \
+         accepts this, but Gardener cannot choose between the flavors, so machine creation fails",
         names::flavors(group),
         names::versions(versions),
         names::machine_types(machines),
@@ -83,8 +83,8 @@ fn report(
     )
     .help(
         "add the capability that distinguishes the provider images (define it in \
-         `spec.machineCapabilities` if needed), or keep only one flavor; their order does not \
-         matter",
+         `spec.machineCapabilities` if needed), or keep only one flavor. Reordering the flavors \
+         does not help",
     );
     if let Some(machine) = machines.first() {
         report = report.also(machine.machine_type.name.span, "compatible with both");

@@ -61,15 +61,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
-    let message = format!(
-        "no machine type or flavor uses the capability {name}: all of them default to every \
-         value, so it has no effect"
-    );
+    let message =
+        format!("no machine type or flavor uses the capability {name}, so it has no effect");
     FindingBuilder::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
         .help(
             "remove the definition, or set the capability on the machine types and flavors that \
-             differ in it",
+             support only some of its values",
         )
 }
 
@@ -82,8 +80,8 @@ fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Optio
         .collect();
     let first_value = definition.values.get(*first)?;
     let message = format!(
-        "no machine type or flavor lists {} of capability {name}: only those that omit {name} \
-         have {}, and nothing requires {}",
+        "no machine type or flavor lists {} of capability {name}. Entries that omit {name} \
+         support {} by default, but nothing requires {}",
         messages::quoted_list(all.iter().map(|value| value.value)),
         if rest.is_empty() { "it" } else { "them" },
         if rest.is_empty() { "it" } else { "them" },

@@ -195,7 +195,7 @@ fn report<'a>(
         }
     };
     let message = format!(
-        "the API server rejects a Shoot that uses {} without specifying an image: {because}",
+        "the API server rejects a Shoot that uses {} without specifying an image. {because}",
         names::machine_types(machines)
     );
     let alternatives = images

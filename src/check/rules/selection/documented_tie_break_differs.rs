@@ -50,13 +50,13 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
             );
             (
                 format!(
-                    ": it also lists {value} for {capability}, which takes precedence over the \
-                     next capability"
+                    ". The selected flavor also lists {value} for {capability}, so it wins \
+                     before the next capability is compared"
                 ),
                 format!(
-                    "list {value} for {capability} in both flavors, or give it its own flavor; \
-                     the two algorithms agree if the flavors' value lists are identical or \
-                     disjoint"
+                    "list {value} for {capability} in both flavors, or move that value to a \
+                     separate flavor. Gardener and the guide agree if the flavors' value lists \
+                     are identical or disjoint"
                 ),
             )
         }

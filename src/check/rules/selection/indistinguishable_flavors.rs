@@ -70,8 +70,8 @@ fn report(
         group.last().copied().unwrap_or_default(),
     );
     let message = format!(
-        "{} of {} have the same values: no machine type selects them today, but machine creation \
-         will fail for any that does",
+        "{} of {} have the same values. No machine type selects them today, but machine creation \
+         will fail if they become the best match",
         names::flavors(group),
         names::versions(versions),
     );

@@ -70,7 +70,7 @@ fn report(
     let machine = machines.first().copied().unwrap_or(nearest.machine);
     let message = format!(
         "no image version is compatible with {}, so the API server rejects every worker pool \
-         that uses {}; the closest is {} of {}: {}",
+         that uses {}. The closest is {} of {}: {}",
         names::machine_types(machines),
         if machines.len() == 1 { "it" } else { "them" },
         names::flavor(nearest.flavor),
@@ -84,7 +84,7 @@ fn report(
     )
     .help(
         "add a compatible flavor to an image, correct the machine type's capabilities, or set \
-         `usable: false` until an image exists; an omitted capability means all values",
+         `usable: false` until an image exists. An omitted capability means all values",
     );
     if let Some(clash) = nearest.clashes.first() {
         report = report

@@ -97,10 +97,10 @@ fn report(
     state: &str,
 ) -> FindingBuilder {
     let consequence = match state {
-        "deprecated" => "; new worker pools must start on a version that is being phased out",
+        "deprecated" => ". New worker pools must start on a version that is being phased out",
         "preview" => {
-            "; the API server rejects a Shoot that omits the version, because preview is never a \
-             default"
+            ". Preview versions are never the default, so the API server rejects a Shoot that \
+             omits the version"
         }
         _ => "",
     };

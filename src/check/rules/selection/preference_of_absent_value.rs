@@ -70,7 +70,7 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
             "the machine types do"
         };
         format!(
-            ": it lists {} for {}, which {lack} not have",
+            ". The selected flavor wins because it lists {} for {}, which {lack} not have",
             messages::quoted(bit.value),
             messages::quoted(bit.capability)
         )
@@ -84,8 +84,8 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         names::flavor(duel.loser),
     );
     group.report(kinds, message, "also compatible").help(
-        "to select the other flavor, remove the machine type's values from the winning one; the \
-         machine type determines only compatibility, while preference considers all of a \
-         flavor's values",
+        "to select the other flavor, remove the machine type's values from the winning flavor. \
+         Gardener ranks compatible flavors by all their values, including values that the \
+         machine type lacks",
     )
 }

@@ -65,14 +65,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let message = format!(
-        "no machine type sets the capability {name}, so all default to every value: it affects \
-         only flavor preference, not compatibility"
+        "no machine type sets the capability {name}, so they all support every value. The \
+         capability affects only flavor preference, not compatibility"
     );
     FindingBuilder::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
         .help(format!(
-            "set {name} on the machine types that do not support all of {}; if all do, remove it \
-             from the flavors",
+            "set {name} on the machine types that do not support all of {}. If there are no such \
+             machine types, remove the capability from the flavors",
             messages::quoted_list(definition.values.iter().map(|value| value.value))
         ))
 }

@@ -119,7 +119,7 @@ fn report_incompatible(
             let why = nearest.as_ref().map_or_else(String::new, |nearest| {
                 let name = messages::quoted(*nearest.machine.machine_type.name);
                 format!(
-                    "; the closest is {name}: {}",
+                    ". The closest is {name}: {}",
                     names::clashes(&nearest.clashes)
                 )
             });
@@ -153,7 +153,7 @@ fn report_incompatible(
     };
     if let Some(unusable) = unusable {
         message.push_str(&format!(
-            "; only unusable machine types such as {} are compatible",
+            ". Only unusable machine types such as {} are compatible",
             messages::quoted(*unusable.machine_type.name)
         ));
         help = "remove the flavor together with these machine types, once no worker pool uses them";
@@ -178,13 +178,13 @@ fn report_never_preferred(
         deciding.and_then(|(winner, loser)| kinds.matcher.layout().deciding(winner, loser));
     let because = deciding.map_or_else(String::new, |bit| {
         format!(
-            ", which lists the preferred value {} of {}",
+            " because it lists {} for {}",
             messages::quoted(bit.value),
             messages::quoted(bit.capability)
         )
     });
     let message = format!(
-        "{} {} never selected: {}, such as {}{because}",
+        "{} {} never selected: {}. For example, {} ranks higher{because}",
         describe_flavors(found),
         if found.len() == 1 { "is" } else { "are" },
         messages::artifacts::NEVER_PREFERRED,
@@ -197,9 +197,9 @@ fn report_never_preferred(
     )
     .also(names::flavor_span(version, winner), "is preferred")
     .help(
-        "remove the flavor and its `providerConfig` entry if it is not needed; otherwise \
-         restrict the intended machine types to its values, or remove those values from the \
-         winning flavor",
+        "remove the unused flavor and its `providerConfig` entry. To use it instead, list fewer \
+         values on the intended machine types or on the preferred flavor, so that they no longer \
+         match",
     );
     let fitting = version.flavors.get(flavor).and_then(|row| {
         kinds

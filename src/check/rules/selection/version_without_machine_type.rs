@@ -103,13 +103,14 @@ fn report(
     );
     let name = messages::quoted(*nearest.machine.machine_type.name);
     let nearest_text = format!(
-        "the closest is machine type {name}: {}",
+        "The closest is machine type {name}: {}",
         names::clashes(&nearest.clashes)
     );
     let (message, help) = match unusable {
         None => (
             format!(
-                "{subject} none of the machine types, so no worker pool can use {}; {nearest_text}",
+                "{subject} none of the machine types, so no worker pool can use {}. \
+                 {nearest_text}",
                 if versions.len() == 1 { "it" } else { "them" }
             ),
             "add the intended machine types, correct its flavors, or remove the version and its \

@@ -25,8 +25,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             problem.span,
             "",
             format!(
-                "`<<` follows {named}: kubectl lets it override the explicit values, other YAML \
-                 readers do the opposite"
+                "`<<` follows {named}: kubectl uses the merged values, but other YAML parsers \
+                 keep the explicit values"
             ),
         )
         .help("move `<<` to the top of the map, so that the explicit keys win everywhere");
