@@ -285,6 +285,8 @@ impl TreeComparison<'_, '_, '_, '_> {
                 true
             }
             (NodeKind::Scalar { .. } | NodeKind::Alias(_), _) => return edited(a),
+            // Several removals together must not leave a key without a value.
+            (NodeKind::Mapping(_), _) if new.span(b).is_empty() => return false,
             _ => false,
         };
         same || (self.changed.contains(&a)

@@ -92,8 +92,8 @@ pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before:
     for result in results {
         let id = result.request.id;
         let is_assumed = before.get(id).is_some_and(|stored| {
-            stored.base.object.meta.uid().is_none() && has_readable_spec(stored.base)
-        }) && has_readable_spec(result.request.manifest)
+            stored.base.object.meta.uid().is_none() && stored.base.is_decoded()
+        }) && result.request.manifest.is_decoded()
             && before.export(id).is_none();
         if result.request.kind() == ObjectKind::Shoot
             && result.status == ApplyStatus::Stored

@@ -42,11 +42,7 @@ pub(super) fn merge_request<'a>(
                     document.tree.root()?,
                 ))
             })
-            .or_else(|| {
-                stored
-                    .last_applied
-                    .map(crate::analysis::landscape::DecodedObject::cursor)
-            });
+            .or_else(|| stored.last_applied.map(DecodedObject::cursor));
         let mut overlay = retained_fields(previous.cursor(), last_applied, manifest.cursor(), mode);
         if mode.is_server_side() && !stored.foreign_fields.is_empty() {
             let current = ShootVersions::read(previous.cursor());
@@ -64,7 +60,7 @@ pub(super) fn merge_request<'a>(
                         overlay.set(wanted.path(), (*current.version).into());
                     }
                     merged.foreign_fields.push(path);
-                } else if mode == ApplyMode::Server {
+                } else if mode == ApplyMode::Server && !stored.base.unread.hides(&current.path()) {
                     field_conflict::report(manifest, wanted, *current.version, &mut conflicts);
                 }
             }

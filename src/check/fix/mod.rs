@@ -58,7 +58,7 @@ pub struct FixResult {
 }
 
 impl FixResult {
-    /// How many findings previous fixed.
+    /// How many findings were fixed.
     #[must_use]
     pub fn count(&self) -> usize {
         self.fixed.values().map(Vec::len).sum()
@@ -454,7 +454,7 @@ impl<'a> FixRound<'a> {
         })
     }
 
-    /// Returns the new errors, and the new findings of rules that previous just fixed. Findings are
+    /// Returns the new errors, and the new findings of rules that were just fixed. Findings are
     /// matched by field and message, or else by position.
     fn new_findings<'o>(
         &self,

@@ -170,13 +170,14 @@ fn replacements(text: &str) -> Vec<(std::ops::Range<usize>, &'static str)> {
     let mut all = Vec::new();
     for document in yaml::read(text).iter().filter(|document| !document.json) {
         if let Some(root) = document.tree.root() {
-            collect_replacements(&document.tree, root, &mut all);
+            collect_replacements(text, &document.tree, root, &mut all);
         }
     }
     all
 }
 
 fn collect_replacements(
+    source: &str,
     tree: &Tree<'_>,
     id: NodeId,
     all: &mut Vec<(std::ops::Range<usize>, &'static str)>,
@@ -206,13 +207,16 @@ fn collect_replacements(
             "@x",
             "!!int x",
         ];
+        // `[<tab>x: 1]` is valid YAML.
+        let is_flow_item = tree.raw(id, source).starts_with('[');
         all.extend(
             unreadable
                 .iter()
+                .filter(|text| !(is_flow_item && text.starts_with('\t')))
                 .chain(other)
                 .map(|text| (span.clone(), *text)),
         );
-        collect_replacements(tree, child, all);
+        collect_replacements(source, tree, child, all);
     }
 }
 
@@ -396,7 +400,7 @@ fn an_unreadable_value_is_not_missing() {
         .collect();
     assert!(
         new.is_empty(),
-        "{} of {made} replacements say something new:\n{}",
+        "{} of {made} replacements add findings:\n{}",
         new.len(),
         shown.join("\n")
     );

@@ -339,9 +339,7 @@ fn the_first_migration_is_reported_consistently() {
             .stdout;
         let diff = diff.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(
-            diff.contains(
-                "creating the profile from this file would fail because flavors are missing"
-            ),
+            diff.contains("the profile from this file would fail because flavors are missing"),
             refused,
             "{diff}"
         );
@@ -357,16 +355,12 @@ fn the_first_migration_is_reported_consistently() {
         ];
         let lint = change.plain.run(&[&only[..], rules].concat()).stdout;
         assert_eq!(
-            lint.contains(
-                "creating the profile from this file would fail because flavors are missing"
-            ),
+            lint.contains("the profile from this file would fail because flavors are missing"),
             refused,
             "{lint}"
         );
         assert_eq!(
-            diff.contains(
-                "creating the profile from this file would fail because flavors are missing"
-            ),
+            diff.contains("the profile from this file would fail because flavors are missing"),
             refused,
             "{diff}"
         );

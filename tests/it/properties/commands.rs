@@ -276,9 +276,8 @@ fn without_places(answer: Value) -> Value {
 #[ignore = "slow sweep"]
 fn the_order_of_keys_changes_no_finding() {
     let mut seeds = seeds(3_000, 60);
-    // Here something missing once stood at the first key of its entry and hid what is wrong there,
-    // and a note began with the first key of a flavor.
-    seeds.extend([338, 449, 1_710, 164, 229]);
+    // With these seeds, several findings share the first key of a list entry.
+    seeds.extend([338, 449, 981, 1_710, 164, 229]);
     each(&seeds, |seed| {
         let [one, other] = orders(*seed);
         let dir = Dir::with(&[("one.yaml", &one), ("other.yaml", &other)]);
@@ -296,7 +295,10 @@ fn the_order_of_keys_changes_no_finding() {
 #[ignore = "slow sweep"]
 fn the_order_of_keys_changes_no_answer() {
     let answered = AtomicUsize::new(0);
-    each(&seeds(300, 12), |seed| {
+    let mut seeds = seeds(300, 12);
+    // An expired override without an `expirationDate`.
+    seeds.push(40);
+    each(&seeds, |seed| {
         let texts = orders(*seed);
         let old = lines(&objects(seed + 2));
         for command in [

@@ -275,6 +275,19 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
         &["shoot/missing-value", "shoot/workerless-setting"],
         "without `provider`, both the type and the workers must be added",
     ),
+    (
+        &["shoot/missing-value", "shoot/workers-come-or-go"],
+        "an update without `provider` must restore both the type and the workers",
+    ),
+    (
+        &[
+            "shoot/immutable-field",
+            "shoot/missing-profile",
+            "shoot/missing-value",
+            "shoot/workers-come-or-go",
+        ],
+        "an update without `spec` must restore the binding, the profile, the region and the workers",
+    ),
 ];
 
 /// Rules that say one damage more than once, and why each time is a fact of its own.

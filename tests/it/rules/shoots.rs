@@ -281,7 +281,7 @@ fn kubelet_constraint_also_when_only_kubernetes_was_raised() {
     assert_eq!(run.rules(), ["shoot/unmet-kubelet-constraint"]);
     assert!(
         run.text("shoot/unmet-kubelet-constraint")
-            .contains("the control plane, which the pool follows")
+            .contains("the pool follows the control plane")
     );
 }
 

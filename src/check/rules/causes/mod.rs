@@ -10,7 +10,7 @@ use std::sync::Arc;
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, Subject};
 use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::spelling::near;
+use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place};
 use table::{CAUSES, CauseRelation};
@@ -300,7 +300,11 @@ impl<'f> ObjectErrors<'f> {
                         .and_then(LocatedError::value)
                         .zip(located.value());
                     self.left = self.left.saturating_sub(1);
-                    self.left > 0 && values.is_some_and(|(a, b)| near(a, [b]).is_some())
+                    self.left > 0
+                        && values.is_some_and(|(a, b)| match place {
+                            CauseRelation::OneTypo => differs_by_one_typo(a, b),
+                            _ => near(a, [b]).is_some(),
+                        })
                 };
                 errors
                     .iter()
@@ -354,7 +358,7 @@ fn prefixes(steps: &[PathStep]) -> impl Iterator<Item = FieldPath> {
 
 impl CauseRelation {
     fn is_alike(self) -> bool {
-        matches!(self, Self::Like(_) | Self::Alike)
+        matches!(self, Self::Like(_) | Self::Alike | Self::OneTypo)
     }
 
     /// The index keys of a potential cause. Empty if it cannot have this relation.
@@ -400,7 +404,9 @@ impl CauseRelation {
                     Vec::new()
                 }
             }
-            Self::Value | Self::Alike | Self::Unnamed | Self::Ending(_) => any(true),
+            Self::Value | Self::Alike | Self::OneTypo | Self::Unnamed | Self::Ending(_) => {
+                any(true)
+            }
             Self::Needs => cause
                 .finding
                 .needs
@@ -408,6 +414,7 @@ impl CauseRelation {
                 .cloned()
                 .map(SharedLocation::At)
                 .collect(),
+            Self::Empty => any(cause.value().is_none()),
             Self::In(list) => any(at.first().and_then(PathStep::name) == Some(list)),
             Self::Lacks(name) => any(is_missing && last() == Some(name)),
         };
@@ -456,7 +463,13 @@ impl CauseRelation {
                 .collect(),
             Self::Unnamed => any(located.finding.value.as_deref() == Some("")),
             Self::Ending(end) => any(field.ends_with(FieldPath::from(end).steps())),
-            Self::At(_) | Self::Value | Self::Alike | Self::In(_) | Self::Lacks(_) => any(true),
+            Self::At(_)
+            | Self::Value
+            | Self::Alike
+            | Self::OneTypo
+            | Self::Empty
+            | Self::In(_)
+            | Self::Lacks(_) => any(true),
         };
         self.with_value(spots, located)
     }

@@ -31,6 +31,10 @@ pub(super) enum CauseRelation {
     Value,
     /// Anywhere, with values that differ by a typo.
     Alike,
+    /// Anywhere, with values that differ by at most one letter.
+    OneTypo,
+    /// Anywhere, if the cause is about an empty value.
+    Empty,
     /// Anywhere, if the consequence is about an empty name.
     Unnamed,
     /// Anywhere, if both depend on the same field.
@@ -44,8 +48,8 @@ pub(super) enum CauseRelation {
 }
 
 use CauseRelation::{
-    Alike, At, Beside, Definition, Ending, Entry, In, Lacks, Like, Nameless, Near, Needs, Place,
-    Same, Shown, Unnamed, Value,
+    Alike, At, Beside, Definition, Empty, Ending, Entry, In, Lacks, Like, Nameless, Near, Needs,
+    OneTypo, Place, Same, Shown, Unnamed, Value,
 };
 
 /// For each rule, the rules that can cause its errors, most certain first.
@@ -120,6 +124,10 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
                 At("spec.machineCapabilities.architecture"),
             ),
         ],
+    ),
+    (
+        &change::immutable_metadata::RULE,
+        &[(&shoot::missing_value::RULE, Shown)],
     ),
     (
         &change::machine_type_in_use::RULE,
@@ -404,6 +412,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &shoot::missing_value::RULE,
         &[
+            (&shoot::immutable_field::RULE, Ending("secretBindingName")),
             (&shoot::missing_profile::RULE, Ending("machine.image")),
             (
                 &shoot::missing_profile::RULE,
@@ -441,7 +450,19 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &shoot::zone_without_subnet::RULE,
         &[
             (&shoot::missing_value::RULE, At("networks.zones")),
-            (&shoot::unknown_zone::RULE, Alike),
+            (&shoot::unknown_zone::RULE, OneTypo),
+            (&shoot::unknown_zone::RULE, Empty),
         ],
+    ),
+    (
+        &shoot::workerless_setting::RULE,
+        &[(&shoot::workers_come_or_go::RULE, At("provider.workers"))],
+    ),
+    (
+        &shoot::unknown_feature::RULE,
+        &[(
+            &shoot::malformed_kubernetes_version::RULE,
+            At("admissionPlugins"),
+        )],
     ),
 ];

@@ -9,7 +9,7 @@ mod dropped_vocabulary;
 pub(crate) mod exported_metadata;
 pub(crate) mod field_conflict;
 mod first_migration;
-mod immutable_metadata;
+pub(super) mod immutable_metadata;
 pub(crate) mod implicit_update;
 mod limit_below_nodes;
 pub(super) mod lowered_node_limit;

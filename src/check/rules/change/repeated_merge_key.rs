@@ -29,13 +29,13 @@ pub(crate) fn report(item: &DecodedObject<'_>, mode: ApplyMode, findings: &mut V
     let errors = findings
         .iter()
         .filter(|finding| finding.severity == Severity::Error);
-    let reported: HashSet<u32> = errors.map(|finding| finding.place.span.end).collect();
+    let reported: HashSet<_> = errors.map(|finding| finding.place.span).collect();
     for repeated in repeated_keys(item.cursor()) {
         if is_rejected {
             let report = describe(&repeated, "server-side apply rejects the manifest");
             RULE.reporter_of(item, findings)
                 .report(report.severity(Severity::Error).origin(Origin::Decode));
-        } else if !reported.contains(&repeated.key.span.end) {
+        } else if !reported.contains(&repeated.key.span) {
             RULE.reporter_of(item, findings)
                 .report(describe(&repeated, MERGED));
         }

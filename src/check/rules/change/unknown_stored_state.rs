@@ -58,7 +58,9 @@ pub(crate) fn doubt_expired_overrides<'a>(
     let dates: HashSet<_> = dropped_after
         .versions_of(&after.spec)
         .filter(|dropped| doubtful.contains(&key(dropped)))
-        .map(|dropped| dropped.version.expiration_date.span)
+        .map(|dropped| dropped.version.expiration_date)
+        .filter(|date| date.is_set())
+        .map(|date| date.span)
         .collect();
     let is_doubtful = |finding: &mut Finding| {
         finding.stage.is_some()

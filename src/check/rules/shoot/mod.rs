@@ -62,7 +62,7 @@ pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;
 pub(super) mod unfit_volume_type;
 pub(super) mod unknown_access_restriction;
-mod unknown_feature;
+pub(super) mod unknown_feature;
 pub(super) mod unknown_image_version;
 pub(super) mod unknown_kubernetes_version;
 pub(super) mod unknown_machine_type;

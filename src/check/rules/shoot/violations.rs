@@ -150,9 +150,10 @@ fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String
         return remove().filter(|_| tree.to_json(successor.value) == tree.to_json(entry.value));
     }
     let mut edits = vec![rename_key(tree, text, entry.key, key)?];
-    if !fields.is_empty() {
-        edits.push(scalar_to_reference(tree, text, map, entry.value, fields)?);
+    if fields.is_empty() {
+        return Some((format!("rename `{name}` to `{key}`"), edits));
     }
+    edits.push(scalar_to_reference(tree, text, map, entry.value, fields)?);
     Some((format!("replace `{name}` with `{key}`"), edits))
 }
 

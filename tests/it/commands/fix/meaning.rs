@@ -117,6 +117,8 @@ fn reach(finding: &Finding) -> Vec<String> {
     // change.
     let field =
         without_indices(&finding.field.to_string()).replace("status.cloudProfileSpec.", "spec.");
+    // The API server appends the Go field name to this path.
+    let field = field.replace("ignoreTaints.IgnoreTaints", "ignoreTaints");
     let parent = field
         .rsplit_once('.')
         .map_or("", |(parent, _)| parent)

@@ -287,7 +287,7 @@ fn a_pool_without_machines_needs_an_extension_without_webhook_for_shoots() {
     );
     assert!(
         aws[0].contains(
-            "in other regions only: the extension's webhook rejects every Shoot with this \
+            "in other regions only. As a result, the extension's webhook rejects every Shoot with this \
              combination there |"
         ),
         "{aws:?}"

@@ -141,6 +141,10 @@ fn require_aws_header(
         field.required("is required for the provider `aws`");
         return;
     }
+    // A scalar or a list already has an error for its type.
+    if field.is_set() && field.read().value() != NodeValue::Mapping {
+        return;
+    }
     for name in ["apiVersion", "kind"]
         .into_iter()
         .filter(|name| field.get(name).is_empty())
