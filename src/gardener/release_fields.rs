@@ -58,9 +58,14 @@ fn field_names(pattern: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the change that added or removed a field.
 pub(crate) fn find_field_change(kind: &str, path: &FieldPath) -> Option<&'static ReleaseChange> {
+    let name = path.last_name();
     CHANGES.iter().find(|change| match change.effect {
         AddsField(kinds, pattern) | RemovesField(kinds, pattern, _) => {
-            kinds.contains(&kind)
+            pattern
+                .strip_suffix("[]")
+                .unwrap_or(pattern)
+                .ends_with(name)
+                && kinds.contains(&kind)
                 && field_names(pattern).eq(path.steps().iter().filter_map(|step| step.name()))
         }
         _ => false,

@@ -1,6 +1,8 @@
 //! Strict decoding: collects every value that the API server's decoder would reject, whereas the
 //! API server stops at the first (`docs/gardener/reading.md#decoding`).
 
+use std::collections::HashSet;
+
 use crate::base::model::duration::{Duration, DurationError};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::quantity::{Quantity, QuantityError};
@@ -113,7 +115,7 @@ fn walk(
     let mut walker = ShapeChecker {
         tree,
         problems: Vec::new(),
-        unknown: 0,
+        unknown: HashSet::new(),
         preview,
     };
     walker.value(object, None, &Shape::Object(root), path);
@@ -123,14 +125,14 @@ fn walk(
 struct ShapeChecker<'a> {
     tree: &'a Tree<'a>,
     problems: Vec<ShapeProblem>,
-    /// How many unknown fields there are so far.
-    unknown: usize,
+    /// The first distinct names of unknown fields.
+    unknown: HashSet<&'a str>,
     /// Whether the fields of previews are known.
     preview: bool,
 }
 
-/// The number of unknown fields per object after which no suggestions are computed.
-const CROWD: usize = 100;
+/// The number of distinct unknown field names per object that get spelling suggestions.
+const MAX_SUGGESTED_NAMES: usize = 100;
 
 impl ShapeChecker<'_> {
     fn value(&mut self, node: NodeId, key: Option<NodeId>, shape: &Shape, path: &Path<'_>) {
@@ -214,11 +216,13 @@ impl ShapeChecker<'_> {
             {
                 // SOPS removes its metadata when it decrypts the file.
             } else {
-                self.unknown += 1;
+                if self.unknown.len() < MAX_SUGGESTED_NAMES {
+                    self.unknown.insert(name);
+                }
                 let kind = ShapeKind::UnknownField {
                     name: name.to_owned(),
                     owner: schema.name,
-                    crowd: self.unknown > CROWD,
+                    crowd: !self.unknown.contains(name),
                 };
                 self.problem(
                     kind,

@@ -68,13 +68,19 @@ fn same_numbers(a: &str, b: &str) -> bool {
     a == b || a.is_empty() || b.is_empty()
 }
 
-/// A cheap lower bound on the edit distance, from letters that only one name contains.
+/// Tests a cheap lower bound on the edit distance: the difference in length, or the missing letters.
 fn may_be_near(text: &str, candidate: &str) -> bool {
     if text.len().max(candidate.len()) > LONGEST {
         return false;
     }
     let (a, b) = (text.chars().count(), candidate.chars().count());
-    a.abs_diff(b) * 3 <= b.max(3)
+    let letters = |name: &str| name.bytes().fold(0_u32, |set, byte| set | 1 << (byte % 32));
+    let missing = if text.is_ascii() && candidate.is_ascii() {
+        (letters(candidate) & !letters(text)).count_ones() as usize
+    } else {
+        0
+    };
+    a.abs_diff(b).max(missing) * 3 <= b.max(3)
 }
 
 /// Whether two names differ only in case, or by one inserted, deleted, replaced or transposed
