@@ -5,6 +5,7 @@ pub mod deployment;
 pub(crate) mod encoding;
 pub mod finding;
 #[allow(missing_docs)]
+pub(crate) mod memo;
 pub mod model;
 pub(crate) mod ordering;
 pub mod release;

@@ -179,7 +179,7 @@ impl DecodedObject<'_> {
         !self.object.meta.name.is_empty()
             && !self.unread.is_incomplete()
             && !self.hides_key()
-            && !KEY_FIELDS.into_iter().any(is_refused)
+            && (self.refused.is_empty() || !KEY_FIELDS.into_iter().any(is_refused))
     }
 }
 

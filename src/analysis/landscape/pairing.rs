@@ -33,9 +33,10 @@ impl DecodedObject<'_> {
     /// Whether its name or namespace could not be read.
     #[must_use]
     pub fn hides_key(&self) -> bool {
-        KEY_FIELDS
-            .iter()
-            .any(|path| self.unread.hides(&FieldPath::from(*path)))
+        !self.unread.is_empty()
+            && KEY_FIELDS
+                .iter()
+                .any(|path| self.unread.hides(&FieldPath::from(*path)))
     }
 
     /// The ID of the object, which is unique even if names are not.

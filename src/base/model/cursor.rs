@@ -119,6 +119,7 @@ impl<'t> Cursor<'t> {
 
     /// Whether the field is present and not null.
     #[must_use]
+    #[inline]
     pub fn is_set(self) -> bool {
         !matches!(self.value(), NodeValue::Null)
     }
@@ -137,6 +138,7 @@ impl<'t> Cursor<'t> {
 
     /// The field of that name.
     #[must_use]
+    #[inline]
     pub fn field(self, name: &str) -> Self {
         let entry = self.node.and_then(|node| self.tree.get(node, name));
         match entry {
@@ -369,6 +371,7 @@ impl<'t> Cursor<'t> {
 
     /// The value; null where there is none.
     #[must_use]
+    #[inline]
     pub fn value(self) -> NodeValue<'t> {
         self.node
             .map_or(NodeValue::Null, |node| self.tree.value(node))

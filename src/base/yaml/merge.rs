@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::collections::HashMap;
 
 use super::resolve::{self, ResolvedScalar};
-use super::tree::{MappingEntry, NodeId, NodeKind, Style, Tree};
+use super::tree::{MappingEntry, NodeId, NodeKind, NodeValue, Style, Tree};
 use super::view::strings_equal;
 use super::{ProblemKind, SyntaxProblem, number};
 
@@ -30,9 +30,7 @@ pub(super) fn check_keys(
     mapping: NodeId,
     problems: &mut Vec<SyntaxProblem>,
 ) -> bool {
-    let NodeKind::Mapping(pairs) = tree.node(mapping).kind else {
-        return true;
-    };
+    let pairs = tree.written_pairs(mapping);
     if has_distinct_keys(tree, pairs) {
         return true;
     }
@@ -50,14 +48,12 @@ fn has_distinct_keys(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
     }
     let mut seen = [""; FEW];
     for (at, (key, _)) in pairs.iter().enumerate() {
-        let NodeKind::Scalar { text, style } = tree.node(*key).kind else {
+        let NodeValue::String(text) = tree.value(*key) else {
             return false;
         };
-        let typed = !tree.json
-            && style == Style::Plain
-            && (resolve::resolve_plain(text) != ResolvedScalar::Text || text == "<<");
-        if typed
-            || tree.side_tables().tags.contains_key(key)
+        if text == "<<"
+            || tree.tag(*key).is_some()
+            || tree.target(*key) != *key
             || seen[..at].iter().any(|other| strings_equal(other, text))
         {
             return false;

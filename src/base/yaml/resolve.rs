@@ -27,12 +27,14 @@ pub(super) fn core_type(tag: &str) -> Option<&str> {
 }
 
 /// A quick test for whether a plain scalar could be anything but a string.
+#[inline]
 pub(super) fn may_be_typed(text: &str) -> bool {
     match text.as_bytes().first() {
         None => true,
         Some(b'~' | b'.' | b'+' | b'-' | b'0'..=b'9') => true,
         Some(b'n' | b'N' | b'y' | b'Y' | b't' | b'T' | b'o' | b'O' | b'f' | b'F') => {
-            text.len() <= 5
+            // `name` and `type` are the most frequent keys.
+            text.len() <= 5 && !matches!(text, "name" | "type")
         }
         Some(_) => false,
     }

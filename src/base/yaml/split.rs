@@ -17,9 +17,10 @@ pub(super) struct Chunk {
 pub(super) fn chunks(text: &str, from: usize) -> Vec<Chunk> {
     let bytes = text.as_bytes();
     let mut chunks = Vec::new();
-    let (mut start, mut line) = (from, from);
+    let mut start = from;
     let mut separator = None;
-    while line < bytes.len() {
+    let later_lines = memchr::memmem::find_iter(&bytes[from..], "\n---").map(|at| from + at + 1);
+    for line in std::iter::once(from).chain(later_lines) {
         let next = memchr::memchr(b'\n', &bytes[line..]).map_or(bytes.len(), |at| line + at + 1);
         if let Some(rest) = text[line..next].strip_prefix("---") {
             let content = rest.trim();
@@ -56,7 +57,6 @@ pub(super) fn chunks(text: &str, from: usize) -> Vec<Chunk> {
                 start = next;
             }
         }
-        line = next;
     }
     if start < bytes.len() || separator.is_some() {
         chunks.push(Chunk {

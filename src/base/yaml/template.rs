@@ -41,9 +41,11 @@ pub struct TemplateMarker {
 /// A quick test for template markers. Includes comments, because Helm evaluates markers there.
 #[must_use]
 pub fn may_be_template(text: &str) -> bool {
-    ["{{", "{%", "${", "<%", ENCRYPTED]
-        .into_iter()
-        .any(|opening| memchr::memmem::find(text.as_bytes(), opening.as_bytes()).is_some())
+    let bytes = text.as_bytes();
+    let is_opening =
+        |at: usize| matches!(bytes.get(at..at + 2), Some(b"{{" | b"{%" | b"${" | b"<%"));
+    memchr::memchr3_iter(b'{', b'$', b'<', bytes).any(is_opening)
+        || memchr::memmem::find(bytes, ENCRYPTED.as_bytes()).is_some()
         || bare_variable(text).is_some()
 }
 

@@ -179,7 +179,10 @@ const ESCAPED: [bool; 256] = {
 fn string_size(text: &str) -> u64 {
     let mut size = text.len() as u64 + 2;
     // Most strings need no escaping.
-    if !text.bytes().any(|byte| ESCAPED[usize::from(byte)]) {
+    if !text
+        .bytes()
+        .fold(false, |any, byte| any | ESCAPED[usize::from(byte)])
+    {
         return size;
     }
     for (at, byte) in text.bytes().enumerate() {

@@ -2,8 +2,10 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::OnceLock;
 
+use super::view::bytes_equal;
 use crate::base::source::Span;
 
 /// A node of one [`Tree`].
@@ -69,6 +71,15 @@ pub struct Node<'t> {
 struct PackedNode {
     start: u32,
     holds: PackedContent,
+}
+
+impl PackedNode {
+    /// The source range of a borrowed plain scalar, whose kind and style bits are all zero.
+    #[inline]
+    fn plain_range(self) -> Option<Range<usize>> {
+        let (start, length) = (self.start as usize, self.holds.0);
+        (length < PackedContent::LONG).then_some(start..start + length as usize)
+    }
 }
 
 /// A landscape has millions of them.
@@ -297,6 +308,7 @@ impl<'s> Tree<'s> {
         self.aliases.shrink_to_fit();
     }
 
+    #[inline]
     fn push(&mut self, holds: PackedContent, start: u32) -> NodeId {
         let id = self.next();
         self.nodes.push(PackedNode { start, holds });
@@ -322,6 +334,7 @@ impl<'s> Tree<'s> {
     }
 
     /// Adds a scalar borrowed from the source.
+    #[inline]
     pub(super) fn push_written(&mut self, style: Style, span: Span) -> NodeId {
         let length = span.end - span.start;
         if length >= PackedContent::LONG {
@@ -408,7 +421,7 @@ impl<'s> Tree<'s> {
     /// # Panics
     /// When the id belongs to another, larger tree.
     #[must_use]
-    #[inline(always)] // Asked for millions of times, and most who ask need one part of the answer.
+    #[inline(always)] // Most callers use only part of the result.
     pub fn node(&self, id: NodeId) -> Node<'_> {
         let span = self.span(id);
         if let Some((text, style)) = self.borrowed_scalar(id) {
@@ -462,9 +475,12 @@ impl<'s> Tree<'s> {
     }
 
     /// The value and style of a scalar borrowed from the source, which is the common case.
-    #[inline]
+    #[inline(always)]
     pub(super) fn borrowed_scalar(&self, id: NodeId) -> Option<(&'s str, Style)> {
-        let PackedNode { start, holds } = self.nodes[id.0 as usize];
+        let node @ PackedNode { start, holds } = self.nodes[id.0 as usize];
+        if let Some(range) = node.plain_range() {
+            return Some((self.text.get(range).unwrap_or_default(), Style::Plain));
+        }
         if holds.sort() != PackedContent::SOURCE {
             return None;
         }
@@ -510,12 +526,26 @@ impl<'s> Tree<'s> {
         }
     }
 
-    /// Whether the scalar's length alone shows that it differs from `text`.
-    #[inline(always)]
-    pub(super) fn has_other_length(&self, id: NodeId, text: &str) -> bool {
+    /// Compares a plain scalar with `text`. Returns `None` for any other node.
+    #[inline]
+    pub(super) fn plain_scalar_equals(&self, id: NodeId, text: &str) -> Option<bool> {
+        let range = self.nodes[id.0 as usize].plain_range()?;
+        Some(
+            range.len() == text.len() && bytes_equal(&self.text.as_bytes()[range], text.as_bytes()),
+        )
+    }
+
+    /// The entries of a map as written. Empty for any other node, including an alias.
+    #[inline]
+    pub(super) fn written_pairs(&self, id: NodeId) -> &[(NodeId, NodeId)] {
         let holds = self.nodes[id.0 as usize].holds;
-        let quotes = 2 * holds.style().quote() as usize;
-        holds.sort() == PackedContent::SOURCE && holds.length() as usize != text.len() + quotes
+        if holds.sort() != PackedContent::PAIRS {
+            return &[];
+        }
+        part(
+            &self.pairs,
+            self.ranges.get(holds.number() as usize).copied(),
+        )
     }
 
     /// How many nodes there are.

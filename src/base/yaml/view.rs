@@ -17,6 +17,7 @@ pub enum MappingEntries<'t> {
 impl Iterator for MappingEntries<'_> {
     type Item = MappingEntry;
 
+    #[inline]
     fn next(&mut self) -> Option<MappingEntry> {
         match self {
             Self::Written(pairs) => pairs
@@ -73,12 +74,12 @@ impl Tree<'_> {
     pub fn value(&self, id: NodeId) -> NodeValue<'_> {
         match self.sure_text(id) {
             Some(text) => NodeValue::String(text),
-            None => self.any_value(id),
+            None => self.collection(id).unwrap_or_else(|| self.any_value(id)),
         }
     }
 
     /// The fast path for nodes that are obviously strings.
-    #[inline]
+    #[inline(always)]
     pub(super) fn sure_text(&self, id: NodeId) -> Option<&str> {
         let (text, style) = self.borrowed_scalar(id)?;
         self.is_text(text, style).then_some(text)
@@ -193,6 +194,7 @@ impl Tree<'_> {
     /// The entries of a map, with aliases, merge keys and duplicates resolved. Empty for other
     /// nodes.
     #[must_use]
+    #[inline]
     pub fn entries(&self, id: NodeId) -> MappingEntries<'_> {
         let id = self.target(id);
         if !self.is_plain()
@@ -200,10 +202,7 @@ impl Tree<'_> {
         {
             return MappingEntries::Effective(entries.iter());
         }
-        match self.node(id).kind {
-            NodeKind::Mapping(pairs) => MappingEntries::Written(pairs.iter()),
-            _ => MappingEntries::Written([].iter()),
-        }
+        MappingEntries::Written(self.written_pairs(id).iter())
     }
 
     /// The entries that are overridden by a duplicate key.
@@ -231,20 +230,68 @@ impl Tree<'_> {
     /// The effective entry of a map under a key, as the server sees keys.
     #[must_use]
     pub fn get(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
-        let usual = self.has_usual_keys();
-        self.entries(mapping).find(|entry| {
-            !(usual && self.has_other_length(entry.key, key))
-                && strings_equal(self.key(entry.key), key)
-        })
+        if !self.is_plain() {
+            return self.find_entry(mapping, key);
+        }
+        for &(candidate, value) in self.written_pairs(self.target(mapping)) {
+            match self.plain_scalar_equals(candidate, key) {
+                Some(false) => {}
+                Some(true) => {
+                    return Some(MappingEntry {
+                        key: candidate,
+                        value,
+                    });
+                }
+                None => return self.find_entry(mapping, key),
+            }
+        }
+        None
+    }
+
+    /// The general case of [`Self::get`]: quoted or converted keys, aliases and merges.
+    #[inline(never)]
+    fn find_entry(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
+        self.entries(mapping)
+            .find(|entry| strings_equal(self.key(entry.key), key))
     }
 }
 
-/// String equality that compares the ends first, which usually avoids a call to `memcmp`.
+/// String equality that is faster than `==` for field names and other short strings.
 #[inline]
 pub(crate) fn strings_equal(one: &str, other: &str) -> bool {
-    let (one, other) = (one.as_bytes(), other.as_bytes());
+    bytes_equal(one.as_bytes(), other.as_bytes())
+}
+
+/// Compares short slices as two overlapping words, which avoids a call to `memcmp`.
+#[inline]
+pub(super) fn bytes_equal(one: &[u8], other: &[u8]) -> bool {
+    fn ends_equal<const N: usize>(one: &[u8], other: &[u8]) -> bool {
+        one.last_chunk::<N>() == other.last_chunk() && one.first_chunk::<N>() == other.first_chunk()
+    }
     one.len() == other.len()
-        && one.first() == other.first()
-        && one.last() == other.last()
-        && one == other
+        && match one.len() {
+            2..4 => ends_equal::<2>(one, other),
+            4..8 => ends_equal::<4>(one, other),
+            8..=16 => ends_equal::<8>(one, other),
+            _ => one == other,
+        }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::bytes_equal;
+
+    #[test]
+    fn every_byte_is_compared() {
+        for length in 0..20 {
+            let original = vec![b'a'; length];
+            assert!(bytes_equal(&original, &original.clone()));
+            assert!(!bytes_equal(&original, &vec![b'a'; length + 1]));
+            for index in 0..length {
+                let mut changed = original.clone();
+                changed[index] = b'b';
+                assert!(!bytes_equal(&original, &changed), "{index} of {length}");
+            }
+        }
+    }
 }

@@ -2,7 +2,7 @@
 //! order. Two rows are compatible if they share a bit in every capability. Preference compares
 //! the rows as binary numbers (`docs/gardener/capabilities.md#selection`).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ptr;
 
 use crate::base::model::cloudprofile::Capabilities;
@@ -201,13 +201,13 @@ impl<'t> BitLayout<'t> {
             known,
             unknown: Vec::new(),
         };
-        let mut seen = BTreeSet::new();
+        let mut seen = vec![false; self.columns.len()];
         for written in capabilities {
             let Some(index) = self
                 .positions
                 .get(*written.name)
                 .copied()
-                .filter(|index| seen.insert(*index))
+                .filter(|index| !std::mem::replace(&mut seen[*index], true))
             else {
                 continue;
             };

@@ -1,9 +1,9 @@
 //! Caches maintenance plans for one profile and reference time. In a large landscape most Shoots
 //! differ only in their names, so they can share a plan.
 
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
+use crate::base::memo::Memo;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
 
@@ -12,7 +12,7 @@ use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
 pub struct PlanCache<'t> {
     maintenance: Maintenance<'t, 't, 't>,
     now: Time,
-    known: Mutex<BTreeMap<Cluster<'t>, Arc<MaintenancePlan<'t>>>>,
+    known: Memo<Cluster<'t>, Arc<MaintenancePlan<'t>>>,
 }
 
 impl<'t> PlanCache<'t> {
@@ -21,7 +21,7 @@ impl<'t> PlanCache<'t> {
         Self {
             maintenance,
             now,
-            known: Mutex::default(),
+            known: Memo::new(),
         }
     }
 
@@ -38,13 +38,7 @@ impl<'t> PlanCache<'t> {
         for pool in &mut kind.pools {
             pool.name = "";
         }
-        let known = || self.known.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(plan) = known().get(&kind) {
-            return Arc::clone(plan);
-        }
-        // Compute outside the lock: threads may duplicate work, but do not block each other.
-        let plan = Arc::new(self.maintenance.plan(cluster, self.now));
-        known().insert(kind, Arc::clone(&plan));
-        plan
+        self.known
+            .get_or_compute(kind, || Arc::new(self.maintenance.plan(cluster, self.now)))
     }
 }

@@ -106,6 +106,8 @@ fn merge<'c, 't: 'c, T: Clone + 'c, S>(
             None => {}
         }
     }
+    // A landscape keeps hundreds of merged lists in memory.
+    list.shrink_to_fit();
 }
 
 fn last_of_each<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {

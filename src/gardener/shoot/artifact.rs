@@ -3,10 +3,8 @@
 //! Some webhooks reject a pool without one. Otherwise the Shoot is accepted, but its machines
 //! cannot be created.
 
-use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
-
 use crate::base::finding::ErrorType;
+use crate::base::memo::Memo;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{Worker, WorkerImage};
@@ -21,7 +19,7 @@ use crate::gardener::shoot::webhook;
 pub struct ImageLookupCache<'o, 'a> {
     catalog: Catalog<'o, 'a>,
     /// Keyed by image, version, region, machine type and architecture.
-    answers: Mutex<BTreeMap<[String; 5], Option<NoArtifact>>>,
+    answers: Memo<Vec<u8>, Option<NoArtifact>>,
 }
 
 impl<'o, 'a> ImageLookupCache<'o, 'a> {
@@ -29,7 +27,7 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
     pub fn new(catalog: Catalog<'o, 'a>) -> Self {
         Self {
             catalog,
-            answers: Mutex::default(),
+            answers: Memo::new(),
         }
     }
 
@@ -42,14 +40,16 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
         machine_type: &str,
         architecture: &'a str,
     ) -> Option<NoArtifact> {
-        let key = [image, version, region, machine_type, architecture].map(str::to_owned);
-        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
+        // 0xFF cannot occur in UTF-8.
+        let key = [image, version, region, machine_type, architecture]
+            .map(str::as_bytes)
+            .join(&0xFF);
         let answer = || {
             self.catalog
                 .find(image, version, region, machine_type, architecture)
                 .err()
         };
-        answers.entry(key).or_insert_with(answer).clone()
+        self.answers.get_or_compute(key, answer)
     }
 }
 

@@ -4,6 +4,7 @@ mod decimal;
 
 use std::cmp::Ordering;
 use std::fmt;
+use std::sync::Arc;
 
 use decimal::{Decimal, multiply_digits};
 
@@ -12,7 +13,11 @@ use decimal::{Decimal, multiply_digits};
 ///
 /// Equality and order are those of the values: `1024Mi` equals `1Gi`.
 #[derive(Debug, Clone)]
-pub struct Quantity {
+pub struct Quantity(Arc<QuantityData>);
+
+/// Shared, because every NamespacedCloudProfile copies the machine types of its parent.
+#[derive(Debug)]
+struct QuantityData {
     value: Decimal,
     canonical: String,
     in_memory: String,
@@ -148,17 +153,17 @@ impl Quantity {
         } else {
             format!("{}{digits}{unit}", if value.negative { "-" } else { "" })
         };
-        Ok(Quantity {
+        Ok(Quantity(Arc::new(QuantityData {
             value,
             canonical,
             in_memory,
             has_digits: parts.has_digits,
-        })
+        })))
     }
 
     /// -1 if it is negative, 1 if it is positive, else 0.
     pub fn sign(&self) -> i8 {
-        match (self.value.is_zero(), self.value.negative) {
+        match (self.0.value.is_zero(), self.0.value.negative) {
             (true, _) => 0,
             (false, true) => -1,
             (false, false) => 1,
@@ -167,19 +172,19 @@ impl Quantity {
 
     /// Whether a number was written. The server reads most quantities without one (`Gi`, `m`) as 0.
     pub fn has_digits(&self) -> bool {
-        self.has_digits
+        self.0.has_digits
     }
 
     /// The API server's in-memory representation, in which different spellings of a value can
     /// differ.
     pub fn in_memory(&self) -> &str {
-        &self.in_memory
+        &self.0.in_memory
     }
 
     /// The value in whole units (bytes of a memory size, CPUs), rounded away from zero as the
     /// server does it; `None` if it does not fit.
     pub fn whole_units(&self) -> Option<i128> {
-        let rounded = self.value.clone().rounded_to(0);
+        let rounded = self.0.value.clone().rounded_to(0);
         let digits: i128 = if rounded.is_zero() {
             0
         } else {
@@ -194,7 +199,7 @@ impl Quantity {
 /// The text in which the API server prints the quantity.
 impl fmt::Display for Quantity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.canonical)
+        f.write_str(&self.0.canonical)
     }
 }
 
@@ -215,8 +220,8 @@ impl PartialOrd for Quantity {
 impl Ord for Quantity {
     fn cmp(&self, other: &Self) -> Ordering {
         match (self.sign(), other.sign()) {
-            (1, 1) => self.value.cmp_magnitude(&other.value),
-            (-1, -1) => other.value.cmp_magnitude(&self.value),
+            (1, 1) => self.0.value.cmp_magnitude(&other.0.value),
+            (-1, -1) => other.0.value.cmp_magnitude(&self.0.value),
             (left, right) => left.cmp(&right),
         }
     }

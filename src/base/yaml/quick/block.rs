@@ -8,7 +8,7 @@ use crate::base::source::Span;
 use crate::base::yaml::tree::{Anchor, Style};
 use crate::base::yaml::{ProblemKind, SyntaxProblem, tokens};
 
-const SPACES: &[u8; 8] = b"        ";
+const SPACES: u128 = u128::from_le_bytes([b' '; 16]);
 
 impl<'s> FastParser<'s> {
     pub(super) fn blocks(&mut self) -> Result<(), FallbackReason> {
@@ -64,16 +64,22 @@ impl<'s> FastParser<'s> {
     }
 
     /// Skips spaces. A carriage return can only precede a line feed here, so it counts as a space.
-    pub(super) fn behind_spaces(&self, from: usize) -> usize {
+    #[inline]
+    pub(super) fn skip_spaces(&self, from: usize) -> usize {
         let mut at = from;
-        // Skip deep indentation several bytes at a time.
-        while self.bytes.get(at..at + SPACES.len()) == Some(SPACES) {
-            at += SPACES.len();
-        }
         while matches!(self.bytes.get(at), Some(b' ' | b'\r')) {
             at += 1;
         }
         at
+    }
+
+    /// Like [`Self::skip_spaces`], but counts the first 16 spaces at once.
+    #[inline]
+    pub(super) fn skip_indentation(&self, line: usize) -> usize {
+        let spaces = self.rest(line).first_chunk().map_or(0, |block| {
+            (u128::from_le_bytes(*block) ^ SPACES).trailing_zeros() / 8
+        });
+        self.skip_spaces(line + spaces as usize)
     }
 
     /// The offset of the line end at or after an offset, or that of the chunk's end.
@@ -84,7 +90,7 @@ impl<'s> FastParser<'s> {
     /// Skips blank and comment lines, and returns the start of the next line.
     fn next_line(&mut self) -> Option<usize> {
         loop {
-            let at = self.behind_spaces(self.at);
+            let at = self.skip_indentation(self.at);
             match self.bytes.get(at)? {
                 b'\n' => self.at = at + 1,
                 b'#' => self.at = (self.line_end(at) + 1).min(self.bytes.len()),
@@ -107,8 +113,9 @@ impl<'s> FastParser<'s> {
     }
 
     /// Moves to the next line. Only a comment may remain on this one.
+    #[inline]
     pub(super) fn end_line(&mut self, from: usize) -> Result<(), FallbackReason> {
-        let at = self.behind_spaces(from);
+        let at = self.skip_spaces(from);
         if !self.is_end(at) {
             return Err("something behind a value");
         }
@@ -190,7 +197,7 @@ impl<'s> FastParser<'s> {
     fn dashes(&mut self, dash: usize, column: usize) -> Result<(), FallbackReason> {
         let (line, mut at) = (dash - column, dash);
         loop {
-            at = self.behind_spaces(at + 1);
+            at = self.skip_spaces(at + 1);
             if self.is_end(at) {
                 self.owed = ExpectedNode::Item;
                 return self.end_line(at);
@@ -227,6 +234,7 @@ impl<'s> FastParser<'s> {
     }
 
     /// Parses a key, and its value if that starts on the same line.
+    #[inline(always)]
     fn pair(
         &mut self,
         key: Cow<'s, str>,
@@ -239,7 +247,7 @@ impl<'s> FastParser<'s> {
             return Err("a long key");
         }
         self.push_scalar(key, style, start, end);
-        let mut at = self.behind_spaces(colon + 1);
+        let mut at = self.skip_spaces(colon + 1);
         if self.bytes.get(at) == Some(&b'&') {
             at = self.named(at)?;
         }
@@ -260,7 +268,7 @@ impl<'s> FastParser<'s> {
             name: name.to_owned(),
             span: Span::new(at, end),
         });
-        Ok(self.behind_spaces(end))
+        Ok(self.skip_spaces(end))
     }
 
     /// The name of an anchor or an alias.

@@ -66,7 +66,7 @@ impl<'s> FastParser<'s> {
 
     /// The next token, maybe on another line.
     fn to_token(&self, from: usize, column: usize) -> Result<usize, FallbackReason> {
-        let mut at = self.behind_spaces(from);
+        let mut at = self.skip_spaces(from);
         loop {
             match self.bytes.get(at) {
                 None => return Err("open brackets"),
@@ -79,7 +79,7 @@ impl<'s> FastParser<'s> {
                 }
                 Some(b'\n') => {
                     let line = at + 1;
-                    at = self.behind_spaces(line);
+                    at = self.skip_spaces(line);
                     let empty = matches!(self.bytes.get(at), Some(b'\n' | b'#'));
                     if !empty && at - line <= column {
                         return Err("brackets over lines without indentation");
@@ -98,7 +98,7 @@ impl<'s> FastParser<'s> {
             return Err("a long key");
         }
         self.push_scalar(text, style, at, end);
-        Ok(self.behind_spaces(colon + 1))
+        Ok(self.skip_spaces(colon + 1))
     }
 
     fn flow_value(&mut self, at: usize) -> Result<usize, FallbackReason> {

@@ -84,14 +84,23 @@ pub(super) fn read(text: &str, chunk: Span) -> Result<YamlDocument<'_>, Fallback
 }
 
 impl<'s> FastParser<'s> {
+    #[inline]
     fn push(&mut self, id: NodeId) {
         self.pending.push(id);
+        if self.anchor.is_some() {
+            self.attach_anchor(id);
+        }
+    }
+
+    #[cold]
+    fn attach_anchor(&mut self, id: NodeId) {
         if let Some(anchor) = self.anchor.take() {
             self.anchors.insert(anchor.name.clone(), id);
             self.tree.side_tables_mut().anchors.insert(id, anchor);
         }
     }
 
+    #[inline(always)]
     fn push_scalar(&mut self, text: Cow<'s, str>, style: Style, start: usize, end: usize) {
         let span = Span::new(start, end);
         let id = match text {

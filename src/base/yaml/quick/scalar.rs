@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::{FallbackReason, FastParser};
+use super::{FallbackReason, FastParser, bytes};
 use crate::base::yaml::resolve::{self, ResolvedScalar};
 use crate::base::yaml::tree::Style;
 
@@ -20,22 +20,26 @@ impl<'s> FastParser<'s> {
     }
 
     /// Parses a scalar in block context.
+    #[inline(always)]
     pub(super) fn scalar(&self, at: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
-        if let Some((text, style, end)) = self.quoted(at)? {
-            let colon = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
-            return Ok((text, style, end, colon.then_some(end)));
+        if !self.bytes.get(at).is_some_and(u8::is_ascii_alphanumeric) {
+            if let Some((text, style, end)) = self.quoted(at)? {
+                let colon = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
+                return Ok((text, style, end, colon.then_some(end)));
+            }
+            self.check_start(at)?;
         }
-        self.check_start(at)?;
         let (text, end, colon) = self.plain(at);
         Ok((Cow::Borrowed(text), Style::Plain, end, colon))
     }
 
     /// Parses one line of a plain scalar.
+    #[inline(always)]
     fn plain(&self, at: usize) -> (&'s str, usize, Option<usize>) {
         let mut stop = at;
         let mut colon = None;
         loop {
-            let Some(found) = memchr::memchr3(b'\n', b':', b'#', self.rest(stop)) else {
+            let Some(found) = bytes::find_delimiter(self.rest(stop)) else {
                 stop = self.bytes.len().max(stop);
                 break;
             };
@@ -56,6 +60,7 @@ impl<'s> FastParser<'s> {
 
     /// Parses a value that ends its line. A plain scalar may continue on more deeply indented
     /// lines.
+    #[inline(always)]
     pub(super) fn last_scalar(
         &mut self,
         mut text: Cow<'s, str>,
@@ -83,16 +88,16 @@ impl<'s> FastParser<'s> {
 
     /// The next continuation line of a plain scalar, and the number of blank lines before it.
     fn more(&self, style: Style, end: usize, column: usize) -> Option<(usize, usize)> {
-        let line_end = self.behind_spaces(end);
+        let line_end = self.skip_spaces(end);
         if style != Style::Plain || self.bytes.get(line_end) != Some(&b'\n') {
             return None;
         }
         let (mut line, mut blank_lines) = (line_end + 1, 0);
-        let mut next = self.behind_spaces(line);
+        let mut next = self.skip_indentation(line);
         while self.bytes.get(next) == Some(&b'\n') {
             blank_lines += 1;
             line = next + 1;
-            next = self.behind_spaces(line);
+            next = self.skip_spaces(line);
         }
         let goes_on = next - line > column && !matches!(self.bytes.get(next), None | Some(b'#'));
         goes_on.then_some((next, blank_lines))
@@ -120,6 +125,7 @@ impl<'s> FastParser<'s> {
     }
 
     /// Parses a scalar in value position.
+    #[inline(always)]
     pub(super) fn value_scalar(
         &mut self,
         text: Cow<'s, str>,
@@ -208,11 +214,11 @@ impl<'s> FastParser<'s> {
         let chomping = self.bytes.get(start + 1).copied();
         let chomping = chomping.filter(|byte| matches!(byte, b'-' | b'+'));
         self.end_line(start + 1 + usize::from(chomping.is_some()))?;
-        let indentation = self.behind_spaces(self.at) - self.at;
+        let indentation = self.skip_spaces(self.at) - self.at;
         let (mut text, mut end, mut blank_lines) = (String::new(), start, 0_usize);
         loop {
             let line = self.at;
-            let content = self.behind_spaces(line);
+            let content = self.skip_spaces(line);
             let stop = match memchr::memchr(b'\n', self.rest(content)) {
                 Some(length) => content + length,
                 None if content >= self.bytes.len() && content == line => break,

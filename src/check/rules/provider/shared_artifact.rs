@@ -1,7 +1,8 @@
-use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
+use std::collections::hash_map::Entry;
+use std::collections::{BTreeMap, HashMap};
 
 use crate::base::model::cursor::Spanned;
+use crate::base::source::Span;
 use crate::check::rules::provider::entry_path;
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
@@ -24,13 +25,22 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
-    let mut known: BTreeMap<(&str, &str), (&str, Spanned<&str>)> = BTreeMap::new();
+    let versions = part
+        .config
+        .images
+        .iter()
+        .flat_map(|image| image.versions.iter());
+    let count = versions.map(|version| version.mappings().count()).sum();
+    let mut by_field: BTreeMap<&str, HashMap<&str, (&str, Span)>> = BTreeMap::new();
     for (at, image) in part.config.images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
             for (field, artifact, architecture) in image_references(view, version) {
-                let first = match known.entry((field, *artifact)) {
+                let known = by_field
+                    .entry(field)
+                    .or_insert_with(|| HashMap::with_capacity(count));
+                let first = match known.entry(*artifact) {
                     Entry::Vacant(free) => {
-                        free.insert((architecture, artifact));
+                        free.insert((architecture, artifact.span));
                         continue;
                     }
                     Entry::Occupied(first) => *first.get(),
@@ -49,7 +59,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                     FindingBuilder::new(artifact.span, entry_path(at, index), message)
                         .value(*artifact)
                         .also(
-                            first.1.span,
+                            first.1,
                             format!("for {} machines", messages::quoted(first.0)),
                         )
                         .help("use the image built for each architecture"),

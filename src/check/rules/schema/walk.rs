@@ -1,6 +1,7 @@
 //! Visits the values of an object together with their schemas.
 
 use std::collections::BTreeSet;
+use std::ptr;
 
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::Path;
@@ -21,8 +22,8 @@ pub struct VisitedValue<'v> {
 #[derive(Debug)]
 pub struct ShapeFilter {
     is: fn(&Shape) -> bool,
-    /// The object types that can contain such values.
-    holders: BTreeSet<&'static str>,
+    /// The addresses of the object types that can contain such values.
+    holders: BTreeSet<usize>,
 }
 
 impl ShapeFilter {
@@ -50,7 +51,7 @@ impl ShapeFilter {
                 let fields = object_type.fields.iter();
                 let holds = fields.filter(|field| self.add(&field.shape)).count() > 0;
                 if holds {
-                    self.holders.insert(object_type.name);
+                    self.holders.insert(ptr::from_ref(*object_type).addr());
                 }
                 holds
             }
@@ -63,7 +64,9 @@ impl ShapeFilter {
         (self.is)(shape)
             || match shape {
                 Shape::List(inner) | Shape::Map(inner) => self.may_be_in(inner),
-                Shape::Object(object_type) => self.holders.contains(object_type.name),
+                Shape::Object(object_type) => {
+                    self.holders.contains(&ptr::from_ref(*object_type).addr())
+                }
                 _ => false,
             }
     }

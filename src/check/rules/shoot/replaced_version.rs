@@ -17,6 +17,19 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(offer) = view.offer().filter(|_| view.judged.mutation.is_empty()) else {
         return;
     };
+    let pool_versions = view.written.workers.iter().flat_map(|pool| {
+        [
+            pool.kubernetes_version().map(|version| *version),
+            pool.image.and_then(|image| *image.version),
+        ]
+    });
+    if !pool_versions
+        .flatten()
+        .chain([*view.written.kubernetes_version])
+        .any(VersionPrefix::drops_parts)
+    {
+        return;
+    }
     let kubernetes = |version: &str| {
         offer
             .kubernetes(version)

@@ -99,9 +99,6 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 );
             }
         }
-        let Ok(size) = Quantity::parse(*volume.size) else {
-            return;
-        };
         let machine = offer
             .machine(*self.worker.machine_type)
             .map(|at| offer.machine_at(at).machine_type);
@@ -120,7 +117,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
         let least = [by_machine, by_type]
             .into_iter()
             .flatten()
-            .find(|(least, ..)| size < **least);
+            .find(|(least, ..)| Quantity::parse(*volume.size).is_ok_and(|size| size < **least));
         if let Some((least, at, by_machine_type)) = least {
             let reason = ShootErrorReason::VolumeTooSmall {
                 least: least.to_string(),

@@ -129,6 +129,7 @@ pub(super) struct ShootField<'a> {
 }
 
 impl<'a> ShootField<'a> {
+    #[inline]
     fn child(&self, cursor: Cursor<'a>, step: TrailStep) -> Self {
         let mut trail = self.collector.trail.borrow_mut();
         let mut child = Self {
@@ -139,9 +140,14 @@ impl<'a> ShootField<'a> {
         trail.push((self.step, step));
         drop(trail);
         if let Some(unknown) = self.unknown_values() {
-            child.is_unknown = unknown.covers(&child.path());
+            child.is_unknown = child.is_covered_by(unknown);
         }
         child
+    }
+
+    #[cold]
+    fn is_covered_by(self, unknown: &dyn UnknownValues) -> bool {
+        unknown.covers(&self.path())
     }
 
     fn unknown_values(&self) -> Option<&'a dyn UnknownValues> {
