@@ -1,5 +1,5 @@
-//! `cpcap add`: a version like another one changes nothing else in the text, and `lint`, `diff` and
-//! `maintain` say the same of it.
+//! `cpcap add` copies a version without changing the rest of the file, and agrees with `lint`,
+//! `diff` and `maintain`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,7 +10,7 @@ use crate::common::{Dir, Ran};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
 
-/// The profiles of the pages of migrate: each provider, in the legacy format and with capabilities.
+/// The profiles from the migration examples: each provider, in legacy and capability format.
 fn profiles() -> Vec<String> {
     let page = fs::read_to_string("docs/reference/migration-examples.md").unwrap();
     let profiles: Vec<String> = page
@@ -105,7 +105,7 @@ fn errors(dir: &Dir, args: &[&str]) -> Vec<(String, String)> {
 }
 
 #[test]
-fn lint_names_the_artifacts_to_fill_in_and_nothing_else() {
+fn lint_reports_only_the_image_references_to_fill_in() {
     let mut filled = 0;
     for profile in profiles() {
         let dir = Dir::with(&[("profile.yaml", &profile), ("old.yaml", &profile)]);
@@ -140,7 +140,7 @@ fn lint_names_the_artifacts_to_fill_in_and_nothing_else() {
             assert_eq!(rule, "provider/missing-artifact");
             assert!(path.starts_with(field), "{path} {field}");
         }
-        // With artifacts, the server takes it.
+        // The profile is valid once the image references are filled in.
         let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
         for (at, (_, line, column)) in places.iter().enumerate() {
             let line = &mut lines[usize::try_from(*line).unwrap() - 1];
@@ -155,7 +155,7 @@ fn lint_names_the_artifacts_to_fill_in_and_nothing_else() {
         }
         dir.write("profile.yaml", lines.join("\n") + "\n");
         assert_eq!(errors(&dir, &["profile.yaml", "--old", "old.yaml"]), []);
-        // Twice is once too often.
+        // Adding the same version again fails.
         let again = add(&dir, &[]);
         assert_eq!(i32::from(again.exit.code()), 2);
         assert!(again.stderr.contains("already"), "{}", again.stderr);
@@ -163,7 +163,7 @@ fn lint_names_the_artifacts_to_fill_in_and_nothing_else() {
     assert!(filled >= 25, "{filled}");
 }
 
-/// The text that the command writes for a profile of `local`, whose list of versions is this one.
+/// The file that `add` writes for a `local` profile with the given versions.
 fn written(versions: &str, of_provider: &str, like: &str, more: &[&str]) -> String {
     let dir = Dir::with(&[("profile.yaml", &profile(versions, of_provider))]);
     let args = [
@@ -214,8 +214,8 @@ spec:
     )
 }
 
-/// A copy has the style of the original and the place of its version, without the life of the
-/// original, its comments and its anchors.
+/// A copy keeps the original's style and is inserted in version order. The lifecycle, comments and
+/// anchors are not copied.
 #[test]
 fn copies_have_the_style_of_the_list() {
     let two = " [{version: 1.2.0, image: a}, {version: 1.0.0, image: b}]\n";
@@ -260,7 +260,7 @@ fn copies_have_the_style_of_the_list() {
             "{text}"
         );
     }
-    // A copy of what comes from elsewhere in the text is written out.
+    // Fields inherited through a merge key are expanded in the copy.
     let text = written(
         "\n    - &base\n      version: 1.0.0\n      cri: [{name: containerd}]\n    - <<: *base\n      version: 1.2.0\n",
         two,
@@ -271,7 +271,7 @@ fn copies_have_the_style_of_the_list() {
         text.contains("    - version: 1.1.0\n      cri: [{name: containerd}]\n    - <<: *base\n"),
         "{text}"
     );
-    // What is said below an entry stays below it.
+    // A comment below an entry stays with that entry.
     let text = written(
         "\n    - version: 1.0.0\n      # expires with Debian 11\n    - version: 2.0.0\n",
         "\n      - version: 1.0.0\n        image: b\n\n        # signed by us\n",
@@ -284,7 +284,7 @@ fn copies_have_the_style_of_the_list() {
     ] {
         assert!(text.contains(lines), "{text}");
     }
-    // The last line has no end, and other line ends stay.
+    // A missing final newline and the line ending style are preserved.
     let text = written(
         "\n    - version: 1.0.0\n",
         "\n      - version: 1.0.0\n        image: b",
@@ -308,7 +308,7 @@ fn copies_have_the_style_of_the_list() {
     assert!(!text_of(&dir).replace("\r\n", "").contains(['\r', '\n']));
 }
 
-/// An entry that `providerConfig` has already is none to fill in.
+/// An existing `providerConfig` entry cannot serve as the placeholder for a new version.
 #[test]
 fn rejects_leftover_provider_entries() {
     let left =
@@ -323,9 +323,8 @@ fn rejects_leftover_provider_entries() {
     assert_eq!(text_of(&dir), profile);
 }
 
-/// What is missing is said with --quiet, too.
 #[test]
-fn quiet_runs_name_the_artifacts_to_fill_in() {
+fn quiet_still_lists_the_image_references_to_fill_in() {
     let profile = profile(
         "\n    - version: 1.0.0\n",
         "\n      - version: 1.0.0\n        image: b\n",
@@ -373,13 +372,13 @@ fn json_keeps_its_layout() {
     assert_eq!(text_of(&dir), serde_json::to_string_pretty(&new).unwrap());
 }
 
-/// A new version does not end when the one ends that it is like.
+/// A new version must not inherit the original's expiration date.
 #[test]
 fn does_not_copy_the_lifecycle() {
     let stages = "\n    - version: 1.0.0\n      lifecycle:\n      - classification: preview\n      - classification: supported\n        startTime: \"2027-06-01T00:00:00Z\"\n      - classification: expired\n        startTime: \"2029-01-01T00:00:00Z\"\n";
     let one = "\n      - {version: 1.0.0, image: b}\n";
     let gate = ["--feature-gate", "VersionClassificationLifecycle=true"];
-    // In preview like the other one, in the style of the other one.
+    // The copy is also in preview, and uses the original's style.
     let text = written(stages, one, "1.0.0", &gate);
     assert!(
         text.contains("    - version: 1.1.0\n      lifecycle:\n      - classification: preview\n  providerConfig"),
@@ -411,7 +410,7 @@ fn does_not_copy_the_lifecycle() {
             {"field": "classification", "before": "deprecated", "after": "supported"},
         ])
     );
-    // Kubernetes versions likewise.
+    // The same applies to Kubernetes versions.
     let dir = Dir::with(&[("profile.yaml", &profile(plain, one))]);
     let args = [
         "add",
@@ -433,8 +432,7 @@ fn does_not_copy_the_lifecycle() {
     );
 }
 
-/// What the command says of defaults and maintenance is what `diff` says of the profile with the
-/// artifacts.
+/// The reported effects on defaults and maintenance match those of `diff` on the completed profile.
 #[test]
 fn impact_matches_diff_and_maintain() {
     let profile = &profiles()[1];
@@ -504,7 +502,7 @@ fn impact_matches_diff_and_maintain() {
         assert_eq!(of["machineTypes"].as_array().unwrap().len(), 1);
     }
     assert!(matched.contains("1.1.0"), "{matched}");
-    // A version in preview is no default, and nobody moves.
+    // A preview version is neither a default nor a maintenance target.
     let preview = json(&{
         dir.write("profile.yaml", profile);
         add(
@@ -529,7 +527,7 @@ fn impact_matches_diff_and_maintain() {
 }
 
 #[test]
-fn namespaced_cloud_profiles_get_versions_too() {
+fn adds_versions_to_namespaced_cloud_profiles() {
     let profile = &profiles()[1];
     let child = "\
 apiVersion: core.gardener.cloud/v1beta1
@@ -681,7 +679,7 @@ fn reports_invalid_requests() {
     assert_eq!(i32::from(run(&dir, &second).exit.code()), 0);
     let text = fs::read_to_string(dir.path().join("both.yaml")).unwrap();
     assert!(text.starts_with(&format!("{}---\n", profiles[1])), "{text}");
-    // What the server refuses is not written.
+    // A change that the API server would reject is not written.
     let refused = [
         "add",
         "image",
@@ -704,11 +702,11 @@ fn reports_invalid_requests() {
     assert_eq!(text_of(&dir), profiles[1]);
 }
 
-/// Of a text that breaks off or has a wrong byte, the command and its kin keep all that is there, or
+/// Given a truncated or corrupted file, the editing commands either preserve all its content or
 /// print nothing.
 #[test]
 #[ignore = "slow sweep"]
-fn damaged_texts_are_kept_or_left() {
+fn damaged_files_lose_no_content() {
     let text = fs::read_to_string("testdata/examples/valid.yaml").unwrap();
     let add = ["add", "image", "local", "1.1.0", "--like", "1.0.0"];
     let retire = ["retire", "image", "local", "1.0.0", "--notice", "90d"];
@@ -731,7 +729,7 @@ fn damaged_texts_are_kept_or_left() {
                 if is_add {
                     added(&damaged, &ran.stdout);
                 } else {
-                    // What `retire` says of the one version, in its two lines.
+                    // Ignore the two lines that `retire` edits.
                     let others = |text: &str| -> Vec<String> {
                         let says = |line: &&str| {
                             let line = line.trim_start();
@@ -754,7 +752,7 @@ fn damaged_texts_are_kept_or_left() {
     );
 }
 
-/// The arguments that add a version of an image to a profile.
+/// The arguments that add an image version to a profile.
 const ADD_IMAGE: [&str; 8] = [
     "add",
     "image",
@@ -766,7 +764,6 @@ const ADD_IMAGE: [&str; 8] = [
     "profile.yaml",
 ];
 
-/// A refusal stands once, and what would be accepted is named.
 #[test]
 fn reports_a_rejection_once_with_a_remedy() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata/examples/valid.yaml");
@@ -793,7 +790,7 @@ fn reports_a_rejection_once_with_a_remedy() {
     );
 }
 
-/// A copy of an entry with aliases keeps its order and its lists in one line.
+/// A copy of an entry with aliases keeps its key order and flow-style lists.
 #[test]
 fn copies_of_aliases_keep_the_layout() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata/examples/valid.yaml");

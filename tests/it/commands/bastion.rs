@@ -1,16 +1,15 @@
-//! Bastions from the outside: what `cpcap match --bastion` says, and what `cpcap lint` warns of.
+//! End-to-end tests of `cpcap match --bastion` and the bastion lint rules.
 
 use crate::common::{Dir, Ran, golden};
 use cpcap::cli::Exit;
 use serde_json::{Value, json};
 
-/// A profile in which every part can be exchanged: the smaller machine type is for arm64, the image
-/// for amd64.
+/// The base profile. The smaller machine type is arm64, and the image is amd64.
 const AWS: &str = include_str!("../../../testdata/match/bastion.yaml");
 const CHILD: &str = include_str!("../../../testdata/match/bastion-child.yaml");
 const NOW: &str = "2026-11-27T00:00:00Z";
 
-/// The profile with some parts exchanged.
+/// The profile with the given replacements applied.
 #[track_caller]
 fn with(changes: &[(&str, &str)]) -> String {
     changes.iter().fold(AWS.to_owned(), |text, (from, to)| {
@@ -78,7 +77,7 @@ const NAMED: &str = "  bastion:\n    machineType:\n      name: m5.large\n  provi
 const PROVIDER: &str = "  providerConfig:";
 
 #[test]
-fn each_choice_says_by_what_it_is_made() {
+fn each_selection_includes_its_reason() {
     let (bastion, code) = ask(AWS, &[]);
     assert_eq!(
         (&bastion["machineType"], code),
@@ -106,7 +105,7 @@ fn each_choice_says_by_what_it_is_made() {
 }
 
 #[test]
-fn a_region_counts_by_artifact_and_by_zones() {
+fn regional_availability_depends_on_provider_images_and_zones() {
     let lacking = with(&[("          - {name: us-1, ami: ami-02}\n", "")]);
     let unavailable = with(&[(
         "    - name: us-1a\n",
@@ -150,7 +149,7 @@ fn a_region_counts_by_artifact_and_by_zones() {
 }
 
 #[test]
-fn the_first_machine_type_stays_where_no_smaller_one_fits() {
+fn keeps_the_first_machine_type_if_no_smaller_one_is_compatible() {
     let larger = with(&[("cpu: \"2\"", "cpu: \"8\"")]);
     let (bastion, code) = ask(&larger, &["--explain"]);
     assert_eq!(
@@ -230,7 +229,7 @@ fn an_unusable_machine_type_is_chosen_only_by_name() {
 }
 
 #[test]
-fn each_refusal_of_the_server_is_reported_once() {
+fn each_api_server_error_is_reported_once() {
     for (named, reason) in [
         ("machineType: {name: m9}", "unknownMachineType"),
         ("machineImage: {name: ubuntu}", "unknownImage"),
@@ -257,8 +256,8 @@ fn each_refusal_of_the_server_is_reported_once() {
 }
 
 #[test]
-fn consequences_of_a_refusal_are_not_reported() {
-    // Of another provider, so that no webhook replaces the flavors.
+fn follow_on_errors_are_not_reported() {
+    // Use a different provider so that no webhook replaces the flavors.
     let larger = with(&[("cpu: \"2\"", "cpu: \"8\""), ("type: aws", "type: example")]);
     for (from, to) in [
         (
@@ -282,7 +281,7 @@ fn consequences_of_a_refusal_are_not_reported() {
             .collect();
         assert_eq!(fails, [], "{to}");
     }
-    // The machine type that is chosen fits nothing, but by a value that does not exist.
+    // The selected machine type is incompatible only because of an undefined capability value.
     let smallest = "architecture: [amd64]\n      machineHostType: [virtual]\n  regions";
     let misspelt = with(&[(
         smallest,
@@ -293,7 +292,7 @@ fn consequences_of_a_refusal_are_not_reported() {
 }
 
 #[test]
-fn a_version_that_is_named_need_not_fit() {
+fn an_explicit_version_may_be_incompatible() {
     let named = "  bastion:\n    machineType: {name: m6g.large}\n    machineImage: \
         {name: gardenlinux, version: 1877.2.0}\n  providerConfig:";
     let profile = with(&[(PROVIDER, named)]);
@@ -334,7 +333,7 @@ fn versions_are_looked_up_in_their_canonical_form() {
 }
 
 #[test]
-fn a_child_is_asked_as_merged_and_answers_for_what_it_adds() {
+fn a_child_is_merged_and_reports_only_the_problems_it_causes() {
     let dir = Dir::with(&[("parent.yaml", AWS), ("child.yaml", CHILD)]);
     let args = [
         "match",
@@ -350,8 +349,7 @@ fn a_child_is_asked_as_merged_and_answers_for_what_it_adds() {
     assert_eq!(dir.run(&args).stdout, "m5.small gardenlinux 1877.2.0\n");
     let files = |child: &str| warns(&[("parent.yaml", AWS), ("child.yaml", child)]);
     assert_eq!(files(CHILD), []);
-    // The parent alone has a bastion; the smaller machine type of the child keeps its Shoots from
-    // having one.
+    // The parent has a valid bastion, but the child's smaller machine type makes selection fail.
     let other = CHILD.replace("machineHostType: [virtual]", "machineHostType: [metal]");
     assert_eq!(
         files(&other),
@@ -360,7 +358,7 @@ fn a_child_is_asked_as_merged_and_answers_for_what_it_adds() {
             "status.cloudProfileSpec.machineTypes[3]"
         )]
     );
-    // Only the parent reports what it causes.
+    // Problems caused by the parent are reported only there.
     let lacking = with(&[("          - {name: us-1, ami: ami-02}\n", "")]);
     let found = warns(&[
         ("parent.yaml", &lacking),
@@ -370,7 +368,7 @@ fn a_child_is_asked_as_merged_and_answers_for_what_it_adds() {
 }
 
 #[test]
-fn nothing_follows_from_an_unreadable_value() {
+fn unreadable_values_cause_no_bastion_findings() {
     for (from, to) in [
         ("  machineImages:\n", "  machineImages: 7\n  x:\n"),
         ("  machineTypes:\n", "  machineTypes: *nowhere\n  x:\n"),
@@ -433,9 +431,9 @@ fn human_and_json_output_agree() {
     );
 }
 
-/// The marked entry of `providerConfig` is told to be the one that does not fit.
+/// The label identifies the highlighted `providerConfig` entry as the incompatible one.
 #[test]
-fn a_flavor_that_does_not_fit_is_marked() {
+fn an_incompatible_flavor_is_labelled() {
     let core = "      - architecture: [amd64]\n        machineHostType: [virtual]\n";
     let other = core.replace("amd64", "arm64");
     let last = "          - {name: us-1, ami: ami-02}\n";

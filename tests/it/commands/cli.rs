@@ -211,7 +211,7 @@ fn the_order_of_arguments_does_not_matter() {
 }
 
 #[test]
-fn bad_flags_say_what_was_expected() {
+fn invalid_flags_report_the_expected_value() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     let assert_rejected = |args: &[&str], wanted: &[&str]| {
         let ran = dir.run(args);
@@ -358,7 +358,7 @@ fn colour_is_decided_once() {
 }
 
 #[test]
-fn many_findings_are_counted_not_hidden() {
+fn findings_over_the_limit_are_counted() {
     let dir = Dir::with(&[("wrong.yaml", WRONG)]);
     let all = dir.run(&["lint", "wrong.yaml", "--max-findings", "0"]);
     let one = dir.run(&["lint", "wrong.yaml", "--max-findings", "1"]);
@@ -496,7 +496,7 @@ fn an_aliased_definition_is_a_duplicate() {
 
 /// The server gets `-1000`, `-16` and `-5`.
 #[test]
-fn quantities_count_as_kubectl_sends_them() {
+fn quantities_are_validated_as_kubectl_sends_them() {
     let images = "  machineImages: [{name: i, versions: [{version: 1.0.0}]}]\n";
     let types = "  machineTypes: \
         [{name: m, cpu: -1_000, gpu: -0x10, memory: !!int '-5', storage: {size: 0x10}}]\n";
@@ -574,7 +574,7 @@ fn changed(from: &str, to: &str) -> Vec<String> {
 }
 
 #[test]
-fn one_typing_mistake_is_one_error() {
+fn one_typo_produces_one_error() {
     for (from, to, expected) in [
         (
             "machineTypes:",

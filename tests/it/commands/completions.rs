@@ -133,7 +133,7 @@ fn completes_names_from_the_profile() {
 }
 
 #[test]
-fn names_of_rules_and_settings_are_known() {
+fn completes_rule_and_setting_names() {
     let dir = Dir::new();
     assert_eq!(
         offered(&dir, &["lint", "--select", "suppression/un"], &[]),
@@ -310,9 +310,9 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
     assert!(count > 100, "{count}");
 }
 
-/// Every value that help lists is offered, too: names of schemas, formats.
+/// Every value listed in the help is also a completion candidate.
 #[test]
-fn every_name_of_a_schema_is_offered() {
+fn completes_every_schema_name() {
     let offered = offered(&Dir::new(), &["schema", ""], &[]);
     let known = cpcap::editor::names()
         .into_iter()
@@ -350,7 +350,7 @@ fn in_shell(shell: &str, args: &[&str], script: &str) -> String {
     String::from_utf8(ran.stdout).unwrap()
 }
 
-/// The script in real Bash, loaded as the help says.
+/// Runs the script in Bash, loaded as the help describes.
 #[test]
 fn bash_completes() {
     let line = "source ./cpcap.bash; COMP_WORDS=(cpcap match -m arm); COMP_CWORD=3; COMP_TYPE=9; \
@@ -385,8 +385,7 @@ fn bash_completes_after_equals_signs() {
     }
 }
 
-/// The script in real Zsh: its completion system calls the function, and what the function adds is
-/// printed.
+/// Runs the script in Zsh's completion system and prints the candidates.
 #[test]
 #[ignore = "requires zsh"]
 fn zsh_completes() {
@@ -415,7 +414,7 @@ fn zsh_adds_no_space_after_an_equals_sign() {
     assert_eq!(lines[1..], ["suppression/unused=note"], "{out}");
 }
 
-/// The script in real Fish, found where the help puts it.
+/// Runs the script in Fish, installed as the help describes.
 #[test]
 #[ignore = "requires fish"]
 fn fish_completes() {

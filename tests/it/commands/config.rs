@@ -218,7 +218,7 @@ fn context_and_gates_come_from_the_file() {
 }
 
 #[test]
-fn the_configuration_file_chooses_the_rules_of_provider_configs() {
+fn the_configuration_file_selects_the_provider_rules() {
     let page = include_str!("../../../docs/rules/provider/unused-entry.md");
     let profile = page
         .split("```yaml\n")

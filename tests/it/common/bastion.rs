@@ -1,4 +1,4 @@
-//! Area `bastion`: what an extension works out for a bastion.
+//! Conformance area `bastion`: the machine type and image that an extension selects for a bastion.
 
 use cpcap::config::Operation;
 use cpcap::effective;
@@ -21,7 +21,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let Body::CloudProfile(profile) = &landscape.items[0].body else {
         panic!("not a CloudProfile")
     };
-    // The object is one that is stored already, so nothing is migrated to the vocabulary any more.
+    // The object is already stored, so it is not migrated to capabilities.
     let mut profile = (**profile).clone();
     effective::default(&mut profile);
     effective::canonicalise(&mut profile, true);

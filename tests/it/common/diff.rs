@@ -1,5 +1,5 @@
-//! The common part of the tests of `cpcap diff`: a profile with a Shoot and a
-//! NamespacedCloudProfile that use it, and its answers.
+//! Fixtures and helpers for the `cpcap diff` tests: a profile, and a Shoot and a
+//! NamespacedCloudProfile that use it.
 
 use serde_json::Value;
 

@@ -1,4 +1,4 @@
-//! Findings against recorded errors.
+//! Compares findings with recorded API server errors.
 
 use cpcap::config::{Gates, Operation, ProviderRules, Settings};
 use cpcap::finding::Finding;
@@ -18,8 +18,7 @@ pub fn settings(case: &Value, operation: Operation) -> Settings {
     }
 }
 
-/// Findings that claim to be the server's field errors, with the values that a NotSupported error
-/// must list.
+/// The findings that correspond to API server field errors.
 pub fn server_errors(findings: &[Finding]) -> Vec<&Finding> {
     findings
         .iter()
@@ -29,9 +28,8 @@ pub fn server_errors(findings: &[Finding]) -> Vec<&Finding> {
         .collect()
 }
 
-/// The server takes a `creationTimestamp` from the stored object before it validates
-/// (`docs/gardener/changes.md#cloudprofile-updates`); the recorded answers are those of
-/// validation alone.
+/// The API server copies `creationTimestamp` from the stored object before validation
+/// (`docs/gardener/changes.md#cloudprofile-updates`). The recordings skipped that step.
 fn is_replaced(error: &Value) -> bool {
     error["field"] == "metadata.creationTimestamp"
 }
@@ -41,8 +39,8 @@ fn is_cleared_namespace(error: &Value) -> bool {
     error["field"] == "metadata.namespace" && error["type"] == "FieldValueForbidden"
 }
 
-/// Compares errors as multisets of type and field; of those that list supported values, each must
-/// be named by message or help.
+/// Compares errors as multisets of type and field. Every supported value that an error lists must
+/// appear in the message or the help.
 pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<(), String> {
     let normal = |field: &str| {
         if any_index {
@@ -118,7 +116,7 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
     ))
 }
 
-/// Whether a text names a value as a whole: `1.33.1` is not named by `1.33.10`.
+/// Whether `text` contains `value` as a whole word: `1.33.10` does not match `1.33.1`.
 fn names(text: &str, value: &str) -> bool {
     let part = |letter: char| letter.is_alphanumeric() || "-_".contains(letter);
     text.match_indices(value).any(|(at, _)| {

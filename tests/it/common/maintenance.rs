@@ -1,4 +1,5 @@
-//! Area `maintenance`: what the next window does to the images and Kubernetes versions of a Shoot.
+//! Conformance area `maintenance`: image and Kubernetes updates in a Shoot's next maintenance
+//! window.
 
 use cpcap::config::Operation;
 use cpcap::effective;

@@ -1,4 +1,4 @@
-//! The common part of the integration tests.
+//! Shared helpers for the integration tests.
 #![allow(
     dead_code,
     clippy::unwrap_used,
@@ -59,8 +59,7 @@ pub fn golden(path: impl AsRef<Path>, actual: &str) {
     );
 }
 
-/// The forms of a command, as its `--format` takes them. Tests of all forms ask here, so that none
-/// escapes them.
+/// The `--format` values of a command, read from its definition so that tests cover new formats.
 pub fn formats(command: &str) -> Vec<String> {
     let cpcap = cpcap::cli::Cli::command();
     let found = cpcap.find_subcommand(command).and_then(|command| {
@@ -78,7 +77,7 @@ pub fn formats(command: &str) -> Vec<String> {
         .collect()
 }
 
-/// The same without some, for what only the others must do. Those must be there.
+/// Like [`formats`], but without `others`, which must exist.
 pub fn formats_but(command: &str, others: &[&str]) -> Vec<String> {
     let mut formats = formats(command);
     for other in others {
@@ -112,8 +111,8 @@ impl Dir {
         dir
     }
 
-    /// Writes a file, over what it has: a file system may put on the disc at once what is written
-    /// to a file that is emptied first, and tests write the same one many thousand times.
+    /// Overwrites a file in place. Truncating it first can make the file system flush to disk, and
+    /// tests rewrite the same file thousands of times.
     pub fn write(&self, name: &str, contents: impl AsRef<[u8]>) {
         let (path, contents) = (self.path().join(name), contents.as_ref());
         fs::create_dir_all(path.parent().unwrap()).unwrap();
@@ -142,7 +141,7 @@ impl Dir {
         run_in(self.path(), args, stdin, env)
     }
 
-    /// Runs a command line that [`parsed`] gave.
+    /// Runs a command line returned by [`parsed`].
     pub fn run_parsed(&self, cli: &cpcap::cli::Cli) -> Ran {
         ran(self.path(), &[], &|_| None, None, |io| {
             cpcap::cli::run_parsed(cli, io)
@@ -150,7 +149,7 @@ impl Dir {
     }
 }
 
-/// A command line that is run more than once.
+/// Parses a command line once for repeated runs.
 pub fn parsed(args: &[&str]) -> cpcap::cli::Cli {
     clap::Parser::try_parse_from(words(args)).unwrap()
 }
@@ -160,7 +159,7 @@ pub fn run_in(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> R
     run_at(cwd, args, stdin, env, None)
 }
 
-/// The same in a terminal of this width.
+/// Like [`run_in`], with a terminal of the given width.
 pub fn run_at(
     cwd: &Path,
     args: &[&str],
@@ -179,12 +178,12 @@ pub fn run_at(
     })
 }
 
-/// The name of the program, and the arguments.
+/// Prepends the program name to the arguments.
 fn words<'a>(args: &'a [&str]) -> impl Iterator<Item = &'a str> {
     std::iter::once("cpcap").chain(args.iter().copied())
 }
 
-/// What a run in a directory prints.
+/// Calls `run` in a directory and captures its output.
 fn ran(
     cwd: &Path,
     mut stdin: &[u8],
@@ -211,8 +210,8 @@ fn ran(
     }
 }
 
-/// Runs a command line in a directory, with this standard output and this clock, and no input. Gives
-/// back the exit code and what it said on standard error.
+/// Runs a command line with the given stdout and time, and an empty stdin. Returns the exit code
+/// and stderr.
 pub fn run_to(
     cwd: &Path,
     args: &[&str],

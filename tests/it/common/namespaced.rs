@@ -1,4 +1,5 @@
-//! The area `namespaced`: static validation, admission against the parent and the merged result.
+//! Conformance area `namespaced`: static validation, admission against the parent and the merged
+//! result.
 
 use std::collections::BTreeSet;
 
@@ -76,8 +77,8 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     }
 }
 
-/// A recorded object with a Kubernetes version that the parent does not have: the recorded answers
-/// about images and about the merged result follow after that.
+/// Adds a Kubernetes version that the parent lacks to a recorded object. The recorded errors for
+/// images and the merged result must still be reported.
 pub fn behind(case: &Value) -> Option<Result<(), String>> {
     let wanted = &case["expect"]["admission"];
     let stage = wanted["stage"]
@@ -148,7 +149,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
             )
         })
         .collect();
-    // The fault here changes how the versions of both merge.
+    // The injected error changes how the Kubernetes versions merge.
     let untouched = |of: BTreeSet<(String, String)>| -> BTreeSet<(String, String)> {
         of.into_iter()
             .filter(|(_, field)| !field.contains("cloudProfileSpec.kubernetes"))
@@ -167,7 +168,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
     })
 }
 
-/// The refusals of the parent as it is stored.
+/// The validation errors of the stored parent.
 fn parent_errors(item: &Item<'_>, settings: &cpcap::config::Settings) -> Vec<Finding> {
     let Body::CloudProfile(written) = &item.body else {
         panic!("not a CloudProfile")

@@ -1,4 +1,4 @@
-//! The areas of the providers: what the webhooks of an extension change and refuse.
+//! Provider conformance areas: mutation and validation by an extension's webhooks.
 
 use std::collections::BTreeSet;
 
@@ -20,9 +20,8 @@ use cpcap::resolution::parents::{self, Parent};
 use cpcap::source::{Source, Sources};
 use serde_json::{Value, json};
 
-/// Whether the core part of an object of a case lists a name twice where names must differ: the
-/// server refuses such an object before any webhook sees it, so it does not matter which of the two
-/// the webhooks take.
+/// Whether an object in the case has a duplicate name outside `providerConfig`. The API server
+/// rejects such an object, so it does not matter which duplicate the webhooks use.
 pub fn repeats_a_name(case: &Value) -> bool {
     ["object", "parent"]
         .iter()
@@ -90,7 +89,7 @@ pub fn validator(case: &Value) -> Result<(), String> {
     })
 }
 
-/// Both webhooks on a NamespacedCloudProfile, and the merged part of its status.
+/// Checks both webhooks on a NamespacedCloudProfile, and the merged `providerConfig` in its status.
 pub fn namespaced(case: &Value) -> Result<(), String> {
     on_child(case, true)
 }
@@ -100,8 +99,8 @@ pub fn namespaced_validator(case: &Value) -> Result<(), String> {
     on_child(case, false)
 }
 
-/// Hands on the NamespacedCloudProfile of a case, and its parent. `rules`: whose webhooks have
-/// changed the parent.
+/// Calls `then` with the case's NamespacedCloudProfile and its parent. `rules` selects the webhooks
+/// that mutated the parent.
 pub fn with_child<T>(
     case: &Value,
     rules: &ProviderRules,
@@ -129,7 +128,7 @@ fn input(sources: &mut Sources, name: &str, text: &str) -> Input {
     }
 }
 
-/// What `lint` says of the object of a case, or of this text in its place.
+/// Lints the case's object, or `object` if given.
 pub fn lint(case: &Value, object: Option<&str>, settings: &Settings) -> Outcome {
     let mut sources = Sources::default();
     let object = object.or(case["input"]["object"].as_str()).unwrap();
@@ -161,7 +160,7 @@ fn judge_child(
     let mut profile = child.spec.clone();
     let refers_to_parent = *child.parent.kind == "CloudProfile"
         && child.parent.name.value == *parent.item.object.meta.name;
-    // It looks up the parent, and leaves alone what has none.
+    // The mutator looks up the parent, and skips objects that have none.
     if mutator
         && refers_to_parent
         && provider
@@ -223,7 +222,7 @@ fn sorted(part: &Value) -> Value {
     part
 }
 
-/// Which artifact a worker gets.
+/// Checks which provider image a worker gets.
 pub fn image(case: &Value) -> Result<(), String> {
     on_profile(case, |provider, item, written| {
         let profile = effective::stored(written);
@@ -317,7 +316,7 @@ fn on_profile(
     })
 }
 
-/// Hands on the CloudProfile of a case.
+/// Calls `then` with the case's CloudProfile.
 pub fn with_profile<T>(case: &Value, then: impl FnOnce(&Item<'_>, &CloudProfile<'_>) -> T) -> T {
     let mut sources = Sources::default();
     let text = case["input"]["object"].as_str().unwrap();
@@ -398,7 +397,8 @@ fn same_errors(expect: &Value, faults: &[Fault<'_>]) -> Result<(), String> {
     Err(format!("missing {missing:?}, too many {many:?}"))
 }
 
-/// The images after the mutating webhook, whole; those that were written where it changes nothing.
+/// Compares the complete image list after mutation. If the webhook changed nothing, expects the
+/// images from the manifest.
 fn same_images(
     expect: &Value,
     written: &CloudProfile<'_>,
@@ -409,7 +409,7 @@ fn same_images(
     let wanted = match expect.get("mutated") {
         Some(Value::Null) => images(written),
         Some(images) => images.clone(),
-        // A refusal comes before the mutator.
+        // The object was rejected before mutation.
         None => return Ok(()),
     };
     let normal = |images: &Value, like: &Value| -> Vec<Value> {
@@ -472,19 +472,19 @@ fn images(profile: &CloudProfile<'_>) -> Value {
     profile.machine_images.iter().map(image).collect()
 }
 
-/// A recorded CloudProfile that the API server refuses as well: what the extension refuses is told
-/// behind that, unless its mutating webhook refuses it before.
+/// Injects a core validation error into a recorded CloudProfile. The extension's errors must be
+/// marked as following it, unless the mutating webhook rejects the object first.
 pub fn behind_profile(case: &Value) -> Option<Result<(), String>> {
     behind(case, "provider-cloudprofile", "/spec/bastion", json!({}))
 }
 
-/// The same of a NamespacedCloudProfile that is refused by itself.
+/// Like [`behind_profile`], for a NamespacedCloudProfile that fails static validation.
 pub fn behind_child(case: &Value) -> Option<Result<(), String>> {
     let limits = json!({"maxNodesTotal": -1});
     behind(case, "provider-namespaced", "/spec/limits", limits)
 }
 
-/// The same of one that is refused beside its parent.
+/// Like [`behind_child`], but the object fails admission against its parent.
 pub fn behind_admission(case: &Value) -> Option<Result<(), String>> {
     let unknown = json!({"versions": [
         {"version": "0.0.1", "expirationDate": "2099-01-01T00:00:00Z"},
@@ -492,7 +492,7 @@ pub fn behind_admission(case: &Value) -> Option<Result<(), String>> {
     behind(case, "provider-namespaced", "/spec/kubernetes", unknown)
 }
 
-/// `fault`: what the API server refuses at `at`, where no recorded object has anything.
+/// Injects the invalid value `fault` at `at`, a field that no recorded object sets.
 fn behind(case: &Value, area: &str, at: &str, fault: Value) -> Option<Result<(), String>> {
     let expect = &case["expect"];
     let wanted: Option<BTreeSet<(String, String)>> = expect["errors"].as_array().map(|errors| {
@@ -537,7 +537,7 @@ fn behind(case: &Value, area: &str, at: &str, fault: Value) -> Option<Result<(),
             })
             .collect()
     };
-    // What the API server refuses anyway may be what the extension would refuse.
+    // An existing core error may overlap with the extension's errors.
     let before = lint(&whole);
     if before.iter().any(|finding| !of_extension(&finding)) {
         return None;

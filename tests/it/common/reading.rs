@@ -34,7 +34,7 @@ pub fn agrees(case: &Json) -> Result<(), String> {
     }
 }
 
-/// The objects that kubectl would send, up to the first document that it cannot read (none).
+/// The objects that kubectl would send. The first unreadable document ends the list with `None`.
 fn sent(text: &str) -> Vec<Option<Json>> {
     let mut sent = Vec::new();
     for document in yaml::read(text) {
@@ -42,7 +42,7 @@ fn sent(text: &str) -> Vec<Option<Json>> {
             sent.push(None);
             break;
         }
-        // kubectl passes over null.
+        // kubectl skips null documents.
         match document.tree.root() {
             Some(root) if document.tree.value(root) != Value::Null => {
                 sent.push(Some(document.tree.to_json(root)));

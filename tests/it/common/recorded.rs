@@ -1,5 +1,5 @@
-//! The answers that Gardener gave (`testdata/conformance/README.md`), or those of the directory
-//! that `CPCAP_CONFORMANCE` names; and the public files that some of them are about.
+//! Loads recorded Gardener responses (`testdata/conformance/README.md`) and the public manifests
+//! that some refer to. `CPCAP_CONFORMANCE` overrides the directory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 use ruzstd::decoding::StreamingDecoder;
 use serde_json::Value;
 
-/// The named areas must exist: an area without answers would look like one that agrees.
+/// The recordings directory. It must exist, or an area would pass without running any cases.
 pub fn directory() -> PathBuf {
     let directory = std::env::var_os("CPCAP_CONFORMANCE")
         .map_or_else(|| super::root().join("testdata/conformance"), PathBuf::from);
@@ -21,17 +21,17 @@ pub fn directory() -> PathBuf {
     directory
 }
 
-/// Whether these are other answers than those of the checkout.
+/// Whether `CPCAP_CONFORMANCE` overrides the checked-in recordings.
 pub fn are_elsewhere() -> bool {
     std::env::var_os("CPCAP_CONFORMANCE").is_some()
 }
 
-/// The names of the files without their endings, such as `shoot`; not those of `mutated/`.
+/// The recording names without extensions, such as `shoot`. Excludes `mutated/`.
 pub fn names() -> BTreeSet<String> {
     names_in("")
 }
 
-/// The names of the files of inputs that were changed at random, such as `mutated/shoot`.
+/// The names of recordings with randomly mutated inputs, such as `mutated/shoot`.
 pub fn mutated_names() -> BTreeSet<String> {
     names_in("mutated/")
 }
@@ -48,8 +48,7 @@ fn names_in(folder: &str) -> BTreeSet<String> {
         .collect()
 }
 
-/// The texts of a file, each with the name to look for: its compressed form, and the text beside
-/// it.
+/// The names and contents of a recording's compressed and uncompressed files.
 fn texts(name: &str) -> Vec<(String, String)> {
     let path = directory().join(format!("{name}.jsonl"));
     let mut found = Vec::new();
@@ -67,12 +66,12 @@ fn texts(name: &str) -> Vec<(String, String)> {
     found
 }
 
-/// Whether there are answers of that name.
+/// Whether a recording with this name exists.
 pub fn exists(name: &str) -> bool {
     !texts(name).is_empty()
 }
 
-/// The cases of a file. A line that cannot be read, or lacks what the page asks for, is named.
+/// The cases of a recording. Panics with the location of any malformed or incomplete line.
 pub fn cases(name: &str) -> Vec<Value> {
     let texts = texts(name);
     assert!(
@@ -89,7 +88,7 @@ pub fn cases(name: &str) -> Vec<Value> {
     cases
 }
 
-/// One line of a file.
+/// Parses one line of a recording.
 pub fn case(line: &str) -> Result<Value, String> {
     let case: Value = serde_json::from_str(line).map_err(|error| {
         let why = error.to_string();
@@ -110,7 +109,8 @@ pub fn case(line: &str) -> Result<Value, String> {
     Ok(case)
 }
 
-/// The part of a path that a case lacks: of `expect.create.errors` perhaps `expect.create`.
+/// The shortest prefix of `path` that the case lacks, such as `expect.create` for
+/// `expect.create.errors`.
 fn missing(case: &Value, path: &str) -> Option<String> {
     let mut at = case;
     for (end, _) in path.match_indices('.').chain([(path.len(), "")]) {
@@ -123,10 +123,10 @@ fn missing(case: &Value, path: &str) -> Option<String> {
     None
 }
 
-/// Alternatives of keys that a case must have.
+/// Alternative sets of required keys.
 type Required = Vec<Vec<String>>;
 
-/// What the table of the page says that cases must have, by area.
+/// The required keys of each area, parsed from the table in the README.
 static REQUIRED: LazyLock<BTreeMap<String, Vec<Required>>> = LazyLock::new(|| {
     let page = super::root().join("testdata/conformance/README.md");
     let page = std::fs::read_to_string(page).unwrap();
@@ -158,18 +158,17 @@ static REQUIRED: LazyLock<BTreeMap<String, Vec<Required>>> = LazyLock::new(|| {
     required
 });
 
-/// Every case of a file, or of a slow build every eighth.
+/// Every case of a recording, or every eighth in a debug build.
 pub fn part(name: &str) -> Vec<Value> {
     cases(name).into_iter().step_by(step(8)).collect()
 }
 
-/// Whether tests of many inputs take all of them: a slow build takes a part, unless
-/// `CPCAP_ALL_CASES` is set.
+/// Whether to run all cases. Debug builds run a sample unless `CPCAP_ALL_CASES` is set.
 pub fn all_cases() -> bool {
     !cfg!(debug_assertions) || std::env::var_os("CPCAP_ALL_CASES").is_some()
 }
 
-/// 1, or what is given where a slow build takes a part.
+/// The sampling interval: 1 when all cases run, otherwise `of_slow_builds`.
 pub fn step(of_slow_builds: usize) -> usize {
     if all_cases() { 1 } else { of_slow_builds }
 }

@@ -1,4 +1,4 @@
-//! Area `references`: what an update of a profile cannot take away, because others use it.
+//! Conformance area `references`: profile entries that cannot be removed while in use.
 
 use cpcap::config::Operation;
 use cpcap::landscape::{Body, Input, Item, Landscape, read};
@@ -94,7 +94,7 @@ fn answer(refusal: &InUse<'_>) -> Option<Value> {
         What::Capability { name, values } => {
             json!({"what": "capability", "name": name, "values": values, "by": by})
         }
-        // The server takes this.
+        // The API server accepts this removal.
         What::MachineType(_) => return None,
         What::Limit { limit, .. } => json!({"what": "limit", "limit": limit, "by": name}),
     };

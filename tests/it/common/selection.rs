@@ -1,4 +1,4 @@
-//! Area `selection`: defaulting, compatibility and selection.
+//! Conformance area `selection`: defaulting, compatibility and flavor selection.
 
 use cpcap::capability::{Layout, Selected, Vocabulary, choose, select};
 use cpcap::model::cloudprofile::{Capabilities, CloudProfile};
@@ -39,7 +39,7 @@ fn answer(profile: &CloudProfile<'_>) -> Value {
         .map(|flavor| layout.compatible(&row, flavor))
         .collect();
     let selection = select(&layout, &row, &rows);
-    // The short way and the long one are the same rule.
+    // The fast path must agree with the full selection.
     assert_eq!(choose(&layout, &row, &rows), selection.selected);
     let selected = if let Selected::One(index) = selection.selected {
         json!(index)

@@ -1,4 +1,5 @@
-//! The area `shoot`: the mutator, static validation and admission against the profile, and updates.
+//! Conformance area `shoot`: mutation, static validation, admission against the profile, and
+//! updates.
 
 use std::collections::BTreeSet;
 
@@ -110,7 +111,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let namespace = *item.object.meta.namespace;
     let profile = known(shoot.profile(), namespace);
     if matches!(profile, Known::Absent { .. }) {
-        // Of a profile that does not exist, cpcap only says that it is not among the files.
+        // cpcap can only report that a nonexistent profile is missing from the input.
         return if expect["mutation"]["error"] == true {
             Ok(())
         } else {
@@ -178,8 +179,8 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     Ok(())
 }
 
-/// A recorded Shoot with one more pool whose image the mutator does not find: the recorded answers
-/// follow after that.
+/// Adds a pool with an unknown image to a recorded Shoot. The recorded errors must still be
+/// reported after the mutator's error.
 pub fn behind(case: &Value) -> Option<Result<(), String>> {
     let expect = &case["expect"];
     let text = case["input"]["object"].as_str()?;
@@ -258,11 +259,11 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
             )
         })
         .collect();
-    // By a profile of another type, the server judges no pool.
+    // The API server validates no pools if the profile has a different provider type.
     let of_other = wanted
         .iter()
         .any(|(_, field)| field == "spec.provider.type");
-    // Within a pool the server ends at the first point of its machine that fails.
+    // Within a pool, the API server stops at the first failing machine check.
     let is_within = |field: &str| {
         wanted.iter().any(|(_, failed)| {
             failed.split_once(".machine").is_some_and(|(pool, _)| {
@@ -284,8 +285,8 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
     })
 }
 
-/// A recorded Shoot whose first pool gets a machine type that does not exist: the findings about
-/// its image after that are the recorded ones.
+/// Gives the first pool of a recorded Shoot an unknown machine type. The recorded image errors must
+/// still be reported.
 pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
     let expect = &case["expect"];
     if !expect["mutation"].is_null() || case["input"]["old"].is_string() {
@@ -338,8 +339,8 @@ pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
             .iter()
             .any(|of| of["type"] == *error && of["field"] == *field)
     };
-    // For a failing machine type the server reported nothing about the image; and for another type,
-    // or an unreadable version, nothing about any pool.
+    // The API server skips the image if the machine type is invalid, and skips all pools if the
+    // provider type differs or the version is unparsable.
     let ended = recorded.iter().any(|of| {
         let field = of["field"].as_str().unwrap();
         [".machine.type", ".machine.architecture"]
@@ -358,13 +359,13 @@ pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
     })
 }
 
-/// Whether the findings about the Shoot say all that the server says, with what it lists and why,
-/// and nothing else.
+/// Checks that the findings match the API server's errors exactly, including supported values and
+/// causes.
 fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
     let none = Vec::new();
     let errors = |name: &str| expect[name].as_array().unwrap_or(&none).clone();
-    // A refusal of static validation keeps the server from admission, and later findings are
-    // marked.
+    // A static validation error prevents admission, so admission findings are marked as coming
+    // later.
     let (wanted, behind) = match &expect["mutation"] {
         Value::Null => {
             let statics = errors("static");
@@ -372,8 +373,8 @@ fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
             let more = errors("admission")
                 .into_iter()
                 .filter(|error| !statics.iter().any(|other| same(error, other)));
-            // A refusal without a field is not a typed finding, and the answers after a panic of
-            // the server are unknown.
+            // A rejection without a field has no error type, and the result after an API server
+            // panic is unknown.
             if expect.get("admission").is_none() && expect.get("admissionError").is_none() {
                 return Ok(());
             }
@@ -384,7 +385,7 @@ fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
                 (statics, more)
             }
         }
-        // A refusal without a field; or the profile is only not among the files.
+        // Either the rejection has no field, or the profile is missing from the input.
         mutation if mutation["error"] == true => return Ok(()),
         mutation => (
             mutation["errors"].as_array().unwrap_or(&none).clone(),

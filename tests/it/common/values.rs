@@ -1,10 +1,10 @@
-//! Compares the small values (quantities, durations, times, names) with the answers recorded in
+//! Compares parsed quantities, durations, times and names with the results recorded in
 //! `values.jsonl`.
 
 use cpcap::model::{duration::Duration, name, quantity::Quantity, time::Time};
 use serde_json::{Value, json};
 
-/// Whether a case agrees; the error shows both answers.
+/// Checks one case. The error shows the expected and actual results.
 pub fn agrees(case: &Value) -> Result<(), String> {
     let text = case["input"]["text"]
         .as_str()

@@ -3,7 +3,7 @@
 use cpcap::model::{constraint::Constraint, version::Version};
 use serde_json::{Value, json};
 
-/// Whether a case agrees; the error shows both answers.
+/// Checks one case. The error shows the expected and actual results.
 pub fn agrees(case: &Value) -> Result<(), String> {
     let texts = |list: &Value| -> Vec<String> {
         list.as_array()

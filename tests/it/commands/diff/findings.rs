@@ -1,5 +1,5 @@
-//! `cpcap diff`: what could not be checked or read, what is removed while it is in use, what was
-//! denied, and by which settings it judges.
+//! `cpcap diff`: unchecked and unreadable objects, deleted profiles in use, denied impacts and
+//! settings.
 
 use std::process::Command;
 
@@ -31,7 +31,7 @@ fn commit(dir: &Dir) {
 }
 
 #[test]
-fn a_shoot_whose_profile_is_not_at_hand_is_not_said_to_be_accepted() {
+fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
     let new = SHOOT.replace("1592.9.0", "1.2.3");
     for format in formats_but("diff", &["json"]) {
         let ran = diff(SHOOT, &new, &[], &["-f", &format]);
@@ -79,7 +79,7 @@ fn a_shoot_whose_profile_is_not_at_hand_is_not_said_to_be_accepted() {
 }
 
 #[test]
-fn a_child_whose_parent_is_not_at_hand_is_not_said_to_be_accepted() {
+fn a_child_with_a_missing_parent_is_not_reported_as_accepted() {
     let new = CHILD.replace("4152.2.3", "4152.2.4");
     let told = json(CHILD, &new, &[]);
     assert_eq!(
@@ -162,7 +162,7 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
             .split_once("because 1 document could not be read")
             .is_some_and(|(_, rest)| rest.contains("1 object changed"))
     );
-    // Whose name cannot be read may be any that the other side has alone; what both have is
+    // An object with an unreadable name may match any unpaired object. Paired objects are still
     // compared.
     let dir = Dir::with(&[
         ("a/p.yaml", PROFILE),
@@ -191,7 +191,7 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
 }
 
 #[test]
-fn a_removed_profile_that_is_in_use_says_who_must_move_first() {
+fn deleting_a_profile_in_use_lists_the_blocking_objects() {
     let dir = Dir::with(&[
         ("a/p.yaml", PROFILE),
         ("a/s.yaml", SHOOT),
@@ -229,13 +229,13 @@ fn a_removed_profile_that_is_in_use_says_who_must_move_first() {
         (names, told["exitCode"].as_u64()),
         (vec!["web", "shop"], Some(1))
     );
-    // Another name is another object.
+    // A renamed profile is a different object.
     dir.write(
         "b/p.yaml",
         PROFILE.replace("  name: aws\n", "  name: aws2\n"),
     );
     check(&dir.run(&["diff", "a", "b"]));
-    // All users are gone.
+    // The referencing objects are removed too.
     let gone = Dir::with(&[
         ("a/p.yaml", PROFILE),
         ("a/s.yaml", SHOOT),
@@ -261,7 +261,7 @@ spec:
 "#;
 
 #[test]
-fn a_first_migration_that_changes_nothing_else_says_so() {
+fn a_pure_migration_is_reported_as_such() {
     let one = format!("{LEGACY}  machineCapabilities: [{{name: architecture, values: [amd64]}}]\n");
     let own = CHILD.replace(
         "      capabilityFlavors:\n      - architecture: [amd64]\n        boot: [uefi]\n",
@@ -300,7 +300,7 @@ fn a_first_migration_that_changes_nothing_else_says_so() {
 }
 
 #[test]
-fn denied_impacts_are_named_and_the_heading_agrees() {
+fn denied_impacts_are_listed_in_the_heading() {
     let new = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     let denied = ["--deny-impact", "flavor,incompatible"];
     let markdown = diff(
@@ -348,7 +348,7 @@ fn denied_impacts_are_named_and_the_heading_agrees() {
 }
 
 #[test]
-fn an_override_that_goes_is_shown_where_it_stood() {
+fn a_removed_override_is_shown_at_its_old_location() {
     let child = |dates: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
@@ -383,7 +383,7 @@ fn an_override_that_goes_is_shown_where_it_stood() {
 }
 
 #[test]
-fn the_settings_of_lint_count() {
+fn lint_settings_apply_to_diff() {
     let staged = PROFILE.replace(
         "- version: 1.33.1",
         "- version: 1.33.1\n      lifecycle: [{classification: supported}]",
@@ -435,7 +435,7 @@ fn the_settings_of_lint_count() {
             && !told["refused"].as_array().unwrap().is_empty(),
         "{told:#}"
     );
-    // The same for revisions: the profile of the work tree does not count.
+    // The same applies to git revisions, which ignore the profile in the working tree.
     commit(&dir);
     dir.write("a/s.yaml", SHOOT.replace("1592.9.0", "1.2.3"));
     commit(&dir);
@@ -474,7 +474,7 @@ fn the_settings_of_lint_count() {
 }
 
 #[test]
-fn the_help_breaks_no_sentence() {
+fn help_has_no_broken_sentences() {
     let help = Dir::new().run(&["diff", "--help"]).stdout;
     let codes = help
         .split("Exit codes:")

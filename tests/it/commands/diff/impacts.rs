@@ -1,5 +1,4 @@
-//! `cpcap diff`: changes of Shoots, children that shadow, versions that get stuck, true causes, and
-//! objects of other names.
+//! `cpcap diff`: Shoot changes, shadowed entries, lost upgrade paths, causes and renamed objects.
 
 use std::process::Command;
 
@@ -23,10 +22,10 @@ fn one<'r>(report: &'r Value, kind: &str) -> &'r Value {
     found[0]
 }
 
-/// NamespacedCloudProfile: "The parent catches up with a custom version or machine type: the child
-/// stays valid, its entry wins whole; say 'shadows the parent's entry', and which fields are lost".
+/// When the parent adds a version or machine type that a child defines, the child stays valid and
+/// its entry replaces the parent's entirely.
 #[test]
-fn namespaced_a_parent_that_catches_up_is_told_with_what_is_lost() {
+fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
     let child = format!(
         "{CHILD}  machineTypes:\n  - {{name: own.large, cpu: \"8\", gpu: \"0\", memory: 8Gi}}\n  \
          - {{name: m4.large, cpu: \"2\", gpu: \"0\", memory: 8Gi, capabilities: {{architecture: \
@@ -85,7 +84,7 @@ fn namespaced_a_parent_that_catches_up_is_told_with_what_is_lost() {
         ),
         (Some("child.yaml"), Some("new.yaml"))
     );
-    // Neither old shadows, nor entries that no parent caught up with.
+    // Entries that were already shadowed, or that the parent still lacks, are not reported.
     let other = PROFILE.replace("1.33.1", "1.33.2");
     assert!(shadows(&json(PROFILE, &other, &[("child.yaml", &child)])).is_empty());
     let dir = Dir::with(&[
@@ -102,10 +101,8 @@ fn namespaced_a_parent_that_catches_up_is_told_with_what_is_lost() {
     );
 }
 
-/// Changes: "Removing a version, image or capability still used by a NamespacedCloudProfile or
-/// Shoot in any namespace".
 #[test]
-fn changes_what_children_use_names_them_in_every_namespace() {
+fn a_removal_lists_the_affected_children_in_every_namespace() {
     let child = |namespace: &str, own: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
@@ -158,9 +155,8 @@ fn changes_what_children_use_names_them_in_every_namespace() {
     );
 }
 
-/// Versions and life cycle: "list what create would drop".
 #[test]
-fn versions_what_a_create_would_drop_is_listed() {
+fn versions_dropped_on_create_are_listed() {
     let dated = PROFILE.replace(
         "- version: 1.32.5",
         "- version: 1.32.5\n      expirationDate: \"2020-01-01T00:00:00Z\"",
@@ -180,10 +176,8 @@ fn versions_what_a_create_would_drop_is_listed() {
     );
 }
 
-/// Versions and life cycle: "A deprecated version above every supported one ... Warn in `lint` and
-/// `diff`".
 #[test]
-fn versions_a_withdrawn_version_above_the_supported_ones_is_told() {
+fn a_deprecated_version_above_all_supported_ones_is_reported() {
     let withdrawn = PROFILE.replace(
         "    - version: 1877.2.0\n      cri",
         "    - version: 1877.2.0\n      classification: deprecated\n      cri",
@@ -196,7 +190,7 @@ fn versions_a_withdrawn_version_above_the_supported_ones_is_told() {
 }
 
 #[test]
-fn a_changed_shoot_tells_pool_by_pool_what_becomes_of_it() {
+fn shoot_changes_are_reported_per_pool() {
     let changed = SHOOT
         .replacen("m5.large, architecture", "m4.large, architecture", 1)
         .replace("version: 1592.9.0}", "version: 1877.2.0}")
@@ -285,8 +279,7 @@ fn a_changed_shoot_tells_pool_by_pool_what_becomes_of_it() {
 
 #[test]
 fn effects_of_the_shoot_and_of_its_profile_are_separate() {
-    // The profile turns its preference around; the Shoot moves one pool to the image that has only
-    // one flavor.
+    // The profile reverses its preference order, and the Shoot switches one pool's image version.
     let turned = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     let changed = SHOOT.replacen("version: 1592.9.0", "version: 1877.2.0", 1);
     let report = json(
@@ -308,12 +301,12 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
     let (blue, green) = (of_pool("blue"), of_pool("green"));
     assert_eq!(blue.len(), 1, "{report:#}");
     assert_eq!(causes(blue[0]), ["changedShoot"]);
-    // The effects of the profile on a pool that stays as it is appear once, at the profile.
+    // The profile's effect on an unchanged pool is reported once, under the profile.
     assert_eq!(
         green.iter().map(|of| causes(of)).collect::<Vec<_>>(),
         [["reorderedVocabulary"]]
     );
-    // The Shoot reports that it cannot run any more, and the cause.
+    // The Shoot is reported as invalid, with the cause.
     let gone = without(
         PROFILE,
         "    - version: 1877.2.0\n      cri",
@@ -330,7 +323,7 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
         (causes(impossible), impossible["pools"][0]["pool"].as_str()),
         (vec!["changedProfile"], Some("green"))
     );
-    // The pool that came to the image with the same change never had the other flavor.
+    // A pool that switches to the image in the same change never used the previous flavor.
     assert_eq!(
         one(&json(PROFILE, &turned, &[("s.yaml", SHOOT)]), "artifact")["pools"]
             .as_array()
@@ -341,7 +334,7 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
 }
 
 #[test]
-fn a_shoot_that_comes_or_goes_is_not_concerned_by_the_change() {
+fn added_and_removed_shoots_are_not_affected() {
     let turned = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     for (old, new) in [
         (PROFILE.to_owned(), format!("{turned}---\n{SHOOT}")),
@@ -353,7 +346,7 @@ fn a_shoot_that_comes_or_goes_is_not_concerned_by_the_change() {
 }
 
 #[test]
-fn a_shoot_that_moves_to_another_profile_says_so() {
+fn a_profile_switch_is_reported() {
     let child = format!(
         "{CHILD}  limits: {{maxNodesTotal: 100}}\n  machineTypes:\n  - {{name: m5.large, cpu: \
          \"2\", gpu: \"0\", memory: 8Gi, capabilities: {{architecture: [amd64], boot: [bios]}}}}\n"
@@ -378,7 +371,7 @@ fn a_shoot_that_moves_to_another_profile_says_so() {
         (causes(flavor), flavor["pools"][0]["pool"].as_str()),
         (vec!["changedShoot"], Some("green"))
     );
-    // Spelt in the old way it is the same reference.
+    // The legacy field expresses the same reference.
     let old_way = SHOOT.replace(
         "cloudProfile: {kind: CloudProfile, name: aws}",
         "cloudProfileName: aws",
@@ -393,15 +386,16 @@ fn a_shoot_that_moves_to_another_profile_says_so() {
 }
 
 #[test]
-fn a_shoot_without_its_profile_still_tells_what_it_asks_for() {
+fn shoot_changes_are_reported_without_the_profile() {
     let report = json(SHOOT, &SHOOT.replacen("m5.large", "m4.large", 1), &[]);
     assert_eq!(one(&report, "changed")["after"], "m4.large");
     assert!(of_kind(&report, "impossible").is_empty() && of_kind(&report, "flavor").is_empty());
 }
 
 #[test]
-fn pools_count_as_the_server_would_store_them() {
-    // Without image, version, architecture and patch version: filled in as in `lint` and `resolve`.
+fn pools_are_compared_after_defaulting() {
+    // An omitted image, version, architecture or patch version is defaulted as in `lint` and
+    // `resolve`.
     let short = SHOOT
         .replace(
             "machine: \
@@ -435,7 +429,7 @@ fn pools_count_as_the_server_would_store_them() {
 }
 
 #[test]
-fn stuck_pools_depend_on_kubernetes_and_on_updates_in_place() {
+fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
     let ends = PROFILE
         .replacen(
             "    - version: 1592.9.0\n",
@@ -449,8 +443,7 @@ fn stuck_pools_depend_on_kubernetes_and_on_updates_in_place() {
              {supported: true, minVersionForUpdate: 1592.0.0}\n      cri",
         );
     let with = [("s.yaml", SHOOT)];
-    // The only way on asks for another kubelet: that concerns the pool, whose cluster has the older
-    // one.
+    // The only update target requires a newer kubelet than the pool's cluster has.
     let kubelet = ends.replace(
         "1592.0.0}\n      cri",
         "1592.0.0}\n      kubeletVersionConstraint: \">= 1.33\"\n      cri",
@@ -478,7 +471,7 @@ fn stuck_pools_depend_on_kubernetes_and_on_updates_in_place() {
         one(&json(&ends, &kubelet, &[("s.yaml", &newer)]), "stuck")["pools"],
         value!([])
     );
-    // No way on in place: not the concern of pools that are replaced.
+    // Losing the in-place upgrade path does not affect pools with rolling updates.
     let later = ends.replace(
         "minVersionForUpdate: 1592.0.0",
         "minVersionForUpdate: 1600.0.0",
@@ -493,7 +486,7 @@ fn stuck_pools_depend_on_kubernetes_and_on_updates_in_place() {
 }
 
 #[test]
-fn maintenance_names_its_true_cause() {
+fn maintenance_impacts_report_the_correct_cause() {
     let shoot = |profile: &str, args: &[&str]| -> Value {
         serde_json::from_str(
             &diff(
@@ -514,7 +507,7 @@ fn maintenance_names_its_true_cause() {
             causes(of).into_iter().map(str::to_owned).collect()
         })
     };
-    // A date: only from then on.
+    // An expiration date has no effect until it passes.
     let dated = PROFILE.replace(
         "- version: 1.32.5",
         "- version: 1.32.5\n      expirationDate: \"2030-01-01T00:00:00Z\"",
@@ -536,7 +529,7 @@ fn maintenance_names_its_true_cause() {
         of(&shoot(&preview, &[]), "gardenlinux 1592.9.0"),
         ["changedDates"]
     );
-    // A version that comes.
+    // An added version.
     let added = PROFILE.replace(
         "    - version: 1.32.5\n",
         "    - version: 1.32.6\n    - version: 1.32.5\n",
@@ -548,7 +541,7 @@ fn maintenance_names_its_true_cause() {
         of(&shoot(&strategy, &[]), "gardenlinux 1592.9.0"),
         ["changedStrategy"]
     );
-    // The condition of the target.
+    // The target's kubelet constraint.
     let kubelet = PROFILE.replace(
         "    - version: 1877.2.0\n      cri",
         "    - version: 1877.2.0\n      kubeletVersionConstraint: \">= 1.33\"\n      cri",
@@ -591,7 +584,7 @@ fn maintenance_names_its_true_cause() {
 }
 
 #[test]
-fn another_default_names_its_true_cause() {
+fn a_changed_default_reports_the_correct_cause() {
     let line = PROFILE
         .lines()
         .find(|line| line.contains("name: m5.large"))
@@ -615,8 +608,9 @@ fn another_default_names_its_true_cause() {
 }
 
 #[test]
-fn versions_that_get_stuck_are_told_without_shoots() {
-    // The only image version above, and the only next minor, go; what remains expires one day.
+fn lost_upgrade_paths_are_reported_without_shoots() {
+    // Remove the only newer image version and the only next minor version. The remaining versions
+    // have expiration dates.
     let dated = PROFILE
         .replace(
             "- version: 1.32.5",
@@ -666,7 +660,7 @@ fn versions_that_get_stuck_are_told_without_shoots() {
         of_kind(&report, "stuck")[1]["machineTypes"],
         value!(["m4.large", "m5.large"])
     );
-    // Given back, it is no longer stuck.
+    // Reverting the change restores the upgrade path.
     let back = json(&gone, &dated, &[]);
     assert_eq!(
         of_kind(&back, "stuck")
@@ -676,7 +670,7 @@ fn versions_that_get_stuck_are_told_without_shoots() {
         2,
         "{back:#}"
     );
-    // A date on the last version does it, too.
+    // An expiration date on the latest version has the same effect.
     let ends = PROFILE.replace(
         "- version: 1.33.1",
         "- version: 1.33.1\n      expirationDate: \"2030-01-01T00:00:00Z\"",
@@ -716,7 +710,7 @@ fn versions_that_get_stuck_are_told_without_shoots() {
 }
 
 #[test]
-fn another_order_that_concerns_nobody_is_told_in_one_line() {
+fn harmless_reordering_is_reported_in_one_line() {
     let alone = PROFILE
         .replace("name: m5.large, cpu", "name: m6.large, cpu")
         .replace(
@@ -734,7 +728,7 @@ fn another_order_that_concerns_nobody_is_told_in_one_line() {
         ),
         "{text}"
     );
-    // A change that affects users names them.
+    // A reordering that affects machine types lists them.
     let report = json(
         PROFILE,
         &PROFILE.replace("[uefi, bios]", "[bios, uefi]"),
@@ -744,7 +738,7 @@ fn another_order_that_concerns_nobody_is_told_in_one_line() {
         one(&report, "vocabulary")["machineTypes"],
         value!(["m5.large"])
     );
-    // Together with a new value, each has an impact of its own.
+    // A reordering and an added value are separate impacts.
     let more = json(
         &alone,
         &alone.replace("values: [uefi, bios]", "values: [bios, uefi, net]"),
@@ -785,7 +779,7 @@ fn two_files_with_one_object_each_are_compared_whatever_their_names() {
         ran.stdout
     );
     assert!(ran.stdout.contains("1 object renamed"), "{}", ran.stdout);
-    // In directories, one goes and another comes.
+    // In directories, a rename is a removal and an addition.
     let dir = Dir::with(&[("a/p.yaml", PROFILE), ("b/p.yaml", &other)]);
     let report: Value =
         serde_json::from_str(&dir.run(&["diff", "a", "b", "-f", "json"]).stdout).unwrap();
@@ -799,7 +793,7 @@ fn two_files_with_one_object_each_are_compared_whatever_their_names() {
 }
 
 #[test]
-fn lint_takes_the_only_object_for_the_stored_one_and_says_so() {
+fn lint_pairs_with_the_only_stored_object_and_reports_it() {
     let other = PROFILE.replace("  name: aws\n", "  name: aws-next\n");
     let dir = Dir::with(&[
         ("old.yaml", PROFILE),
@@ -840,7 +834,7 @@ fn lint_takes_the_only_object_for_the_stored_one_and_says_so() {
 }
 
 #[test]
-fn without_git_it_says_what_is_missing() {
+fn a_missing_git_executable_is_reported() {
     let dir = Dir::with(&[("p.yaml", PROFILE)]);
     let ran = Command::new(env!("CARGO_BIN_EXE_cpcap"))
         .args(["diff", "--git", "main"])
@@ -857,9 +851,8 @@ fn without_git_it_says_what_is_missing() {
     assert!(said.contains("`git` was not found in PATH"), "{said}");
 }
 
-/// The permissions of a profile, and the Shoots that they concern.
 #[test]
-fn zone_pinning_and_access_restrictions_name_who_uses_them() {
+fn zone_pinning_and_access_restrictions_list_affected_shoots() {
     let allowing = PROFILE
         .replace(
             "    zones: [{name: eu-a}]\n",
@@ -904,9 +897,8 @@ fn zone_pinning_and_access_restrictions_name_who_uses_them() {
     assert_eq!(one(&report, "added")["list"], "accessRestriction");
 }
 
-/// Changes of the parent's entries are its own causes, and so are those of `providerConfig`.
 #[test]
-fn parents_and_provider_parts_are_named_as_causes() {
+fn parent_and_provider_config_changes_are_reported_as_causes() {
     let less = without(
         PROFILE,
         "    - version: 1877.2.0",
@@ -953,9 +945,9 @@ fn parents_and_provider_parts_are_named_as_causes() {
     );
 }
 
-/// A pool that names no version has a stored one that no file shows.
+/// A pool that omits its version has a stored version that the manifest does not show.
 #[test]
-fn versions_that_go_may_be_those_of_pools_that_name_none() {
+fn pools_without_a_version_may_use_a_removed_version() {
     let less = without(PROFILE, "    - version: 1592.9.0", "  machineTypes:");
     let less = &less[..less.rfind("      - version: 1592.9.0").unwrap()];
     let open = |image: &str| {
