@@ -53,7 +53,7 @@ fn assert_valid(schema: &str, printed: &Value) {
 }
 
 #[test]
-fn sarif_is_valid_and_says_everything() {
+fn sarif_is_valid_and_complete() {
     let log = json(&printed("sarif"));
     assert_valid("sarif-2.1.0.schema.json", &log);
     let run = &log["runs"][0];
@@ -229,7 +229,7 @@ fn junit_passes_xmllint() {
 
 /// Each line is a valid workflow command, and the input cannot inject one.
 #[test]
-fn github_sees_only_our_commands() {
+fn input_cannot_inject_github_commands() {
     let text = printed("github");
     let mut open = false;
     for line in text.lines() {
@@ -272,7 +272,7 @@ fn github_sees_only_our_commands() {
 
 /// Compares with golden files. SARIF rule metadata is tested separately.
 #[test]
-fn formats_stay_as_they_are() {
+fn formats_match_golden_files() {
     for format in formats_but("lint", &["human", "compact", "json"]) {
         let mut text = printed(&format);
         if format == "sarif" {
@@ -301,7 +301,7 @@ fn formats_stay_as_they_are() {
 }
 
 #[test]
-fn fingerprints_stay_when_lines_and_entries_move() {
+fn fingerprints_are_stable_when_lines_and_entries_move() {
     let moved = PROFILE.replacen("spec:", "# one\n# two\nspec:", 1).replacen(
         "  machineTypes:\n",
         "  machineTypes:\n  - {name: new, cpu: '1', gpu: '0', memory: 1Gi, architecture: amd64}\n",
@@ -339,7 +339,7 @@ fn fingerprints_stay_when_lines_and_entries_move() {
 }
 
 #[test]
-fn several_forms_in_one_run() {
+fn several_formats_in_one_run() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let alone = dir.run(&["lint", "profile.yaml"]);
     let ran = dir.run(&[
@@ -399,7 +399,7 @@ fn several_forms_in_one_run() {
 }
 
 #[test]
-fn a_workflow_gets_annotations_beside_the_excerpts() {
+fn github_actions_gets_annotations_and_excerpts() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let (human, github) = (
         dir.run(&["lint", "profile.yaml"]).stdout,
@@ -420,7 +420,7 @@ fn a_workflow_gets_annotations_beside_the_excerpts() {
 
 /// CI formats use paths relative to the checkout root, whatever the working directory.
 #[test]
-fn services_get_names_from_the_root_of_the_checkout() {
+fn ci_formats_use_paths_relative_to_the_checkout_root() {
     let dir = Dir::with(&[(".git/HEAD", ""), ("sub dir/ü.yaml", PROFILE)]);
     let absolute = dir.path().join("sub dir/ü.yaml").display().to_string();
     let below = dir.path().join("sub dir");
@@ -513,9 +513,10 @@ fn a_failed_output_does_not_prevent_the_others() {
     );
 }
 
-/// One mistake in eighty entries is one excerpt for people, and eighty findings for machines.
+/// The same mistake in eighty entries is one excerpt in text output, but eighty findings in
+/// machine-readable formats.
 #[test]
-fn equal_findings_of_many_entries_show_once() {
+fn repeated_findings_are_shown_once() {
     let mut text = VALID.split("  machineTypes:").next().unwrap().to_owned() + "  machineTypes:\n";
     for n in 1..=80 {
         text +=
@@ -627,7 +628,7 @@ fn markdown_keeps_the_worst_and_escapes_names() {
 
 /// The object's name precedes the field path only if the file has several objects.
 #[test]
-fn objects_of_a_crowded_file_are_named() {
+fn objects_are_named_in_files_with_several_objects() {
     let shoot = |name: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, \

@@ -1,4 +1,4 @@
-//! `lint --summary`: equal findings about Shoots as one.
+//! `lint --summary` groups equivalent Shoot findings.
 
 use crate::common::{Dir, Ran};
 use serde_json::Value;
@@ -61,7 +61,7 @@ fn compact_folds_findings_that_differ_only_in_names() {
         .filter(|line| line.contains("shoot/unknown-machine-type"))
         .collect();
     assert_eq!(folded.len(), 2, "{folded:?}");
-    // Each stands at the first place; files are sorted by name.
+    // Each group is reported at its first location, with files sorted by name.
     assert!(
         folded[0].starts_with("one.yaml:14:") && folded[0].ends_with("(4 findings in 3 Shoots)"),
         "{folded:?}"
@@ -74,7 +74,7 @@ fn compact_folds_findings_that_differ_only_in_names() {
         folded[0].contains("pool `…`") && folded[0].contains("`gone`"),
         "{folded:?}"
     );
-    // The answers about profiles stay as they are.
+    // Profile findings are not grouped.
     let others = |ran: &Ran| {
         ran.stdout
             .lines()
@@ -91,7 +91,7 @@ fn compact_folds_findings_that_differ_only_in_names() {
 }
 
 #[test]
-fn the_human_form_shows_one_line_for_many() {
+fn human_output_shows_each_group_once() {
     let ran = lint(&["--summary"]);
     assert!(
         ran.stdout.contains("(4 findings in 3 Shoots)\n\n")
@@ -106,7 +106,7 @@ fn the_human_form_shows_one_line_for_many() {
         ran.stdout
     );
     assert!(!lint(&[]).stdout.contains(" Shoots)"));
-    // A limit counts what is shown.
+    // The limit counts groups.
     let ran = lint(&["--summary", "--max-findings", "1"]);
     assert_eq!(
         ran.stdout.matches("shoot/unknown-machine-type").count(),
@@ -117,7 +117,7 @@ fn the_human_form_shows_one_line_for_many() {
 }
 
 #[test]
-fn json_gets_the_counts_beside_all_findings() {
+fn json_includes_counts_and_all_findings() {
     let json = |args: &[&str]| serde_json::from_str::<Value>(&lint(args).stdout).unwrap();
     let (plain, with) = (json(&["-f", "json"]), json(&["-f", "json", "--summary"]));
     assert!(plain.get("folded").is_none());
@@ -149,7 +149,7 @@ fn json_gets_the_counts_beside_all_findings() {
     assert!(errors.is_empty(), "{errors:?}");
 }
 
-/// A profile with one finding that has a safe fix, and three with a fix for review.
+/// A profile with one safe fix and three unsafe fixes.
 const FIXABLE: &str = include_str!("../../../testdata/report/fixable.yaml");
 
 #[test]

@@ -1,5 +1,5 @@
-//! `cpcap maintain`: golden files, the schema of its JSON, exit codes, and what people expect
-//! otherwise of maintenance.
+//! `cpcap maintain`: golden files, JSON schema, exit codes and commonly misunderstood maintenance
+//! rules.
 
 use crate::common::{Dir, Ran, formats_but, golden, root, run_at, run_in};
 use serde_json::Value;
@@ -92,7 +92,7 @@ fn json_keeps_its_contract() {
     );
 }
 
-/// Before the clock of tests.
+/// A time before the tests' reference time.
 const EARLIER: &str = "2026-01-01T00:00:00Z";
 
 #[test]
@@ -156,8 +156,7 @@ fn errors_name_the_missing_files() {
     );
 }
 
-/// A NamespacedCloudProfile extends the life of versions: the merged profile answers for its
-/// Shoots.
+/// A NamespacedCloudProfile can extend expiration dates, so its Shoots use the merged profile.
 #[test]
 fn a_namespaced_cloud_profile_is_merged_into_its_parent() {
     let versions = "    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n    \
@@ -193,8 +192,8 @@ fn a_namespaced_cloud_profile_is_merged_into_its_parent() {
     );
 }
 
-/// A window may lead to a version that has no artifact in the Shoot's region: admission does not
-/// mind, and no machine comes up.
+/// Maintenance can select a version with no provider image in the Shoot's region. Admission accepts
+/// it, but no machine starts.
 #[test]
 fn reports_a_target_without_a_regional_image() {
     let ran = maintain(&["testdata/artifacts", "-f", "json"]);
@@ -247,8 +246,8 @@ fn defaults_shoots_before_simulating() {
     );
 }
 
-/// "A filter (architecture, capability, CRI, kubelet constraint) that excludes the version *in use*
-/// makes maintenance treat it as missing: a forced update even with auto-update off."
+/// Maintenance treats the current version as missing if a filter (architecture, capability, CRI or
+/// kubelet constraint) excludes it.
 #[test]
 fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_update_off() {
     for (broken, filter) in [
@@ -310,9 +309,8 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
     );
 }
 
-/// "Rules people mis-predict: patch first for every strategy; ..."
 #[test]
-fn patch_first_for_every_strategy() {
+fn every_strategy_prefers_patch_updates() {
     for strategy in ["patch", "minor", "major"] {
         let versions = image_versions(&["2000.0.0", "1592.9.0", "1592.1.5", "1592.1.0"]);
         let dir = Dir::with(&[
@@ -328,7 +326,6 @@ fn patch_first_for_every_strategy() {
     }
 }
 
-/// "... `minor` stays within the major until expired; ..."
 #[test]
 fn minor_stays_within_the_major_until_expired() {
     let expired = "    - version: 1592.1.0\n      expirationDate: \"2027-01-01T00:00:00Z\"\n    - \
@@ -349,9 +346,8 @@ fn minor_stays_within_the_major_until_expired() {
     );
 }
 
-/// "... forced goes to the next *existing* higher minor or major; ..."
 #[test]
-fn forced_goes_to_the_next_existing_higher_minor_or_major() {
+fn forced_updates_select_the_next_existing_minor_or_major() {
     let versions = |more: &str| {
         format!("    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n{more}")
     };
@@ -370,7 +366,7 @@ fn forced_goes_to_the_next_existing_higher_minor_or_major() {
         ]);
         assert_eq!(image(&dir, &[])["after"]["version"], to, "{strategy}");
     }
-    // Maintenance takes an expired version only where it would skip it otherwise.
+    // Maintenance selects an expired version only to avoid skipping it.
     let skipped = "    - version: 1592.2.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n    - \
         version: 1592.7.0\n";
     let dir = Dir::with(&[
@@ -387,9 +383,8 @@ fn forced_goes_to_the_next_existing_higher_minor_or_major() {
     );
 }
 
-/// "... `major` cannot force."
 #[test]
-fn major_cannot_force() {
+fn the_major_strategy_has_no_forced_update_fallback() {
     let versions = "    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n    \
         - version: 2000.0.0\n      classification: preview\n";
     let dir = Dir::with(&[
@@ -403,9 +398,8 @@ fn major_cannot_force() {
     );
 }
 
-/// "No target at all: name for each candidate the filter that removed it."
 #[test]
-fn where_there_is_no_target_at_all_each_candidate_has_the_filter_that_removed_it() {
+fn a_missing_upgrade_path_lists_why_each_candidate_was_excluded() {
     let versions = "    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n    \
         - version: 1592.2.0\n      architectures: [arm64]\n    - version: 1592.3.0\n      \
         kubeletVersionConstraint: < 1.30\n    - version: 1592.4.0\n      classification: \
@@ -445,10 +439,10 @@ fn where_there_is_no_target_at_all_each_candidate_has_the_filter_that_removed_it
     }
 }
 
-/// "A deprecated version above every supported one: the second maintenance run after a withdrawal
-/// moves pools onto it. [...] show it by simulating runs until nothing changes."
+/// If a deprecated version is higher than every supported one, the second maintenance window
+/// updates pools to it.
 #[test]
-fn repeated_windows_show_what_a_withdrawn_version_leads_to() {
+fn repeated_windows_reach_a_withdrawn_version() {
     let versions = "    - version: 1592.3.0\n      classification: deprecated\n    - version: \
         1592.2.0\n    - version: 1592.1.0\n";
     let dir = Dir::with(&[
@@ -471,8 +465,8 @@ fn repeated_windows_show_what_a_withdrawn_version_leads_to() {
     );
 }
 
-/// "In-place support without `minVersionForUpdate`: new pools can use it, no pool can update to
-/// it."
+/// New pools can use a version without `minVersionForUpdate`, but no pool can update to it in
+/// place.
 #[test]
 fn no_pool_is_updated_in_place_to_a_version_without_a_minimum() {
     let versions = "    - version: 1592.1.0\n      inPlaceUpdates: {supported: true}\n    - \
@@ -493,7 +487,7 @@ fn no_pool_is_updated_in_place_to_a_version_without_a_minimum() {
     );
 }
 
-/// "The last version of an image gets an end date: [...] maintenance can only fail."
+/// Maintenance fails once the latest version of an image expires.
 #[test]
 fn profile_report_lists_missing_upgrade_paths() {
     let versions = "    - version: 1592.1.0\n      expirationDate: \"2027-01-01T00:00:00Z\"\n";
@@ -562,7 +556,7 @@ fn profile_report_shows_its_time_range() {
     }
 }
 
-/// The answer changes just after a date, and the timeline says by which.
+/// The result changes just after an expiration date. The timeline shows the date itself.
 #[test]
 fn a_timeline_names_the_date_in_the_profile() {
     let versions = "    - version: 1592.1.0\n      expirationDate: \"2027-01-01T00:00:00Z\"\n    \
@@ -583,7 +577,7 @@ fn a_timeline_names_the_date_in_the_profile() {
     assert_eq!(windows[1]["versions"][1]["outcome"], "forced");
 }
 
-/// The findings of `lint` about the next window, in the compact form. The Shoot exists as it is.
+/// The compact `lint` findings about the next window of an existing, unchanged Shoot.
 fn findings(profile: &str, shoot: &str) -> Vec<String> {
     let dir = Dir::with(&[("profile.yaml", profile), ("shoot.yaml", shoot)]);
     let ran = dir.run(&[
@@ -639,7 +633,7 @@ fn lint_reports_a_failing_window() {
     );
 }
 
-/// A refusal of the server, and a move between deprecated versions, need no finding.
+/// A rejected Shoot, or an update between deprecated versions, needs no maintenance finding.
 #[test]
 fn lint_skips_maintenance_of_rejected_shoots() {
     let expired = "    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n";
@@ -669,7 +663,7 @@ fn lint_skips_maintenance_of_rejected_shoots() {
     );
 }
 
-/// A profile without vocabulary, with one machine type and one image.
+/// A legacy profile with one machine type and one image.
 fn profile(strategy: &str, versions: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
@@ -713,7 +707,7 @@ fn image(dir: &Dir, args: &[&str]) -> Value {
     windows(dir, args)[0]["versions"][1].clone()
 }
 
-/// That every version has a target says nothing where none expires.
+/// Reporting that every version has an upgrade path would be meaningless if none expires.
 #[test]
 fn reports_profiles_without_dates() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata/examples/valid.yaml");

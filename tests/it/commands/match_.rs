@@ -1,4 +1,4 @@
-//! `cpcap match` from the outside: what it prints, for whom, and how it ends.
+//! End-to-end tests of the output and exit codes of `cpcap match`.
 
 use crate::common::{Dir, Ran, golden, root, run_at, run_in};
 use serde_json::Value;
@@ -43,7 +43,7 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
 }
 
-/// "How this is interpreted", below the guide's complete example.
+/// See "How this is interpreted" in Gardener's operator guide.
 #[test]
 fn the_complete_example_of_the_guide() {
     for (machine_type, flavor) in [
@@ -153,7 +153,7 @@ fn selection_where_the_operator_guide_differs() {
 }
 
 #[test]
-fn questions_about_only_machine_types_or_only_images() {
+fn queries_with_only_machine_types_or_only_images() {
     let rules = "testdata/match/rules.yaml";
     keeps("machine-types-alone", &["-m", "*", "-p", rules]);
     keeps("images-alone", &["-i", "*", "-p", rules]);
@@ -168,7 +168,7 @@ fn questions_about_only_machine_types_or_only_images() {
 }
 
 #[test]
-fn legacy_profiles_go_by_the_architecture() {
+fn legacy_profiles_match_by_architecture() {
     keeps(
         "legacy",
         &[
@@ -184,7 +184,7 @@ fn legacy_profiles_go_by_the_architecture() {
         "legacy-image",
         &["-i", "*", "-p", "testdata/match/legacy.yaml"],
     );
-    // A profile that just got its vocabulary: the values from legacy architectures are marked.
+    // In a newly converted profile, values derived from legacy architectures are marked.
     let text = keeps(
         "converted",
         &[
@@ -200,7 +200,7 @@ fn legacy_profiles_go_by_the_architecture() {
 }
 
 #[test]
-fn versions_fold_and_unfold() {
+fn versions_are_collapsed_unless_expanded() {
     let args = [
         "-m",
         "m5.large",
@@ -270,7 +270,7 @@ fn the_default_image() {
         &ask(&["-m", "m6g.large", "-i", "deprecated-only"]),
         "is rejected: the image has no compatible version",
     );
-    // A whole version is kept as it is.
+    // A full version needs no defaulting.
     assert!(
         !ask(&[
             "-m",
@@ -285,7 +285,7 @@ fn the_default_image() {
 }
 
 #[test]
-fn lines_for_scripts() {
+fn quiet_output_for_scripts() {
     let quiet = |args: &[&str]| {
         let ran = matched(&[args, &["--quiet"]].concat(), None);
         assert_eq!(ran.stderr, "");
@@ -353,7 +353,7 @@ fn lines_for_scripts() {
 }
 
 #[test]
-fn exit_codes_and_near_names() {
+fn exit_codes_and_name_suggestions() {
     let refused = |args: &[&str], wanted: &str| {
         let ran = matched(
             &[args, &["-p", "testdata/match/lifecycle.yaml"]].concat(),
@@ -381,7 +381,7 @@ fn exit_codes_and_near_names() {
         ],
         "unknown version `v1592.9.0`; did you mean `1592.9.0`?",
     );
-    // Another number is not a misspelling.
+    // A different version number is not a misspelling.
     refused(
         &[
             "-m",
@@ -429,7 +429,7 @@ fn exit_codes_and_near_names() {
 }
 
 #[test]
-fn which_profile() {
+fn profile_selection() {
     let ask = ["match", "-m", "general-medium", "-q"];
     let dir = Dir::with(&[("only.yaml", VALID), ("other.txt", "")]);
     assert_eq!(dir.run(&ask).stdout, "local 1.0.0\n");
@@ -489,7 +489,7 @@ fn which_profile() {
 }
 
 #[test]
-fn a_broken_profile_is_answered_from_what_was_read() {
+fn a_broken_profile_is_matched_on_its_readable_parts() {
     let broken = VALID.replace("  regions:\n", "  regions: [\n");
     let dir = Dir::with(&[("broken.yaml", &broken), ("hopeless.yaml", "a: b: c\n")]);
     let ran = dir.run(&["match", "-m", "general-medium", "-q", "-p", "broken.yaml"]);
@@ -514,7 +514,7 @@ fn a_broken_profile_is_answered_from_what_was_read() {
         "{}",
         ran.stderr
     );
-    // Core flavors written like the provider's: their capabilities are lost, and nothing is answered.
+    // Flavors written in `providerConfig` syntax lose their capabilities, so there is no result.
     dir.write(
         "wrapped.yaml",
         VALID.replace(
@@ -660,9 +660,8 @@ fn colour_follows_flags_and_environment() {
     assert_eq!(trimmed(&stripped), trimmed(&plain));
 }
 
-/// However many machine types and versions there are, and however wide the terminal is, lines fit.
 #[test]
-fn any_width() {
+fn output_fits_any_terminal_width() {
     for width in [40, 60, 80, 120, 200] {
         for profile in [
             "testdata/match/rules.yaml",
@@ -686,9 +685,8 @@ fn any_width() {
     }
 }
 
-/// A NamespacedCloudProfile answers as merged into its parent.
 #[test]
-fn a_child_is_asked_merged() {
+fn a_child_is_merged_with_its_parent() {
     let (child, parent) = (
         "testdata/uses/projects/child.yaml",
         "testdata/uses/profile.yaml",
@@ -766,7 +764,7 @@ fn a_child_is_asked_merged() {
 const AWS: &str = "testdata/regions/aws.yaml";
 
 #[test]
-fn artifacts_region_by_region() {
+fn provider_images_per_region() {
     let text = keeps(
         "regions",
         &["-m", "m7i.large", "-i", "gardenlinux", "-p", AWS],
@@ -839,7 +837,7 @@ fn artifacts_region_by_region() {
 }
 
 #[test]
-fn a_version_without_artifact_in_a_region_does_not_fit_there() {
+fn a_version_is_unavailable_in_regions_without_a_provider_image() {
     let ask = |version: &str, regions: &[&str]| {
         let mut args = vec![
             "-q",
@@ -869,7 +867,7 @@ fn a_version_without_artifact_in_a_region_does_not_fit_there() {
         0,
         "one of the regions is enough"
     );
-    // No region is given: it fits by its capabilities.
+    // Without a region, only capabilities determine compatibility.
     assert_eq!(
         ask("1.0.0", &[]).0,
         1,
@@ -877,7 +875,7 @@ fn a_version_without_artifact_in_a_region_does_not_fit_there() {
     );
     assert_eq!(ask("3.1.0", &[]).0, 0);
     assert_eq!(ask("3.1.0", &["eu-west-1"]).0, 1);
-    // The output for people says what a script learns from the exit code.
+    // The text output agrees with the exit code.
     let told = matched(
         &[
             "-m",
@@ -913,7 +911,7 @@ fn a_version_without_artifact_in_a_region_does_not_fit_there() {
     )
     .stdout;
     assert!(!told.contains("✗ unavailable in"), "{told}");
-    // A list and its JSON say the same of each version.
+    // Text and JSON output agree on each version.
     for region in ["eu-west-1", "us-east-1"] {
         let args = ["-m", "m7g.large", "-p", AWS, "-r", region];
         let listed = matched(&args, None).stdout;
@@ -964,7 +962,7 @@ fn a_version_without_artifact_in_a_region_does_not_fit_there() {
 }
 
 #[test]
-fn artifacts_as_json() {
+fn provider_images_in_json() {
     let ask = |args: &[&str]| {
         let ran = matched(
             &[
@@ -1039,9 +1037,8 @@ fn artifacts_as_json() {
     );
 }
 
-/// The artifacts of a NamespacedCloudProfile are those of its parent and its own.
 #[test]
-fn a_child_has_the_artifacts_of_both() {
+fn a_child_has_its_own_and_inherited_provider_images() {
     let ask = |version: &str, region: &str| {
         let args = [
             "-m",

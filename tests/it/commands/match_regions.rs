@@ -1,5 +1,5 @@
-//! `match --region`: what a profile without the region has there, and machine types that no zone of
-//! a region has.
+//! `match --region` with a region that a profile lacks, or a machine type that none of its zones
+//! offers.
 
 use serde_json::Value;
 
@@ -19,8 +19,8 @@ fn elsewhere() -> String {
         .replace("[{name: eu, ami: ami-2}]", "[{name: eu, ami: ami-2}, {name: us, ami: ami-4}]")
 }
 
-/// The answer to a question: the exit code, whether the JSON says that something fits, and the
-/// texts for people and for scripts.
+/// Runs a query. Returns the exit code, whether the JSON reports a match, and the normal and quiet
+/// output.
 fn ask(dir: &Dir, args: &[&str]) -> (u8, bool, String, String) {
     let run = |more: &[&str]| dir.run(&[&["match"], args, more].concat());
     let (human, quiet, json) = (run(&[]), run(&["-q"]), run(&["-f", "json"]));
@@ -49,7 +49,7 @@ fn ask(dir: &Dir, args: &[&str]) -> (u8, bool, String, String) {
 }
 
 #[test]
-fn a_profile_without_the_region_has_nothing_there() {
+fn a_profile_without_the_region_has_no_matches() {
     let dir = Dir::with(&[("aws.yaml", PROFILE), ("asia.yaml", &elsewhere())]);
     for provider in ["--provider-rules=aws", "--provider-rules=off"] {
         let both = &["-p", "aws.yaml", "-p", "asia.yaml", "-r", "us", provider];
@@ -81,7 +81,7 @@ fn a_profile_without_the_region_has_nothing_there() {
 }
 
 #[test]
-fn a_machine_type_that_no_zone_has_does_not_fit_there() {
+fn a_machine_type_that_no_zone_offers_does_not_match() {
     let dir = Dir::with(&[("asia.yaml", &elsewhere())]);
     for (machine, regions, code, says) in [
         (
@@ -137,9 +137,9 @@ fn a_machine_type_that_no_zone_has_does_not_fit_there() {
     assert_eq!(quiet, "m4.large\n");
 }
 
-/// Who names no file means the one profile that can be asked.
+/// Without a file argument, the only usable profile is selected.
 #[test]
-fn templates_and_nameless_profiles_are_no_second_profile() {
+fn templates_and_nameless_profiles_cause_no_ambiguity() {
     let nameless = PROFILE.replace("  name: aws\n", "  labels: {}\n");
     let quoted = PROFILE.replace("  name: aws\n", "  name: '{{ .Values.name }}'\n");
     let types = PROFILE.replace(
@@ -152,7 +152,7 @@ fn templates_and_nameless_profiles_are_no_second_profile() {
         let ran = dir.run(&["match", "-m", "m5.large", "-q"]);
         assert_eq!(ran.exit.code(), 0, "{other}: {}", ran.stderr);
         assert!(!ran.stdout.is_empty());
-        // A profile that the user names is asked, or the output says why not.
+        // An explicitly given profile is either queried or reported as unusable.
         let ran = dir.run(&["match", "-m", "m5.large", "-q", "-p", "."]);
         assert!(ran.stderr.contains("other.yaml") || ran.stdout.lines().count() > 3);
     }

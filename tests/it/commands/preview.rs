@@ -1,5 +1,5 @@
-//! The preview of worker capabilities: the tables and examples of GEP-54, and what Gardener does as
-//! long as it is off.
+//! The worker capabilities preview: the tables and examples from GEP-54, and the behaviour with the
+//! preview disabled.
 
 use crate::common::{Dir, Ran};
 use cpcap::capability::{Demand, Layout, Vocabulary, worker};
@@ -68,7 +68,7 @@ spec:
 const ON: &[&str] = &["--preview", "worker-capabilities"];
 
 fn profile(provider: &str, flavors: &str) -> String {
-    // A string that begins on a new line has no indentation there.
+    // A string continuation strips the first line's indentation, so indent all lines again.
     let flavors: String = flavors
         .lines()
         .map(|line| format!("      {}\n", line.trim_start()))
@@ -78,7 +78,7 @@ fn profile(provider: &str, flavors: &str) -> String {
         .replace("FLAVORS", &flavors)
 }
 
-/// A Shoot with more in `machine`, an update strategy and a `providerConfig`.
+/// A Shoot with additional `machine` fields, an update strategy and a `providerConfig`.
 fn shoot(provider: &str, machine: &str, strategy: &str, config: &str) -> String {
     let text = SHOOT
         .replace("PROVIDER", provider)
@@ -90,7 +90,7 @@ fn run(files: &[(&str, &str)], args: &[&str]) -> Ran {
     Dir::with(files).run(args)
 }
 
-/// Type and field of what is refused, as `lint` says it.
+/// The errors that `lint` reports, with their fields.
 fn refused(files: &[(&str, &str)], preview: bool) -> Vec<String> {
     let args = [
         "lint",
@@ -121,7 +121,7 @@ fn refused(files: &[(&str, &str)], preview: bool) -> Vec<String> {
         .collect()
 }
 
-/// The flavor that `match` takes in the preview, where it takes one.
+/// The flavor that `match` selects with the preview enabled, if any.
 fn matched(flavors: &str, machine_type: &str, pool: &[&str]) -> Option<u64> {
     let args = [
         "match",
@@ -153,7 +153,7 @@ fn find<'j>(json: &'j Value, name: &str) -> Option<&'j Value> {
     }
 }
 
-/// The flavor that the pool of a Shoot gets, and why the Shoot is refused, if it is.
+/// The flavor selected for the Shoot's pool, and any reasons for rejecting the Shoot.
 fn resolved(provider: &str, flavors: &str, shoot: &str) -> (Option<u64>, Vec<String>) {
     let args = [
         "resolve",
@@ -229,7 +229,7 @@ fn reserved_capability_names_and_their_values() {
             "{written}: {found:?}"
         );
     }
-    // A vocabulary may not define them.
+    // `machineCapabilities` must not define them.
     for name in [
         "gardener-bootType",
         "gardener-updateType",
@@ -287,7 +287,7 @@ fn worker_properties_to_capabilities() {
             [("gardener-gpuSupport", support)]
         );
     }
-    // The same from the fields of a Shoot: which flavor a pool gets.
+    // The same mapping applies to Shoot fields.
     for (machine, strategy, flavor) in [
         ("", "", 3), // gpuSupport: without a wish nvidia ranks before none
         (", secureBoot: false", "", 3),
@@ -322,7 +322,7 @@ fn the_three_way_intersection() {
         "no secure flavor has the machine type's GPU"
     );
     assert_eq!(matched(FLAVORS, "gpu", &["--in-place"]), None);
-    // The pool is refused on the server then.
+    // The API server rejects such a pool.
     let secure = shoot("example", ", secureBoot: true, gpu: {type: intel}", "", "");
     assert_eq!(
         resolved("example", FLAVORS, &secure).1,
@@ -355,7 +355,7 @@ fn map<'t>(of: &[(&'t str, &[&'t str])]) -> Capabilities<'t> {
 /// "An image is compatible if the intersection is non-empty across all three sets": pairs do not
 /// decide.
 #[test]
-fn three_that_fit_pairwise_do_not_fit_together() {
+fn pairwise_compatibility_is_not_sufficient() {
     let definition = CapabilityDefinition {
         at: Span::default(),
         name: spanned("a"),
@@ -372,8 +372,7 @@ fn three_that_fit_pairwise_do_not_fit_together() {
     }
     assert_eq!(layout.clashes(&[&flavor, &machine, &worker]), [0]);
     assert!(!layout.compatible(&flavor, &machine.common(&worker)));
-    // And so with a machine type that has only some GPUs, where the pool would do with a flavor and
-    // the machine type with another.
+    // Likewise if the pool and the machine type each match a different GPU.
     let flavors = "      - {architecture: [amd64], gardener-gpuSupport: [nvidia, amd]}\n";
     assert_eq!(matched(flavors, "gpu", &[]), Some(0));
     assert_eq!(matched(flavors, "plain", &["--gpu", "amd"]), Some(0));
@@ -382,7 +381,7 @@ fn three_that_fit_pairwise_do_not_fit_together() {
 
 /// "If an image does not declare a capability, it is assumed to not support that feature."
 #[test]
-fn a_flavor_that_says_nothing_has_the_defaults_only() {
+fn undeclared_worker_capabilities_have_only_default_values() {
     let bare = "      - {architecture: [amd64]}\n";
     assert_eq!(matched(bare, "plain", &[]), Some(0));
     assert_eq!(matched(bare, "plain", &["--gpu", "other"]), Some(0));
@@ -398,7 +397,7 @@ fn a_flavor_that_says_nothing_has_the_defaults_only() {
         None,
         "the flavor has no GPU support, and the machine type nothing else"
     );
-    // Neither has a version without flavors, which fits every machine type.
+    // The same applies to a version without flavors, which is compatible with every machine type.
     let none = profile("example", "").replace("      capabilityFlavors:\n", "");
     for (pool, exit) in [(&[][..], 0), (&["--secure-boot"], 1)] {
         let ran = run(
@@ -414,10 +413,10 @@ fn a_flavor_that_says_nothing_has_the_defaults_only() {
     }
 }
 
-/// Worker capabilities rank after the vocabulary, in their order; the pool's own value is in every
-/// flavor that is left.
+/// Worker capabilities rank in order after `machineCapabilities`. Every remaining flavor has the
+/// value that the pool requests.
 #[test]
-fn worker_capabilities_rank_after_the_vocabulary() {
+fn worker_capabilities_rank_after_machine_capabilities() {
     let both = "\
       - {architecture: [amd64], storage: [SCSI], gardener-bootType: [secure, standard]}
       - {architecture: [amd64], storage: [NVMe]}
@@ -446,7 +445,7 @@ fn worker_capabilities_rank_after_the_vocabulary() {
     );
 }
 
-/// "Provider-Specific Worker Properties": trusted launch of openstack.
+/// "Provider-Specific Worker Properties": OpenStack trusted launch.
 #[test]
 fn provider_specific_worker_properties() {
     let flavors = "\
@@ -472,16 +471,17 @@ fn provider_specific_worker_properties() {
             (Some(0), vec![])
         );
     }
-    // Nothing else knows it.
+    // Other providers ignore it.
     assert_eq!(
         resolved("example", bare, &shoot("example", "", "", &config(true))),
         (Some(0), vec![])
     );
 }
 
-/// Off by default: the fields are unknown, the names are free, and a pool has no demand.
+/// By default, the fields are unknown, the names are not predefined, and pools have no
+/// requirements.
 #[test]
-fn without_the_flag_there_is_no_preview() {
+fn the_preview_is_disabled_by_default() {
     let written = shoot("example", ", secureBoot: true, gpu: {type: nvidia}", "", "");
     let files = [
         (
@@ -512,7 +512,7 @@ fn without_the_flag_there_is_no_preview() {
         "{}",
         ran.stdout
     );
-    // With it, the fields have types.
+    // With the preview enabled, the fields are type-checked.
     let wrong = shoot(
         "example",
         ", secureBoot: 'yes', gpu: {kind: nvidia}",
@@ -548,9 +548,8 @@ fn flags_for_worker_pools_need_the_preview() {
     }
 }
 
-/// Flavors that differ only for worker pools are not a mistake.
 #[test]
-fn flavors_for_different_pools_are_sound() {
+fn flavors_may_differ_only_in_worker_capabilities() {
     let args = [
         "lint",
         "--format",
@@ -581,7 +580,7 @@ fn flavors_for_different_pools_are_sound() {
 }
 
 #[test]
-fn every_demand_has_a_number_of_its_own() {
+fn each_combination_of_requirements_has_a_unique_number() {
     let mut seen = std::collections::BTreeSet::new();
     for (secure_boot, in_place, trusted_launch) in
         (0..8).map(|n| (n & 1 != 0, n & 2 != 0, n & 4 != 0))

@@ -1,4 +1,4 @@
-//! `-q` leaves out what explains the answer: it never changes the exit code, and never prints more.
+//! `-q` omits explanations. It never changes the exit code or adds output.
 
 use std::collections::BTreeSet;
 
@@ -6,8 +6,8 @@ use crate::common::{Dir, root, run_in};
 use crate::output::widths::COMMANDS;
 use clap::CommandFactory as _;
 
-/// Command lines beside those whose widths are tested: machine formats, failures, and commands that
-/// print nothing but their answer.
+/// Command lines in addition to those of the width tests: machine-readable formats, failures, and
+/// commands without explanatory output.
 pub const MORE: &[&str] = &[
     "lint testdata/examples/valid.yaml",
     "lint testdata/examples --format json --verbose",
@@ -53,7 +53,7 @@ pub const MORE: &[&str] = &[
 
 #[test]
 #[ignore = "slow sweep"]
-fn quiet_prints_no_more_and_ends_alike() {
+fn quiet_keeps_the_exit_code_and_never_prints_more() {
     let commands: Vec<&str> = COMMANDS.iter().map(|(_, args)| *args).collect();
     let mut shorter = BTreeSet::new();
     for line in commands.iter().chain(MORE) {
@@ -73,7 +73,7 @@ fn quiet_prints_no_more_and_ends_alike() {
                 shorter.insert(args[0]);
             }
         }
-        // An answer in JSON is for programs, whatever people want to read.
+        // `-q` does not affect JSON output.
         if line.contains(" json") {
             let quiet = run_in(&root(), &[&args[..], &["-q"]].concat(), "", &[]);
             assert_eq!(quiet.stdout, usual.stdout, "{line}");
@@ -110,7 +110,7 @@ fn quiet_prints_no_more_and_ends_alike() {
     assert_eq!(quiet.exit, usual.exit);
     assert!(usual.stdout.contains(&quiet.stdout) && usual.stdout != quiet.stdout);
     shorter.insert("check");
-    // What has remarks leaves some out; the rest is nothing but an answer.
+    // Every command with explanatory output must omit some of it.
     for command in cpcap::cli::Cli::command().get_subcommands() {
         let name = command.get_name();
         let silent = ["schema", "completions", "man"].contains(&name);
@@ -118,9 +118,8 @@ fn quiet_prints_no_more_and_ends_alike() {
     }
 }
 
-/// The last of two flags that contradict each other counts.
 #[test]
-fn the_last_of_quiet_and_verbose_counts() {
+fn the_last_of_quiet_and_verbose_wins() {
     let run = |flags: &[&str]| {
         let args = [&["lint", "testdata/small"], flags].concat();
         run_in(&root(), &args, "", &[]).stderr
@@ -130,11 +129,10 @@ fn the_last_of_quiet_and_verbose_counts() {
     assert_ne!(run(&["-q"]), run(&["-v"]));
 }
 
-/// A quiet answer is a part of the usual one.
 #[test]
-fn quiet_leaves_out_and_adds_nothing() {
+fn quiet_output_is_a_subset_of_normal_output() {
     for (name, line) in COMMANDS {
-        // Names for scripts, and the one sentence of a page, are forms of their own.
+        // These commands have a separate quiet format: bare names or a one-sentence summary.
         if line.starts_with("match ") || ["rules", "explain"].contains(name) {
             continue;
         }

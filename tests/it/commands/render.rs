@@ -1,4 +1,4 @@
-//! `cpcap render` and `cpcap verbs`: golden outputs, and what holds for every object.
+//! `cpcap render` and `cpcap verbs`: golden files and invariants.
 
 use crate::common::{Dir, Ran, golden, root, run_in};
 use cpcap::yaml;
@@ -13,7 +13,7 @@ fn here(args: &[&str]) -> Ran {
     run_in(&root().join("testdata/render"), args, "", &[])
 }
 
-/// Runs at `testdata/render` and compares everything with the golden file of that name.
+/// Runs in `testdata/render` and compares the output with the named golden file.
 #[track_caller]
 fn keeps(name: &str, args: &[&str]) -> String {
     let ran = here(args);
@@ -30,7 +30,7 @@ fn keeps(name: &str, args: &[&str]) -> String {
     ran.stdout
 }
 
-/// The documents of a text as our own reader takes them.
+/// Parses YAML documents with cpcap's parser.
 #[track_caller]
 fn documents(text: &str) -> Vec<Value> {
     let read = yaml::read(text);
@@ -94,10 +94,10 @@ fn golden_outputs() {
     assert!(!text.contains("[0]"), "by name, never by position");
 }
 
-/// The parent's `providerConfig` is taken over as it is; one of its own, which only an unknown
-/// extension could merge, leaves none.
+/// The parent's `providerConfig` is inherited unchanged. If the child has its own, the merge result
+/// is unknown and is omitted.
 #[test]
-fn a_provider_part_of_an_unknown_provider() {
+fn provider_config_of_an_unknown_provider() {
     let part = "  providerConfig: \
         {apiVersion: example.provider.extensions.gardener.cloud/v1alpha1, kind: CloudProfileConfig}\n";
     let child = CHILD.replacen("  kubernetes:\n", &format!("{part}  kubernetes:\n"), 1);
@@ -142,8 +142,7 @@ fn a_provider_part_of_an_unknown_provider() {
     );
 }
 
-/// The example of the design document, with its faults: a date that is none, versions that are
-/// numbers.
+/// The example from GEP-25, including its invalid date and numeric versions.
 #[test]
 fn the_example_of_gep_25() {
     let text = keeps(
@@ -202,8 +201,8 @@ fn the_example_of_gep_25() {
     ));
 }
 
-/// Whatever is rendered: YAML says what JSON says, comments change nothing, it is what the server
-/// recorded, and rendering what was rendered changes nothing.
+/// YAML and JSON output agree with each other and with the recording, provenance comments change no
+/// values, and rendering is idempotent.
 #[test]
 #[ignore = "slow sweep"]
 fn recorded_cases() {
@@ -271,7 +270,7 @@ fn recorded_cases() {
             );
             compared += 1;
         }
-        // The changes of an object appear for every object, and never by position.
+        // `--diff` works for every object, and never identifies entries by index.
         let diff = run(&["--diff"]);
         assert_eq!(
             (diff.exit, diff.stdout.contains("[0]")),
@@ -312,9 +311,9 @@ fn sorted(mut spec: Value) -> Value {
     spec
 }
 
-/// Texts that one YAML reader or another takes for something else.
+/// Strings that some YAML parsers resolve to other types.
 #[test]
-fn awkward_texts_survive() {
+fn ambiguous_strings_round_trip() {
     let awkward = [
         "yes",
         "no",
@@ -447,8 +446,7 @@ fn awkward_texts_survive() {
     );
 }
 
-/// An object that adds nothing changes nothing, but that architectures and what every object gets
-/// by default are filled in.
+/// An empty child changes nothing, except that architectures and other fields are defaulted.
 #[test]
 fn an_empty_object_changes_nothing() {
     let empty = MINE.split("  machineImages:").next().unwrap();
@@ -476,7 +474,7 @@ fn an_empty_object_changes_nothing() {
         .unwrap();
     assert!(version.remove("architectures").is_some() && version.remove("cri").is_some());
     assert_eq!(rendered["spec"], written["spec"]);
-    // Once filled in, nothing is.
+    // Defaulting is idempotent.
     dir.write(
         "filled.yaml",
         ran.stdout
@@ -576,7 +574,7 @@ fn exit_codes() {
     let ran = dir.run(&["render", "--with", "broken-parent.yaml", "child.yaml"]);
     assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""));
     assert!(ran.stderr.contains("broken-parent.yaml:"), "{}", ran.stderr);
-    // Surroundings in which nothing is sought may be broken.
+    // A broken context file is harmless if nothing is needed from it.
     assert_eq!(run(&["--with", "broken.yaml", "child.yaml"]).exit.code(), 0);
     // In one file, and from standard input.
     assert_eq!(
@@ -587,7 +585,7 @@ fn exit_codes() {
     );
 }
 
-/// The server first drops the versions that a create drops.
+/// On create, the API server drops inactive versions before merging.
 #[test]
 fn render_uses_the_prepared_object() {
     let expired = MINE.replace("2027-12-31", "2026-01-31");
@@ -724,7 +722,7 @@ fn rbac() {
 }
 
 #[test]
-fn looks_and_remarks() {
+fn colours_and_notes() {
     let dir = Dir::with(&[
         ("a/parent.yaml", VALID),
         ("b/parent.yaml", VALID),
@@ -774,9 +772,9 @@ fn looks_and_remarks() {
     );
 }
 
-/// Whatever breaks off, nothing panics, and what is printed can be read.
+/// Truncated input never causes a panic or unparsable output.
 #[test]
-fn truncated_texts() {
+fn truncated_input() {
     let dir = Dir::with(&[("parent.yaml", PARENT)]);
     for end in (0..CHILD.len())
         .step_by(29)
@@ -819,8 +817,8 @@ fn truncated_texts() {
     }
 }
 
-/// A parent of some type with a `providerConfig`, and a child that adds an image and brings a part of
-/// its own.
+/// A parent of the given provider type, and a child that adds an image. Each has a
+/// `providerConfig`.
 fn family(of_type: &str, of_parent: &str, of_child: &str) -> Dir {
     let parent = format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
@@ -840,7 +838,7 @@ fn family(of_type: &str, of_parent: &str, of_child: &str) -> Dir {
 }
 
 #[test]
-fn a_refusal_of_a_webhook_is_a_refusal() {
+fn webhook_rejections_are_reported() {
     let header =
         "apiVersion: local.provider.extensions.gardener.cloud/v1alpha1, kind: CloudProfileConfig";
     let part = |image: &str| {
@@ -859,7 +857,7 @@ fn a_refusal_of_a_webhook_is_a_refusal() {
 }
 
 #[test]
-fn without_a_webhook_the_part_of_the_parent_stays() {
+fn the_parent_provider_config_is_kept_without_a_webhook() {
     let header =
         "apiVersion: metal.provider.extensions.gardener.cloud/v1alpha1, kind: CloudProfileConfig";
     let dir = family(

@@ -52,7 +52,7 @@ fn state(dir: &Dir, site: &str, name: &str) -> String {
 }
 
 #[test]
-fn nothing_that_hides_findings_changes_a_state() {
+fn hiding_findings_does_not_change_the_status() {
     let dir = Dir::new();
     dir.write("in/bad.yaml", refused("bad"));
     let silenced = format!("# cpcap: ignore-file[all] known\n{}", refused("silenced"));
@@ -94,7 +94,7 @@ fn nothing_that_hides_findings_changes_a_state() {
 }
 
 #[test]
-fn what_was_not_judged_whole_is_not_known() {
+fn incomplete_validation_gives_an_unknown_status() {
     let dir = Dir::new();
     let child = |name: &str, parent: &str| {
         format!(
@@ -176,7 +176,7 @@ fn list(objects: &[String]) -> String {
 }
 
 #[test]
-fn findings_belong_to_the_right_one_of_a_list() {
+fn findings_belong_to_the_correct_list_item() {
     let dir = Dir::new();
     dir.write("list.yaml", list(&[refused("same"), named("other")]));
     dir.run(&["report", "list.yaml", "-o", "site"]);
@@ -201,7 +201,7 @@ fn findings_belong_to_the_right_one_of_a_list() {
 }
 
 #[test]
-fn calendars_have_the_users_of_each_entry_of_a_list() {
+fn calendars_show_usage_for_each_list_item() {
     let dir = Dir::new();
     dir.write("list.yaml", list(&[named("one"), named("two")]));
     let version = Regex::new(r#"kubernetes:\s+versions:\s+- version: "?([0-9.]+)"#)
@@ -252,7 +252,7 @@ fn a_profile_without_versions_keeps_its_other_tables() {
 }
 
 #[test]
-fn what_a_run_left_in_the_middle_goes() {
+fn leftovers_of_an_interrupted_run_are_removed() {
     let dir = Dir::new();
     dir.write("in/a.yaml", named("a"));
     let halves = |number: u32| {
@@ -292,7 +292,7 @@ fn what_a_run_left_in_the_middle_goes() {
 }
 
 #[test]
-fn ascii_is_refused_for_pages() {
+fn ascii_is_rejected_for_html() {
     let dir = Dir::new();
     dir.write("a.yaml", valid());
     let ran = dir.run(&["table", "a.yaml", "--format", "html", "--ascii"]);
@@ -306,7 +306,7 @@ fn ascii_is_refused_for_pages() {
 
 /// Dates outside the drawn range produce no shapes.
 #[test]
-fn calendars_draw_nothing_beyond_their_time() {
+fn calendars_draw_nothing_outside_their_range() {
     let dir = Dir::new();
     let old = Regex::new(r"(?m)^    - version: \S+$").unwrap();
     let text = old
@@ -331,7 +331,7 @@ fn calendars_draw_nothing_beyond_their_time() {
 
 /// An unknown verdict keeps its symbol even if it fails the run.
 #[test]
-fn a_verdict_that_is_not_known_has_the_sign_of_that() {
+fn an_unknown_verdict_keeps_its_symbol() {
     let dir = Dir::new();
     let child = |spec: &str| {
         format!(

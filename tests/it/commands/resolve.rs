@@ -1,5 +1,4 @@
-//! `cpcap resolve`: golden files, the schema of its JSON, exit codes, and Shoots written out with
-//! everything filled in.
+//! `cpcap resolve`: golden files, JSON schema, exit codes and writing defaulted Shoots.
 
 use crate::common::{Dir, Ran, formats_but, golden, root, run_in};
 use serde_json::Value;
@@ -61,7 +60,7 @@ fn json_keeps_its_contract() {
     );
 }
 
-/// The written-out Shoot needs nothing more, and means the same to maintenance and admission.
+/// The written Shoot needs no further defaulting, and is equivalent for maintenance and admission.
 #[test]
 fn written_out_values_are_complete() {
     let written = resolve(&["testdata/resolve", "--write"]).stdout;
@@ -100,7 +99,7 @@ fn written_out_values_are_complete() {
 }
 
 #[test]
-fn migration_names_anchors_that_it_cannot_write_out() {
+fn write_reports_values_that_it_cannot_edit() {
     let shoot = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
         {name: a, namespace: garden-x}\nspec:\n  cloudProfile: {name: example}\n  region: \
         europe\n  kubernetes: {version: 1.34.2}\n  \
@@ -166,7 +165,7 @@ fn pools_get_the_artifact_of_their_region() {
 }
 
 #[test]
-fn exit_codes_say_whether_the_server_admits() {
+fn exit_codes_reflect_admission() {
     let shoots = std::fs::read_to_string(root().join("testdata/resolve/shoots.yaml")).unwrap();
     let (short, whole) = shoots.split_once("---\n").unwrap();
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
@@ -187,7 +186,7 @@ fn exit_codes_say_whether_the_server_admits() {
     );
 }
 
-/// A Shoot that the webhook of a provider refuses is not admitted, as in `lint`.
+/// As in `lint`, a Shoot that a provider webhook rejects is not admitted.
 #[test]
 fn a_pool_without_an_artifact_is_not_admitted_on_aws() {
     let page = std::fs::read_to_string(root().join("docs/rules/shoot/no-artifact.md")).unwrap();
@@ -223,9 +222,9 @@ fn a_pool_without_an_artifact_is_not_admitted_on_aws() {
     assert!(bad.stdout.contains("shoot/no-artifact"), "{}", bad.stdout);
 }
 
-/// Names of artifacts are there to be copied.
+/// Image references must remain copyable.
 #[test]
-fn names_of_artifacts_are_never_broken() {
+fn image_references_are_never_wrapped() {
     let page = std::fs::read_to_string(root().join("docs/rules/shoot/no-artifact.md")).unwrap();
     let blocks: Vec<&str> = page
         .split("```yaml")
@@ -250,7 +249,7 @@ fn names_of_artifacts_are_never_broken() {
 }
 
 #[test]
-fn a_profile_that_cannot_be_used_is_complained_of_once() {
+fn an_unusable_profile_is_reported_once() {
     let shoot = |name: &str, kind: &str, profile: &str| {
         format!(
             "---\napiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, \
@@ -288,7 +287,7 @@ fn a_profile_that_cannot_be_used_is_complained_of_once() {
     }
 }
 
-/// Neither headings nor short words are broken, in whatever room; names of artifacts only after
+/// At any width, headings and short words stay intact, and image references wrap only after
 /// slashes.
 #[test]
 fn short_words_are_never_broken() {
@@ -336,9 +335,9 @@ fn short_words_are_never_broken() {
     }
 }
 
-/// A fault that ends judging before the worker pools leaves those unknown, in every form.
+/// If validation stops before the worker pools, every format reports them as unknown.
 #[test]
-fn a_pool_that_was_not_judged_is_not_admitted() {
+fn an_unchecked_pool_is_not_admitted() {
     let shoot = |change: &dyn Fn(&str) -> String| {
         change(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
@@ -454,9 +453,9 @@ fn a_pool_that_was_not_judged_is_not_admitted() {
     }
 }
 
-/// A comment silences what `lint` says; the server admits nothing for that.
+/// Suppression comments affect `lint`, but not the API server.
 #[test]
-fn a_silenced_refusal_still_counts_against_admission() {
+fn a_suppressed_error_still_prevents_admission() {
     let text = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
         {name: a, namespace: garden-x}\nspec:\n  cloudProfile: {name: example}\n  region: \
         europe\n  kubernetes: {version: 1.34.2}\n  \
@@ -474,9 +473,9 @@ fn a_silenced_refusal_still_counts_against_admission() {
     assert_ne!(ran.exit.code(), 0);
 }
 
-/// All forms say the same of a pool, and `csv` says of the Shoot what concerns the Shoot.
+/// CSV reports Shoot-level errors in separate columns.
 #[test]
-fn forms_agree_on_the_pools_of_a_refused_shoot() {
+fn formats_agree_on_the_pools_of_a_rejected_shoot() {
     let text = "apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata: {name: p}
@@ -532,13 +531,12 @@ spec:
         row.unwrap().split_whitespace().last().unwrap().to_owned()
     };
     assert_eq!([admitted("w1"), admitted("w2")], ["yes", "no"]);
-    // Only what was filled in has a mark.
+    // Only defaulted values are marked.
     assert!(!table.contains('*'), "{table}");
 }
 
-/// An unreadable part of a profile leaves unknown only what depends on it.
 #[test]
-fn what_an_unreadable_part_of_a_profile_does_not_decide_is_answered() {
+fn an_unreadable_profile_field_affects_only_dependent_results() {
     let text = "apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata: {name: p}
@@ -587,7 +585,7 @@ spec:
     assert_eq!(shoot["kubernetes"]["value"], "1.34");
     let (_, _, shoot) = run(&text.replace("2028-01-01", "\"2028-01-01T00:00:00Z\""));
     assert_eq!(shoot["kubernetes"]["value"], "1.34.2");
-    // Nothing is filled in from images that could not be read.
+    // Unreadable images provide no defaults.
     let images = text.replace(", expirationDate: 2028-01-01", "").replace(
         "versions: [{version: 1.0.0}]",
         "versions: [{version: 1.0.0}, 7]",

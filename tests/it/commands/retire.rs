@@ -1,4 +1,4 @@
-//! `cpcap retire`: the way out of an entry is what `maintain` and `lint --old` say of it.
+//! `cpcap retire`: the deprecation plan agrees with `maintain` and `lint --old`.
 
 use std::fs;
 
@@ -130,8 +130,8 @@ fn names(list: &Value) -> Vec<&str> {
         .collect()
 }
 
-/// What the plan says of each date is what `maintain` says of the edited profile, and the server
-/// takes the edit.
+/// The forecast for each date matches `maintain` on the edited profile, and the API server accepts
+/// the edit.
 #[test]
 fn plan_matches_maintain_and_lint() {
     let entries: [&[&str]; 7] = [
@@ -170,7 +170,7 @@ fn plan_matches_maintain_and_lint() {
                 "json",
             ]);
             assert_eq!(json(&update)["summary"]["errors"], 0, "{}", update.stdout);
-            // Nothing is left to announce, on no later day.
+            // Later runs do not deprecate the version again.
             let entry: Vec<&str> = entry
                 .iter()
                 .copied()
@@ -250,10 +250,10 @@ fn lists_shoots_and_steps() {
     assert_eq!(names(&report["namespacedCloudProfiles"]), ["child"]);
     assert_eq!(names(&report["shoots"]), ["three", "four"]);
     assert_eq!(report["steps"].as_array().unwrap().len(), 4, "{report}");
-    // A partial version counts as what the server stores.
+    // A version prefix resolves to the version that the API server stores.
     let report = json(&retire(&dir, &["kubernetes", "1.33.2", "-f", "json"]));
     assert_eq!(names(&report["shoots"]), ["six"]);
-    // A date that leaves more time stays, unless somebody asks.
+    // A later expiration date is kept unless explicitly overridden.
     let report = json(&retire(&dir, &["kubernetes", "1.32.5", "-f", "json"]));
     assert_eq!(
         (&report["state"], &report["edit"]),
@@ -272,7 +272,7 @@ fn lists_shoots_and_steps() {
     let report = json(&retire(&dir, &["machine-type", "m", "-f", "json"]));
     assert_eq!(names(&report["shoots"]).len(), 6);
     assert_eq!(report["edit"]["accepted"], true);
-    // Without Shoots nobody knows.
+    // Without Shoots, usage is unknown.
     let alone = dir.run(&[
         "retire",
         "machine-type",
@@ -285,7 +285,7 @@ fn lists_shoots_and_steps() {
     assert_eq!(json(&alone)["state"], "inUse");
 }
 
-/// What nobody can know is not called free.
+/// An entry with unknown usage is never reported as removable.
 #[test]
 fn removal_requires_complete_usage_information() {
     let own = "{kind: CloudProfile, name: local}";
@@ -312,7 +312,7 @@ fn removal_requires_complete_usage_information() {
         state(&shoot("one", own, "1.34.0", "1.0.1", false))["state"],
         "removable"
     );
-    // The server makes 1.33.3 of it today, and made something else of it earlier.
+    // The prefix resolves to 1.33.3 today, but may have resolved to an older version before.
     let partial = state(&shoot("one", own, "1.33", "1.0.1", false));
     assert_eq!(
         (&partial["state"], &partial["mayBeUsed"]),
@@ -348,7 +348,7 @@ fn removal_requires_complete_usage_information() {
     let dangling = state(&format!("{other}---\n{child}"));
     assert_eq!(dangling["state"], "wait", "{dangling}");
     assert_eq!(names(&dangling["dangling"]), ["two"]);
-    // People read the same, and where what may use it could not be read.
+    // The text output agrees, and gives the locations of unreadable objects that may use the entry.
     let marked = shoot("five", own, "{{ .v }}", "1.0.1", false);
     let begun = shoot("six", own, "1.33", "1.0.1", false);
     let broken = format!("{header}spec: [\n");
@@ -376,7 +376,8 @@ fn removal_requires_complete_usage_information() {
     assert!(!said.contains("may be in use"), "{said}");
 }
 
-/// What a Shoot has is what the profile made of it before the edit, and a date of a child counts.
+/// A Shoot's version is defaulted against the profile before the edit. A child's expiration date
+/// also applies.
 #[test]
 fn forecast_starts_from_the_stored_version() {
     let own = "{kind: CloudProfile, name: local}";
@@ -421,8 +422,8 @@ fn forecast_starts_from_the_stored_version() {
     );
 }
 
-/// The edits of the whole way, each accepted on top of the one before: the date, then the
-/// NamespacedCloudProfiles, then the profile with its `providerConfig`.
+/// Each edit is a valid update of the previous state: set the date, edit the
+/// NamespacedCloudProfiles, then edit the profile and its `providerConfig`.
 #[test]
 fn each_step_can_be_written() {
     let child = CHILD.replace(
@@ -502,7 +503,7 @@ fn each_step_can_be_written() {
         ]
     );
     make(NOW, "profile.yaml");
-    // Somebody is left.
+    // One Shoot still uses the version.
     let late = "2027-10-01";
     let left = json(&step(late, &["-f", "json"]));
     assert_eq!(
@@ -540,7 +541,7 @@ fn each_step_can_be_written() {
     assert_eq!(i32::from(step(late, &[]).exit.code()), 2);
 }
 
-/// An entry that nobody uses can go, unless the server keeps it.
+/// An unused entry is removable unless the API server would reject the removal.
 #[test]
 fn a_removal_is_checked() {
     let own = "{kind: CloudProfile, name: local}";
@@ -591,7 +592,7 @@ fn a_removal_is_checked() {
 }
 
 #[test]
-fn a_text_that_cannot_be_edited_has_a_plan() {
+fn an_uneditable_file_still_gets_a_plan() {
     let dir = landscape();
     let anchored = PROFILE
         .replace(
@@ -612,7 +613,7 @@ fn a_text_that_cannot_be_edited_has_a_plan() {
 }
 
 #[test]
-fn edits_keep_the_text() {
+fn edits_preserve_formatting() {
     let dir = landscape();
     let ran = retire(&dir, &["image", "linux", "1.0.1", "--diff"]);
     let changed: Vec<&str> = ran
@@ -736,7 +737,7 @@ fn reports_invalid_requests() {
         "{}",
         none.stderr
     );
-    // What the server refuses is not written.
+    // A change that the API server would reject is not written.
     for flag in ["--write", "--diff"] {
         let newest = retire(&dir, &["kubernetes", "1.33.2", flag]);
         assert_eq!(i32::from(newest.exit.code()), 1, "{}", newest.stderr);
@@ -751,7 +752,6 @@ fn reports_invalid_requests() {
     assert_eq!(text_of(&dir, "profile.yaml"), PROFILE);
 }
 
-/// An error that was there before refuses the edit as well.
 #[test]
 fn existing_errors_get_the_edit_rejected() {
     let said = "so the API server would reject this edit; run `cpcap lint` to see it.";
@@ -801,7 +801,7 @@ fn step<'r>(report: &'r Value, code: &str) -> &'r Value {
     steps.find(|step| step["code"] == code).unwrap()
 }
 
-/// After the date, the step says of each Shoot what the table says of it.
+/// After the expiration date, the step and the table agree on each Shoot.
 #[test]
 fn upgrade_step_matches_the_table() {
     let late = "2027-03-05";
@@ -836,7 +836,8 @@ fn upgrade_step_matches_the_table() {
     );
 }
 
-/// A NamespacedCloudProfile offers a version until its own date, whoever uses it now.
+/// A NamespacedCloudProfile offers a version until its own expiration date, even if no Shoot uses
+/// it.
 #[test]
 fn waits_for_extended_expiration_dates() {
     let dir = landscape();
@@ -862,7 +863,7 @@ fn waits_for_extended_expiration_dates() {
     assert_eq!(report["childrenRemoval"]["accepted"], true, "{report}");
 }
 
-/// The plan says why nothing is announced.
+/// The plan explains why no notice period is needed.
 #[test]
 fn unused_entries_are_removable_immediately() {
     let own = "{kind: CloudProfile, name: local}";
@@ -916,7 +917,8 @@ fn markdown_has_no_escaped_numbers() {
     );
 }
 
-/// An entry of a NamespacedCloudProfile alone is told as one, and so are the entries there are.
+/// The error identifies entries that only a NamespacedCloudProfile defines, and lists the available
+/// ones.
 #[test]
 fn reports_unknown_entries() {
     let dir = landscape();
@@ -990,7 +992,7 @@ fn many_children_of_a_file_change_at_once() {
     );
 }
 
-/// A comment below an entry goes with it, and is told.
+/// The removed comment is reported.
 #[test]
 fn removes_comments_nested_below_an_entry() {
     let below = "    - {version: 1.32.5, expirationDate";
@@ -1033,7 +1035,7 @@ fn plan(dir: &Dir, entry: &[&str], files: &[&str]) -> Ran {
 
 const ALL: [&str; 4] = ["-p", "profile.yaml", "--with", "shoots.yaml"];
 
-/// Others may need a version that nobody uses: `diff` says so of the same edit.
+/// An unused version may still be needed as an upgrade target. `diff` agrees.
 #[test]
 fn keeps_a_required_upgrade_target() {
     let dir = maintained();
@@ -1079,7 +1081,8 @@ fn keeps_a_required_upgrade_target() {
     assert!(kinds(&diff).contains(&"\"stuck\"".to_owned()), "{diff}");
 }
 
-/// What maintenance cannot do is not promised, whether or not a Shoot is known.
+/// The plan never promises an update that maintenance cannot perform, with or without Shoots in the
+/// input.
 #[test]
 fn reports_shoots_without_an_upgrade_path() {
     let dir = maintained();
@@ -1108,7 +1111,7 @@ fn reports_shoots_without_an_upgrade_path() {
     }
 }
 
-/// A plan offers `--write` only where that writes, and both end alike.
+/// The plan suggests `--write` only if it would edit a file, and both have the same exit code.
 #[test]
 fn plan_matches_write() {
     let dir = maintained();
@@ -1141,9 +1144,9 @@ fn plan_matches_write() {
     }
 }
 
-/// The control plane is a user beside the worker pools that name a version of their own.
+/// The control plane is listed along with pools that set their own Kubernetes version.
 #[test]
-fn the_control_plane_is_named_beside_pools() {
+fn the_control_plane_is_listed_with_the_pools() {
     let dir = maintained();
     let ran = plan(&dir, &["kubernetes", "1.31.13"], &ALL);
     assert!(
@@ -1159,7 +1162,7 @@ fn the_control_plane_is_named_beside_pools() {
     );
 }
 
-/// A day alone would be read as a whole one.
+/// A date without a time implies the end of that day.
 #[test]
 fn dates_omit_end_of_day_times() {
     let dir = maintained();
@@ -1180,7 +1183,7 @@ fn dates_omit_end_of_day_times() {
     }
 }
 
-/// Effects are lists in Markdown, and nothing stands two lines below another.
+/// Markdown renders impacts as lists, without consecutive blank lines.
 #[test]
 fn markdown_has_lists() {
     let dir = maintained();

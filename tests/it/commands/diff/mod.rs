@@ -1,4 +1,4 @@
-//! `cpcap diff`: the situations of the field, git, forms and exit codes.
+//! `cpcap diff`: common changes, git revisions, output formats and exit codes.
 
 pub(crate) mod findings;
 pub(crate) mod impacts;
@@ -23,10 +23,8 @@ fn equal_files_have_no_change() {
     }
 }
 
-/// Changes, line 1: "Removing a version, image or capability still used ... Tell who must move
-/// first."
 #[test]
-fn changes_removing_what_is_used_names_who_must_move_first() {
+fn removing_an_entry_in_use_lists_the_blocking_objects() {
     let gone = without(
         PROFILE,
         "    - version: 1592.9.0\n      cri",
@@ -76,7 +74,7 @@ fn changes_removing_what_is_used_names_who_must_move_first() {
 }
 
 #[test]
-fn changes_adding_an_image_that_a_child_defined() {
+fn adding_an_image_that_a_child_defines_is_reported() {
     let added = PROFILE.replace(
         "  - name: gardenlinux\n    updateStrategy",
         "  - name: flatcar\n    versions:\n    - {version: 1.0.0, cri: [{name: containerd}]}\n  - \
@@ -91,10 +89,9 @@ fn changes_adding_an_image_that_a_child_defined() {
     );
 }
 
-/// Changes, line 2: "List changes by name, never by index. Removed machine types are not blocked
-/// ... warning with the pools".
+/// Removing a machine type is allowed, but the report lists the pools that use it.
 #[test]
-fn changes_are_by_name_and_removed_machine_types_name_the_pools() {
+fn entries_are_matched_by_name_and_removed_machine_types_list_their_pools() {
     let moved = PROFILE.replace(
         "    - version: 1.33.1\n    - version: 1.32.5\n",
         "    - version: 1.32.5\n    - version: 1.33.1\n",
@@ -126,7 +123,7 @@ fn changes_are_by_name_and_removed_machine_types_name_the_pools() {
 }
 
 #[test]
-fn reordering_the_vocabulary_says_for_whom() {
+fn reordering_capability_values_lists_affected_machine_types() {
     let report = json(
         PROFILE,
         &PROFILE.replace("[uefi, bios]", "[bios, uefi]"),
@@ -153,7 +150,7 @@ fn reordering_the_vocabulary_says_for_whom() {
 }
 
 #[test]
-fn added_values_name_who_claims_them() {
+fn added_capability_values_list_the_entries_that_inherit_them() {
     let report = json(
         PROFILE,
         &PROFILE.replace("[uefi, bios]", "[uefi, bios, net]"),
@@ -181,10 +178,9 @@ spec:
 "#;
 const VOCABULARY: &str = "  machineCapabilities: [{name: architecture, values: [amd64, arm64]}]\n";
 
-/// Capabilities: "Adding `machineCapabilities` to a stored legacy profile converts it first; the
-/// same file created fresh is refused".
+/// Adding `machineCapabilities` converts a stored legacy profile. No conversion happens on create.
 #[test]
-fn capabilities_the_first_migration_is_told_and_the_same_file_created_is_refused() {
+fn the_first_migration_is_accepted_on_update_but_rejected_on_create() {
     let new = format!("{LEGACY}{VOCABULARY}");
     let report = json(LEGACY, &new, &[]);
     assert!(report["refused"].as_array().unwrap().is_empty());
@@ -212,10 +208,9 @@ fn capabilities_the_first_migration_is_told_and_the_same_file_created_is_refused
     );
 }
 
-/// Capabilities: "Dropping `machineCapabilities` silently clears flavors and machine type
-/// capabilities."
+/// Removing `machineCapabilities` silently clears flavors and machine type capabilities.
 #[test]
-fn capabilities_going_back_is_told() {
+fn reverting_to_the_legacy_format_is_reported() {
     let report = json(&format!("{LEGACY}{VOCABULARY}"), LEGACY, &[]);
     assert_eq!(report["notes"][0]["rule"], "change/dropped-vocabulary");
     assert_eq!(
@@ -224,10 +219,9 @@ fn capabilities_going_back_is_told() {
     );
 }
 
-/// Versions and life cycle: "Expired versions are dropped on create and kept on update ... error if
-/// that empties the list".
+/// It is an error if dropping them leaves the list empty.
 #[test]
-fn versions_expired_ones_are_kept_on_update_and_dropped_on_create() {
+fn expired_versions_are_kept_on_update_and_dropped_on_create() {
     let expired = LEGACY.replace(
         "{version: 1.33.1}",
         "{version: 1.32.1, expirationDate: \"2020-01-01T00:00:00Z\"}, {version: 1.33.1}",
@@ -281,7 +275,7 @@ fn classifications_now_and_later() {
 }
 
 #[test]
-fn another_default_is_told() {
+fn a_changed_default_is_reported() {
     let added = PROFILE.replace(
         "    - version: 1877.2.0\n      cri",
         "    - \
@@ -304,7 +298,7 @@ fn another_default_is_told() {
 }
 
 #[test]
-fn impact_fails_only_where_it_is_denied() {
+fn only_denied_impacts_fail_the_run() {
     let new = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     for (deny, code) in [
         ("incompatible", 0),
@@ -328,7 +322,7 @@ fn impact_fails_only_where_it_is_denied() {
 }
 
 #[test]
-fn a_comment_is_never_too_long() {
+fn markdown_stays_within_the_comment_size_limit() {
     let many: String = (0..3000)
         .map(|n| format!("    - version: 1.33.{}\n", n + 2))
         .collect();
@@ -413,7 +407,7 @@ fn both_sides_come_from_git() {
         ),
     );
     commit("third");
-    // The work tree does not count where two revisions are named.
+    // The working tree is ignored when two revisions are given.
     dir.write("profiles/aws.yaml", "broken: [");
     let report = |args: &[&str]| {
         let ran = dir.run(&[&["diff", "-f", "json", "--git"], args].concat());
@@ -469,8 +463,8 @@ fn both_sides_come_from_git() {
     );
 }
 
-/// A revision alone is compared with the work tree, as `git diff` does, and what git does not know
-/// yet counts unless it ignores it.
+/// As in `git diff`, a single revision is compared with the working tree. Untracked files are
+/// included unless they are ignored.
 #[test]
 fn a_revision_is_compared_with_the_work_tree() {
     let later = PROFILE.replace("    - version: 1.32.5\n", "");
@@ -528,7 +522,7 @@ fn a_revision_is_compared_with_the_work_tree() {
     git(&dir, &["rm", "-q", "-r", "--cached", "new", "profiles"]);
     assert_eq!(told(&["HEAD"]).1, removed, "also from the index");
     git(&dir, &["checkout", "-q", "HEAD", "--", "."]);
-    // What a sparse checkout leaves out is not deleted.
+    // Files outside a sparse checkout do not count as deleted.
     git(&dir, &["sparse-checkout", "set", "--no-cone", "/shoots/"]);
     assert!(!dir.path().join("profiles/aws.yaml").exists());
     assert_eq!(told(&["HEAD"]), is(0, &[]));
@@ -543,7 +537,7 @@ fn a_revision_is_compared_with_the_work_tree() {
         "{}",
         missing.stderr
     );
-    // Two revisions, as git itself takes them.
+    // Two revisions as separate arguments, which `git diff` accepts.
     for (args, meant) in [
         (["HEAD~1", "HEAD"], "; did you mean `HEAD~1..HEAD`?\n"),
         (["HEAD~1..HEAD", "HEAD"], "HEAD~1 or HEAD\n"),
@@ -587,7 +581,7 @@ fn objects_are_paired_by_name_in_directories() {
 }
 
 #[test]
-fn a_shoot_may_only_move_within_its_family() {
+fn a_shoot_may_only_switch_between_related_profiles() {
     let other = format!(
         "{SHOOT}---\n{}",
         PROFILE.replace("  name: aws\n", "  name: other\n")

@@ -219,7 +219,7 @@ fn regional(versions: usize) -> String {
 }
 
 #[test]
-fn artifacts_that_follow_another_flavor_are_one_impact() {
+fn provider_image_changes_from_a_flavor_switch_are_one_impact() {
     let old = regional(12);
     let new = old.replace("values: [uefi, bios]", "values: [bios, uefi]");
     let report = json(&old, &new, &[]);
@@ -250,7 +250,7 @@ fn artifacts_that_follow_another_flavor_are_one_impact() {
 }
 
 #[test]
-fn artifacts_of_the_provider_part_are_one_impact_for_each_version() {
+fn provider_config_changes_are_one_impact_per_version() {
     let old = regional(3);
     let new = old
         .replace("ami-2-eu-bios", "ami-new")
@@ -395,7 +395,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
 }
 
 #[test]
-fn machine_types_with_the_same_other_flavor_are_one_impact() {
+fn machine_types_with_the_same_flavor_change_are_one_impact() {
     // `providerConfig` has an entry for m6 alone; its artifact is the same.
     let line = PROFILE
         .lines()
@@ -481,7 +481,7 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn a_change_of_thousands_of_impacts_shows_the_worst_and_counts_the_rest() {
+fn large_reports_show_the_most_severe_impacts_and_count_the_rest() {
     let many: String = (0..3000)
         .map(|n| format!("    - version: 1.33.{}\n", n + 2))
         .collect();
@@ -596,7 +596,7 @@ fn pools_count_for_their_own_shoots_only() {
 
 /// Each entry has a symbol, and states its kind once.
 #[test]
-fn pages_say_the_kind_of_an_effect_once() {
+fn html_states_the_impact_kind_once() {
     let page = |types: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: p}}\nspec:\n  \

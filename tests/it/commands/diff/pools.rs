@@ -1,11 +1,11 @@
-//! `cpcap diff`: the effects of a profile's change on worker pools in use, beyond what fits:
-//! refusals, lost artifacts, and moves of maintenance; and the output where no Shoot is known.
+//! `cpcap diff`: how profile changes affect existing worker pools (rejections, missing provider
+//! images and maintenance updates), and the output when there are no Shoots.
 
 use crate::common::Dir;
 use crate::common::diff::{PROFILE, SHOOT, diff, json, of_kind};
 use serde_json::{Value, json as value};
 
-/// The profile with two regions, volume types, and more that pools can use.
+/// The profile, extended with a second region, volume types and other pool settings.
 fn profile() -> String {
     PROFILE
         .replace(
@@ -24,7 +24,7 @@ fn profile() -> String {
         )
 }
 
-/// Its pools, each with a volume and a zone.
+/// The Shoot, with a volume and a zone in each pool.
 fn shoot() -> String {
     SHOOT
         .replace("gp3", "gp2")
@@ -53,7 +53,7 @@ fn report(from: &str, to: &str) -> Value {
     report
 }
 
-/// The text in one line.
+/// The text report, unwrapped.
 fn text(from: &str, to: &str, with: &[(&str, &str)]) -> String {
     let (old, new) = changed(from, to);
     diff(&old, &new, with, &[])
@@ -78,7 +78,7 @@ fn pools(impact: &Value) -> Vec<&str> {
         .collect()
 }
 
-/// Cause, list, name, and what becomes refused.
+/// An impact's cause, list, entry name and rejected operations.
 fn told(impact: &Value) -> [&str; 4] {
     let text = |of: &str| impact[of].as_str().unwrap_or_default();
     [
@@ -101,7 +101,7 @@ fn line_of(text: &str, what: &str) -> u64 {
 }
 
 #[test]
-fn an_unusable_machine_type_refuses_new_pools_only() {
+fn an_unusable_machine_type_blocks_only_new_pools() {
     let report = report("{name: m5.large,", "{name: m5.large, usable: false,");
     let impact = one(&report, "impossible");
     assert_eq!(
@@ -140,7 +140,7 @@ fn an_unusable_machine_type_refuses_new_pools_only() {
 }
 
 #[test]
-fn zones_that_go_or_lose_a_type_name_the_pools_in_them() {
+fn removed_or_restricted_zones_list_their_pools() {
     let report = report("[{name: eu-a}, ", "[");
     let impact = one(&report, "impossible");
     assert_eq!(
@@ -179,8 +179,9 @@ fn zones_that_go_or_lose_a_type_name_the_pools_in_them() {
 }
 
 #[test]
-fn a_region_that_comes_loses_no_zones() {
-    // The old revision refuses new pools for their region, and the new one for their zone.
+fn an_added_region_reports_no_removed_zones() {
+    // New pools are rejected for their region in the old revision, and for their zone in the new
+    // one.
     let new = profile();
     for zones in ["[", "[{name: eu-a, unavailableMachineTypes: [m5.large]}, "] {
         let new = new.replace("[{name: eu-a}, ", zones);
@@ -193,7 +194,7 @@ fn a_region_that_comes_loses_no_zones() {
 }
 
 #[test]
-fn a_larger_minimum_refuses_every_update() {
+fn a_larger_minimum_volume_size_blocks_all_updates() {
     let report = report("minSize: 20Gi", "minSize: 100Gi");
     let impact = one(&report, "impossible");
     assert_eq!(
@@ -221,7 +222,7 @@ fn a_larger_minimum_refuses_every_update() {
 }
 
 #[test]
-fn a_kubelet_constraint_refuses_every_update_of_pools_outside_it() {
+fn an_unsatisfied_kubelet_constraint_blocks_all_updates() {
     let (from, to) = (
         "version: 1877.2.0\n      cri",
         "version: 1877.2.0\n      kubeletVersionConstraint: '>= 1.33'\n      cri",
@@ -248,7 +249,7 @@ fn a_kubelet_constraint_refuses_every_update_of_pools_outside_it() {
 }
 
 #[test]
-fn a_smaller_machine_type_refuses_pools_whose_kubelet_reserves_all_of_it() {
+fn shrinking_a_machine_type_below_the_reserved_resources_blocks_pools() {
     let report = report("{name: m5.large, cpu: \"2\"", "{name: m5.large, cpu: 500m");
     let impact = one(&report, "impossible");
     assert_eq!(
@@ -271,7 +272,7 @@ fn a_smaller_machine_type_refuses_pools_whose_kubelet_reserves_all_of_it() {
 }
 
 #[test]
-fn without_shoots_the_change_of_an_entry_is_told_by_name() {
+fn modified_entries_are_reported_without_shoots() {
     for (from, to, list, name, before, after) in [
         (
             "{name: m5.large,",
@@ -320,7 +321,7 @@ fn without_shoots_the_change_of_an_entry_is_told_by_name() {
 }
 
 #[test]
-fn a_changed_limit_is_told() {
+fn a_changed_limit_is_reported() {
     let limited = |most: u8| {
         profile().replace(
             "  machineImages:\n  - name: gardenlinux\n    update",
@@ -341,7 +342,7 @@ fn a_changed_limit_is_told() {
             (&value!("limit"), &before, &value!("40"))
         );
     }
-    // A Shoot that comes nearer to it.
+    // A Shoot that grows towards the limit.
     let report = json(
         &shoot(),
         &shoot().replacen("minimum: 2", "minimum: 3", 1),
@@ -389,7 +390,7 @@ fn removed_regions_and_volume_types_name_their_pools() {
 }
 
 #[test]
-fn artifacts_concern_pools_of_their_regions_which_come_first() {
+fn provider_image_changes_affect_pools_in_their_region_and_list_it_first() {
     let (from, to) = (
         "{name: us, ami: ami-1u}, {name: eu, ami: ami-1}",
         "{name: us, ami: ami-8u}, {name: eu, ami: ami-8}",
@@ -409,7 +410,7 @@ fn artifacts_concern_pools_of_their_regions_which_come_first() {
 }
 
 #[test]
-fn an_artifact_that_is_lost_is_told_with_its_reason_and_a_true_place() {
+fn a_missing_provider_image_is_reported_with_reason_and_location() {
     let old = profile();
     let new = old
         .replace(", {name: eu, ami: ami-1}", "")
@@ -440,7 +441,7 @@ fn an_artifact_that_is_lost_is_told_with_its_reason_and_a_true_place() {
         ),
         "the version, as there is nothing else"
     );
-    // Ambiguous now: at the flavors themselves.
+    // A new ambiguity is reported at the flavors.
     let twin = "        - capabilities: {architecture: [amd64], boot: [uefi]}\n          regions: \
         [{name: eu, ami: ami-9}]\n";
     let (old, new) = changed(
@@ -478,13 +479,13 @@ fn an_artifact_that_is_lost_is_told_with_its_reason_and_a_true_place() {
         told.contains("blocks all further updates of 1 Shoot"),
         "{told}"
     );
-    // Without users nothing is refused.
+    // Without Shoots, the change passes.
     let nobody = diff(&old_lost.0, &old_lost.1, &[], &[]);
     assert_eq!(i32::from(nobody.exit.code()), 0, "{}", nobody.stdout);
 }
 
 #[test]
-fn maintenance_onto_a_version_without_artifact_says_so() {
+fn a_maintenance_target_without_a_provider_image_is_reported() {
     let added = "    versions:\n    - {version: 2000.0.0, cri: [{name: containerd}], \
         capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]}\n    - version: \
         1877.2.0\n      cri";
@@ -499,7 +500,7 @@ fn maintenance_onto_a_version_without_artifact_says_so() {
             (["2000.0.0", "noVersion", "webhook"], &value!(["eu"]))
         );
     }
-    // The plan of maintenance itself does not call it a success.
+    // `maintain` does not report success either.
     let dir = Dir::with(&[("profile.yaml", &new), ("shoot.yaml", &shoot())]);
     let ran = dir.run(&[
         "maintain",
@@ -519,7 +520,7 @@ fn maintenance_onto_a_version_without_artifact_says_so() {
 }
 
 #[test]
-fn a_pool_that_gets_its_own_kubernetes_version_had_that_of_the_control_plane() {
+fn a_new_pool_kubernetes_version_is_compared_with_the_control_plane_version() {
     let own = SHOOT.replace(
         "    - name: green",
         "      kubernetes: {version: 1.31.13}\n    - name: green",
@@ -544,7 +545,7 @@ fn a_pool_that_gets_its_own_kubernetes_version_had_that_of_the_control_plane() {
 }
 
 #[test]
-fn zones_volumes_and_automatic_updates_of_a_shoot_are_told() {
+fn shoot_zone_volume_and_auto_update_changes_are_reported() {
     let shoot = shoot();
     let new = shoot
         .replacen("zones: [eu-a]", "zones: [eu-a, eu-b]", 1)
@@ -571,10 +572,10 @@ fn zones_volumes_and_automatic_updates_of_a_shoot_are_told() {
     assert_eq!(changed, told);
 }
 
-/// A machine type of azure that no longer asks for basic networking gets accelerated one: that is
-/// no other artifact, and yet machines are others.
+/// An Azure machine type that no longer requires basic networking gets accelerated networking. This
+/// changes the machines although the image is the same.
 #[test]
-fn accelerated_networking_that_comes_or_goes_is_told() {
+fn accelerated_networking_changes_are_reported() {
     let profile = |capabilities: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1

@@ -1,5 +1,5 @@
-//! `cpcap diff` by properties: the impacts between two profiles turn the old answers into the new
-//! ones, and equal profiles have no change.
+//! Property tests of `cpcap diff`: applying the reported impacts to the old selection results
+//! yields the new ones, and equal profiles have no changes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -35,10 +35,10 @@ const VALUES: [(&str, [&str; 3]); 2] = [
     ("disk", ["nvme", "scsi", "ide"]),
 ];
 const REGIONS: [&str; 3] = ["eu", "us", "ap"];
-/// The number of mutations of a profile.
+/// The number of mutation kinds.
 const MUTATIONS: usize = 17;
 
-/// Some values of some capabilities.
+/// Generates random capabilities.
 fn map(rng: &mut fastrand::Rng) -> Map {
     let mut map = Map::from([("architecture".to_owned(), vec!["amd64".to_owned()])]);
     for (name, values) in VALUES {
@@ -105,7 +105,7 @@ impl Model {
         self.versions.insert(name.to_owned(), flavors);
     }
 
-    /// Does one thing to it.
+    /// Applies one mutation.
     fn mutate(&mut self, what: usize, rng: &mut fastrand::Rng) {
         let (machine, version) = (key_of(&self.types, rng), key_of(&self.versions, rng));
         let axis = 1 + rng.usize(0..2);
@@ -117,7 +117,7 @@ impl Model {
             2 => self.vocabulary[axis]
                 .1
                 .insert(rng.usize(0..3), "more".to_owned()),
-            // A value goes, also from everything that names it.
+            // Remove a capability value and all references to it.
             3 => {
                 let name = self.vocabulary[axis].0.clone();
                 let gone = self.vocabulary[axis].1.pop().unwrap();
@@ -135,7 +135,8 @@ impl Model {
                     }
                 }
             }
-            // The flavors change on both sides, or only on the core's.
+            // Change a flavor in both `spec.machineImages` and `providerConfig`, or only in the
+            // former.
             4 => {
                 let other = map(rng);
                 self.versions.get_mut(&version).unwrap()[0] = other.clone();
@@ -229,7 +230,7 @@ impl Model {
 /// A machine type and an image version.
 type Pair = (String, String);
 
-/// The result for a worker of a pair.
+/// The selection result for a [`Pair`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Gets {
     fits: bool,
@@ -259,7 +260,7 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
     )
 }
 
-/// The result of each pair by a single question, and the regions.
+/// Looks up each pair individually. Also returns the regions.
 fn table(text: &str) -> (BTreeMap<Pair, Gets>, BTreeSet<String>) {
     let mut sources = Sources::default();
     let input = [Input {
@@ -332,8 +333,8 @@ fn texts<'v>(value: &'v Value, key: &str) -> Vec<&'v str> {
         .collect()
 }
 
-/// Applies what was reported to the old table. What came is taken from the new one; that it is all
-/// that came is what the comparison shows.
+/// Applies the reported impacts to the old table. Added entries are copied from the new table, so
+/// the final comparison detects unreported additions.
 fn applied(
     report: &Value,
     old: &str,
@@ -446,8 +447,7 @@ fn applied(
             }
         }
     }
-    // A version that starts to fit has one impact: its artifacts are new, as those of an added
-    // entry.
+    // A newly compatible version has a single impact, which implies its provider images.
     for pair in started {
         if let (Some(gets), Some(after)) = (table.get_mut(&pair), after.get(&pair)) {
             gets.artifacts.clone_from(&after.artifacts);
@@ -480,7 +480,7 @@ fn holds(old: &Model, new: &Model, about: &str, seen: &mut BTreeMap<String, usiz
 
 #[test]
 #[ignore = "slow sweep"]
-fn applying_what_is_reported_of_one_mutation_gives_the_new_answers() {
+fn impacts_of_one_mutation_reproduce_the_new_results() {
     let mut rng = fastrand::Rng::with_seed(11);
     let mut seen = BTreeMap::new();
     for round in 0..6 {
@@ -514,7 +514,7 @@ fn applying_what_is_reported_of_one_mutation_gives_the_new_answers() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn applying_what_is_reported_of_many_mutations_gives_the_new_answers() {
+fn impacts_of_many_mutations_reproduce_the_new_results() {
     let mut rng = fastrand::Rng::with_seed(12);
     let mut seen = BTreeMap::new();
     for round in 0..100 {
@@ -529,7 +529,7 @@ fn applying_what_is_reported_of_many_mutations_gives_the_new_answers() {
 }
 
 #[test]
-fn unrelated_profiles_are_told_apart_completely() {
+fn impacts_between_unrelated_profiles_are_complete() {
     let mut rng = fastrand::Rng::with_seed(13);
     for round in 0..20 {
         let (old, new) = (Model::new(&mut rng), Model::new(&mut rng));
@@ -556,7 +556,7 @@ fn shoot(pools: &BTreeMap<String, Pool>) -> String {
     text
 }
 
-/// An artifact that is lost is one that changes, too.
+/// The impact kind, treating a missing provider image as a changed one.
 fn kind_of(impact: &Value) -> &str {
     match impact["kind"].as_str().unwrap() {
         "noArtifact" => "artifact",
@@ -564,7 +564,7 @@ fn kind_of(impact: &Value) -> &str {
     }
 }
 
-/// The results for the pools of a Shoot: whether they are possible, with their flavor and artifact.
+/// The compatibility, flavor and provider image of each pool.
 fn of_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<String, Gets> {
     let table = table(text).0;
     let of = |(machine, version, architecture): &Pool| {
@@ -585,11 +585,11 @@ fn of_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<String, Gets
         .collect()
 }
 
-/// Profile and Shoot change together: the impacts of both, applied to the old request and result of
-/// each pool, give the new ones.
+/// The profile and the Shoot change together. Applying the impacts of both to each pool's old spec
+/// and result must yield the new ones.
 #[test]
 #[ignore = "slow sweep"]
-fn applying_what_is_reported_of_a_shoot_gives_the_new_pools() {
+fn shoot_impacts_reproduce_the_new_pools() {
     let mut rng = fastrand::Rng::with_seed(16);
     let mut seen = BTreeMap::new();
     for round in 0..120 {
@@ -647,7 +647,8 @@ fn applying_what_is_reported_of_a_shoot_gives_the_new_pools() {
                     ("added", "workerPool") => {
                         let name = is.clone().unwrap();
                         let (machine, version) = name.split_once(" with gl ").unwrap();
-                        // The architecture has no line; everything of an added one is new.
+                        // The architecture is not reported, so copy it and the result from the
+                        // added pool.
                         pools.insert(
                             of.to_owned(),
                             (machine.to_owned(), version.to_owned(), new[of].2.clone()),
@@ -669,13 +670,13 @@ fn applying_what_is_reported_of_a_shoot_gives_the_new_pools() {
                         pools.get_mut(of).unwrap().2 = is.clone().unwrap();
                     }
                     ("impossible", _) => drop(gets.insert(of.to_owned(), Gets::default())),
-                    // A pair that becomes possible gets its new result.
+                    // A newly compatible pair gets its new result.
                     ("compatible", _) => drop(gets.insert(of.to_owned(), gets_after[of].clone())),
                     ("flavor", _) if gets[of].fits => {
                         gets.get_mut(of).unwrap().flavor.clone_from(&is);
                     }
                     ("artifact", _) if gets[of].fits => {
-                        // Of the profile's, that of the version that the pool runs.
+                        // For a profile impact, use the entry for the pool's version.
                         let mut versions = impact["imageVersions"].as_array().unwrap().iter();
                         let version = versions
                             .find(|version| version["version"] == pools[of].1.as_str())
@@ -720,10 +721,9 @@ fn applying_what_is_reported_of_a_shoot_gives_the_new_pools() {
     );
 }
 
-/// Whatever bytes stand on a side, there is an answer.
 #[test]
 #[ignore = "slow sweep"]
-fn broken_texts_are_answered() {
+fn corrupted_input_does_not_panic() {
     let whole = format!(
         "{}---\n{}---\n{}",
         crate::common::diff::PROFILE,
@@ -751,7 +751,7 @@ fn broken_texts_are_answered() {
     }
 }
 
-/// JSON with the keys of every map in another order.
+/// Writes JSON with the keys of every map shuffled.
 pub fn shuffled(value: &Value, rng: &mut fastrand::Rng, out: &mut String) {
     let (open, close) = match value {
         Value::Object(_) => ('{', '}'),
@@ -777,7 +777,7 @@ pub fn shuffled(value: &Value, rng: &mut fastrand::Rng, out: &mut String) {
     out.push(close);
 }
 
-/// A comment after and before lines, where that changes nothing: not in a text of several lines.
+/// Adds comments before and after random lines. Not safe for multi-line scalars.
 fn commented(text: &str, rng: &mut fastrand::Rng) -> String {
     let lines = text.lines().map(|line| match rng.usize(0..4) {
         0 => format!("# about\n{line}\n"),
@@ -788,7 +788,7 @@ fn commented(text: &str, rng: &mut fastrand::Rng) -> String {
 }
 
 #[test]
-fn comments_and_the_order_of_maps_are_no_change() {
+fn comments_and_key_order_are_not_changes() {
     let mut rng = fastrand::Rng::with_seed(14);
     for _ in 0..30 {
         let text = Model::new(&mut rng).text();
@@ -808,8 +808,8 @@ fn comments_and_the_order_of_maps_are_no_change() {
     }
 }
 
-/// Files that people wrote, where they are at hand, each against itself and against a copy with
-/// other maps; and all of them as directories.
+/// Compares each public manifest with itself and with a copy with shuffled keys, then compares them
+/// all as directories.
 #[test]
 #[ignore = "requires CPCAP_REAL"]
 fn public_files_do_not_differ_from_themselves() {
@@ -826,7 +826,7 @@ fn public_files_do_not_differ_from_themselves() {
             all.write(&name, &text);
             let dir = Dir::with(&[("x.yaml", &text)]);
             let ran = dir.run(&["diff", "x.yaml", "x.yaml"]);
-            // Templates and fragments hold nothing that could be compared.
+            // Templates and fragments contain no objects to compare.
             if ran.exit.code() == 2 {
                 continue;
             }
@@ -860,7 +860,7 @@ fn public_files_do_not_differ_from_themselves() {
     }
     assert!(compared > 100, "{compared}");
     let ran = all.run(&["diff", ".", "."]);
-    // Those that cannot be read are named; they are the same on both sides, so they decide nothing.
+    // Unreadable files are reported, but are unchanged and so do not affect the verdict.
     assert_eq!(
         (ran.exit.code(), ran.stdout.as_str()),
         (0, "✓ No changes\n"),

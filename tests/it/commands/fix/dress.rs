@@ -1,5 +1,4 @@
-//! One text in many styles. Whatever style a mistake stands in, its fix leads to the same object,
-//! and the style stays.
+//! A fix produces the same object in every YAML style, and preserves the style.
 
 use cpcap::yaml::{self, Kind, NodeId, Tree, Value};
 use serde_json::Value as Json;
@@ -8,7 +7,7 @@ use crate::commands::fix::property::{Case, hold};
 use crate::commands::fix::{settings, whole};
 use crate::common::recorded;
 
-/// How a text is written; each takes a text in block style.
+/// A style's name and a function that converts block-style YAML to it.
 pub type Dress = (&'static str, fn(&str) -> Option<String>);
 
 pub const DRESSES: &[Dress] = &[
@@ -64,7 +63,7 @@ fn commented(text: &str) -> String {
     text.lines().enumerate().map(line).collect()
 }
 
-/// An anchor on each block collection that stands below its key.
+/// Adds an anchor to each block collection that is a mapping value.
 fn anchored(text: &str) -> String {
     let line = |(n, line): (usize, &str)| {
         if line.ends_with(':') {
@@ -76,7 +75,7 @@ fn anchored(text: &str) -> String {
     text.lines().enumerate().map(line).collect()
 }
 
-/// The object of a text, or of the list in it.
+/// Parses a manifest to JSON, unwrapping a `List`.
 fn json(text: &str) -> Option<Json> {
     let documents = yaml::read(text);
     let of = |document: &yaml::Document<'_>| {
@@ -94,8 +93,8 @@ fn json(text: &str) -> Option<Json> {
     })
 }
 
-/// `serde_json` without sorted keys is not at hand: the order is that of the keys' names in all
-/// styles that are printed.
+/// Converts a node to JSON. `serde_json` sorts keys, so all styles printed from it have sorted
+/// keys.
 fn value(tree: &Tree<'_>, node: NodeId) -> Json {
     match tree.value(node) {
         Value::Sequence => tree
@@ -109,7 +108,7 @@ fn value(tree: &Tree<'_>, node: NodeId) -> Json {
                 .collect(),
         ),
         Value::String(text) => Json::String(text.to_owned()),
-        // A number as it is written.
+        // Keep the number as written.
         _ => match tree.node(tree.target(node)).kind {
             Kind::Scalar { text, .. } => serde_json::from_str(text).ok(),
             _ => None,
@@ -120,7 +119,7 @@ fn value(tree: &Tree<'_>, node: NodeId) -> Json {
     }
 }
 
-/// Braces and brackets, with quotes only where a text needs them.
+/// Prints flow-style YAML, quoting strings only where necessary.
 fn flow(json: &Json, indent: Option<usize>) -> String {
     let deeper = indent.map(|indent| indent + 2);
     let (open, between, close) = match indent {
@@ -354,7 +353,7 @@ const RESERVED: &str = provided!(
      here\n                    ami: ami-1\n"
 );
 
-/// The only one goes nowhere: there is no image without a runtime.
+/// Mistakes that must not be fixed by removal. For example, an image needs at least one runtime.
 const KEPT: &[(&str, &[(&str, &str)])] = &[
     ("the only runtime", &[("name: containerd", "name: docker")]),
     (
@@ -392,8 +391,8 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
                 continue;
             }
             let done = fixed(&dressed);
-            // Something may refer to an anchor, so what bears one stays; and a comment may be about
-            // what stays.
+            // Anchored nodes are kept because an alias may refer to them. A comment may describe
+            // content that remains.
             let anchored =
                 *dress == "anchored" && (mistake.contains("wrapped") || mistake.contains("twice"));
             if (anchored || (*dress == "commented" && *mistake == "a machine type twice"))
@@ -441,7 +440,7 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn two_fixes_at_once_are_as_good_as_one() {
+fn two_fixes_can_be_combined() {
     let mut cases = Vec::new();
     for (first, of_first) in MISTAKES {
         for (second, of_second) in MISTAKES.iter().chain(KEPT) {

@@ -1,13 +1,12 @@
-//! The comparison of two texts without the product's knowledge of the change: every value that no
-//! fixed finding names is at its path, in its order; every comment is there; and so are the line
-//! ends.
+//! Verifies fixes independently of the fix engine. Values unrelated to the fixed findings must keep
+//! their path and order, and comments and line endings must be preserved.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use cpcap::finding::{Finding, Origin};
 use cpcap::yaml::{self, Document, Kind, NodeId, Tree};
 
-/// The difference between two texts that the fixed findings do not explain.
+/// The differences between two files that the fixed findings do not explain.
 pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
     let mut all = Vec::new();
     let line_ends = |text: &str| {
@@ -26,7 +25,7 @@ pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
         ));
     }
     let (before, after) = (yaml::read(old), yaml::read(new));
-    // The meaning of an unreadable text is unknown.
+    // An unreadable file cannot be compared.
     if before
         .iter()
         .any(|document| document.incomplete || !document.readable())
@@ -41,7 +40,7 @@ pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
     }
     let (was, is) = (comments(old, &before), comments(new, &after));
     let lost = not_in(&was, &is);
-    // Who takes lines takes the comments after what stands on them.
+    // Removing a line also removes its trailing comment.
     let alone = lost.iter().any(|comment| !comment.starts_with(BEHIND))
         && fixed
             .iter()
@@ -96,7 +95,7 @@ pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
     all
 }
 
-/// Indices move when an entry goes.
+/// Strips indices, which shift when an entry is removed.
 pub fn without_indices(text: &str) -> String {
     text.split('[')
         .map(|part| part.trim_start_matches(|c: char| c.is_ascii_digit()))
@@ -104,14 +103,13 @@ pub fn without_indices(text: &str) -> String {
         .join("[")
 }
 
-/// Whether a fix takes whole lines, and the comments on them.
+/// Whether a fix removes whole lines, including their comments.
 fn takes_lines(finding: &Finding) -> bool {
     let title = finding.fix.as_ref().map_or("", |fix| fix.title.as_str());
     title.to_ascii_lowercase().starts_with("remove") || title.starts_with("leave ")
 }
 
-/// The paths below which a fix may change something: the field of its finding, and what its title
-/// names beside it.
+/// The paths that a fix may change: its finding's field and any sibling named in its title.
 fn reach(finding: &Finding) -> Vec<String> {
     // The merged result has paths in the status; only the NamespacedCloudProfile's own part may
     // change.
@@ -131,12 +129,12 @@ fn reach(finding: &Finding) -> Vec<String> {
             field.split_once("spec.").map_or("", |(before, _)| before)
         )
     };
-    // Definitions are named in paths.
+    // These paths contain the capability name.
     if let Some((before, _)) = field.split_once("spec.machineCapabilities.") {
         return vec![format!("{before}spec.machineCapabilities")];
     }
     match finding.rule {
-        // Both parts list the same flavors.
+        // `spec.machineImages` and `providerConfig` list the same flavors.
         "design/redundant-all-values" => vec![
             list,
             in_provider_part(".machineImages[].versions[].capabilityFlavors"),
@@ -147,8 +145,8 @@ fn reach(finding: &Finding) -> Vec<String> {
         }
         "schema/wrapped-flavor" | "provider/unwrapped-flavor" => vec![parent],
         rule if rule.starts_with("yaml/") && field.is_empty() => vec![String::new()],
-        // The server names what is wrong with a flavor of `providerConfig` by that of the core
-        // part.
+        // Errors in a `providerConfig` flavor are reported at the corresponding flavor in
+        // `spec.machineImages`.
         rule if field.contains("spec.machineImages[]")
             && (rule.starts_with("capability/")
                 || finding.origin == Origin::Provider && !rule.starts_with("schema/")) =>
@@ -201,10 +199,10 @@ fn not_in(a: &[String], b: &[String]) -> Vec<String> {
     missing
 }
 
-/// Before a comment that stands after something.
+/// The prefix that marks a trailing comment.
 const BEHIND: &str = "…";
 
-/// The comments of a text, in order.
+/// The comments in a file, in order.
 fn comments(text: &str, documents: &[Document<'_>]) -> Vec<String> {
     let mut scalars: Vec<_> = documents
         .iter()
@@ -243,8 +241,8 @@ fn comments(text: &str, documents: &[Document<'_>]) -> Vec<String> {
     all
 }
 
-/// All values in the order of the text, by their paths without indices. `renamed`: without the
-/// prefix that one fix takes from names.
+/// All values in source order, keyed by path without indices. `renamed` strips the reserved prefix
+/// that one fix removes from names.
 fn flat(documents: &[Document<'_>], renamed: bool) -> BTreeMap<String, Vec<String>> {
     let mut out = BTreeMap::new();
     for document in documents {

@@ -1,12 +1,11 @@
-//! Names that are written nearly right, and texts that the help spells out: each becomes what was
-//! meant, by a fix that a person asks for.
+//! Opt-in fixes that correct misspelt names or apply the replacement suggested in the help.
 
 use cpcap::finding::Severity;
 use cpcap::source::FileId;
 
 use super::fixed;
 
-/// A profile and a Shoot without a finding that has a fix.
+/// A profile and a Shoot with no fixable findings.
 const PROFILE: &str = "apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata:
@@ -156,7 +155,7 @@ fn ambiguous_names_have_no_fix() {
 }
 
 #[test]
-fn references_and_architectures_that_the_help_spells_out_are_written() {
+fn applies_suggested_references_and_architectures() {
     let old = with(
         "  cloudProfile:\n    kind: CloudProfile\n    name: example # the one above\n",
         "  cloudProfileName: example # the one above\n",
@@ -199,7 +198,7 @@ fn a_cri_that_a_namespaced_profile_needs_is_added() {
 }
 
 #[test]
-fn the_architecture_of_the_legacy_field_is_declared() {
+fn declares_the_architecture_from_the_legacy_field() {
     let profile = |machine: &str| {
         super::whole(&[(
             "      capabilities:\n        architecture: [amd64]\n        gpu: [a]\n",
@@ -224,7 +223,7 @@ fn the_architecture_of_the_legacy_field_is_declared() {
 }
 
 #[test]
-fn the_architecture_that_a_pool_gets_is_written_out() {
+fn makes_the_defaulted_pool_architecture_explicit() {
     let text = with(
         "        type: m5.large\n        architecture: amd64\n",
         "        type: graviton\n",

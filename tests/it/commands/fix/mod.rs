@@ -1,5 +1,5 @@
-//! Fixes: what each changes and what is left alone, and which files are written. That nothing else
-//! is ever touched is in `property`.
+//! `lint --fix`: the effect of each fix, and which files are written. `property` checks that
+//! nothing else changes.
 
 mod corpus;
 mod dress;
@@ -30,7 +30,7 @@ fn settings() -> Settings {
     }
 }
 
-/// Fixes one text; with it, what was found before.
+/// Fixes one file. Also returns the findings from before the fix.
 fn run(text: &str, with_unsafe: bool, settings: &Settings) -> (Fixed, Vec<Finding>) {
     let mut sources = Sources::default();
     let file = sources.add(Source::new("x.yaml", text));
@@ -65,7 +65,7 @@ fn profile(spec: &str) -> String {
     )
 }
 
-/// A whole profile without a finding that is an error; each argument replaces a part of it.
+/// A complete, valid profile with the given replacements applied.
 fn whole(changes: &[(&str, &str)]) -> String {
     let mut text = profile(WHOLE);
     for (from, to) in changes {
@@ -109,8 +109,8 @@ const WHOLE: &str = "  type: x
 
 const FLAVOR: &str = "            - architecture: [amd64]\n              gpu: [a]\n";
 
-/// Both directions at once: the expected effect on a part of the whole profile, and that the rest
-/// of it stays.
+/// Asserts that fixing the profile with the `bad` replacements yields exactly the one with the
+/// `good` replacements.
 #[track_caller]
 fn becomes(with_unsafe: bool, bad: &[(&str, &str)], good: &[(&str, &str)]) {
     assert_eq!(fixed(&whole(bad), with_unsafe), whole(good));
@@ -135,7 +135,7 @@ fn becomes(with_unsafe: bool, bad: &[(&str, &str)], good: &[(&str, &str)]) {
 }
 
 #[test]
-fn the_whole_profile_needs_no_fix() {
+fn the_base_profile_needs_no_fix() {
     let (done, found) = run(&whole(&[]), true, &settings());
     let errors: Vec<_> = found
         .iter()
@@ -173,7 +173,7 @@ fn flavors_are_unwrapped() {
 }
 
 #[test]
-fn renamed_fields_get_their_name() {
+fn renamed_fields_are_updated() {
     becomes(false, &[("machineCapabilities", "capabilities")], &[]);
     becomes(false, &[("capabilityFlavors", "capabilitySets")], &[]);
 }
@@ -275,7 +275,7 @@ fn suppressed_findings_are_not_fixed() {
 const REPEATED: (&str, &str) = ("values: [a, b]", "values: [a, b, a]");
 
 #[test]
-fn files_are_written_and_what_is_left_is_shown() {
+fn writes_files_and_reports_remaining_findings() {
     let dir = Dir::with(&[("a.yaml", &whole(&[REPEATED])), ("b.yaml", &whole(&[]))]);
     let ran = dir.run(&["lint", "--level", "note", "--fix", "a.yaml", "b.yaml"]);
     assert!(
@@ -467,7 +467,7 @@ fn a_failed_write_does_not_count_as_fixed() {
 }
 
 #[test]
-fn a_name_with_a_blank_ends_with_a_tab_in_a_diff() {
+fn diff_headers_add_a_tab_after_file_names_with_spaces() {
     let dir = Dir::with(&[("a b.yaml", &whole(&[REPEATED]))]);
     let ran = dir.run(&["lint", "--diff", "a b.yaml"]);
     assert!(
@@ -495,9 +495,9 @@ fn a_file_that_is_named_twice_is_fixed_once() {
     );
 }
 
-/// However many texts have a fix that does not hold, all others get theirs.
+/// This applies however many files have a fix that fails verification.
 #[test]
-fn a_failing_fix_in_one_text_does_not_stop_fixes_in_others() {
+fn a_failing_fix_in_one_file_does_not_stop_fixes_in_others() {
     let shoot = |profile: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: s, \
@@ -511,7 +511,7 @@ fn a_failing_fix_in_one_text_does_not_stop_fixes_in_others() {
     };
     let named =
         |text: &str, name: &str| text.replace("name: x # the name", &format!("name: {name}"));
-    // The field becomes one that keeps the Shoot from its machine type.
+    // Renaming the field would make the Shoot's image incompatible with its machine type.
     let wrong = whole(&[
         REPEATED,
         ("capabilityFlavors", "capabilitySets"),

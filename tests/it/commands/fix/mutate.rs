@@ -1,13 +1,13 @@
-//! Mistakes in texts: the ones that fixes are for, wherever a text has room for them.
+//! Injects fixable mistakes into manifests at random positions.
 
 use fastrand::Rng;
 
-/// A text with up to four mistakes; none where it has no room for one.
+/// Injects up to four mistakes. Returns `None` if none is applicable.
 pub fn mutated(text: &str, random: &mut Rng) -> Option<String> {
     let mut lines: Vec<String> = text.split_inclusive('\n').map(str::to_owned).collect();
     let mut changed = false;
     for _ in 0..random.usize(1..=4) {
-        // A line may have no room for the mistake.
+        // Retry, because a mistake may not apply to the chosen line.
         for _ in 0..40 {
             if lines.is_empty() {
                 return None;
@@ -23,7 +23,7 @@ pub fn mutated(text: &str, random: &mut Rng) -> Option<String> {
     changed.then(|| lines.concat())
 }
 
-/// A mistake in a line.
+/// Injects a mistake into one line.
 fn mistake(lines: &[String], at: usize, random: &mut Rng) -> Option<String> {
     let line = &lines[at];
     let body = line.trim_end_matches(['\r', '\n']);
@@ -97,7 +97,7 @@ fn mistake(lines: &[String], at: usize, random: &mut Rng) -> Option<String> {
             let at = random.usize(1..key.len());
             with_key(format!("{}{}", &key[..at - 1], &key[at..]))
         }),
-        // Repetitions and entries that do not belong.
+        // Duplicate and stray entries.
         8 => (lead.contains('-') && value.is_none_or(|_| content.starts_with("name:"))).then(
             || {
                 let next = lines.get(at + 1).is_none_or(|next| {
@@ -125,7 +125,7 @@ fn mistake(lines: &[String], at: usize, random: &mut Rng) -> Option<String> {
             let name = value.filter(|_| key == Some("name"))?;
             plain(name).then(|| with_value(format!("gardener-{name}")))?
         }
-        // Refused by validation.
+        // Values that fail validation.
         13 => value
             .filter(|value| plain(value) && value.len() > 2)
             .and_then(|value| with_value(value.to_ascii_uppercase())),

@@ -1,4 +1,5 @@
-//! Further axes: workers get what they got, and what does not fit is refused with advice.
+//! Migration with additional capabilities: workers keep their provider images, and invalid options
+//! are rejected with a hint.
 
 use super::{Made, NOW, PROVIDERS, artifacts, aws, code, errors_of, text_of};
 use crate::common::Dir;
@@ -20,7 +21,7 @@ fn with_axes<'a>(before: &[&'a str], after: &[&'a str]) -> Vec<&'a str> {
     [before, &AXES, after].concat()
 }
 
-/// The values of an axis that a machine type has in a text.
+/// A machine type's values for a capability.
 fn values_of(text: &str, machine_type: &str, axis: &str) -> Option<Vec<String>> {
     let documents = cpcap::yaml::read(text);
     let tree = &documents[0].tree;
@@ -38,7 +39,7 @@ fn values_of(text: &str, machine_type: &str, axis: &str) -> Option<Vec<String>> 
 
 #[test]
 #[ignore = "slow sweep"]
-fn workers_keep_their_artifacts_with_further_axes() {
+fn workers_keep_their_images_with_additional_capabilities() {
     let mut rng = fastrand::Rng::with_seed(31);
     for round in 0..3 {
         for provider in PROVIDERS {
@@ -58,7 +59,8 @@ fn workers_keep_their_artifacts_with_further_axes() {
             assert_eq!(has("huge", "storage").as_deref(), Some("NVMe,SCSI"));
             assert_eq!(has("huge", "host").as_deref(), Some("metal"));
             assert_eq!(has("small", "host").as_deref(), Some("virtual,metal"));
-            // Once more, it changes nothing; neither does the way by a migration without axes.
+            // The migration is idempotent, and migrating without the capabilities first gives the
+            // same result.
             dir.write("profile.yaml", &new);
             let again = dir.run(&args);
             assert_eq!(
@@ -79,7 +81,7 @@ fn workers_keep_their_artifacts_with_further_axes() {
                 })
             };
             assert_eq!(axes(&later.stdout), axes(&new), "{}", later.stdout);
-            // A child has the vocabulary of its parent.
+            // A child inherits its parent's capability definitions.
             dir.write("profile.yaml", format!("{parent}---\n{child}"));
             let mut both = args.clone();
             both.extend(["--set", "storage=NVMe:own"]);
@@ -100,7 +102,7 @@ fn workers_keep_their_artifacts_with_further_axes() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn every_stage_with_axes_is_an_update() {
+fn every_stage_with_additional_capabilities_is_a_valid_update() {
     let mut rng = fastrand::Rng::with_seed(37);
     for provider in PROVIDERS {
         let mut made = Made::new(&mut rng, provider, 0);
@@ -199,7 +201,7 @@ fn rejects_invalid_capability_options() {
         assert!(ran.stderr.contains(said), "{args:?}: {}", ran.stderr);
         assert_eq!(text_of(&dir, "profile.yaml"), good);
     }
-    // What a vocabulary defines otherwise.
+    // Options that conflict with existing definitions.
     let migrated = dir.run(&["migrate", "--capability", "a=b,c", "profile.yaml"]);
     dir.write("profile.yaml", &migrated.stdout);
     for (args, said) in [
@@ -211,7 +213,7 @@ fn rejects_invalid_capability_options() {
         assert!(ran.stderr.contains(said), "{}", ran.stderr);
         assert_eq!(text_of(&dir, "profile.yaml"), migrated.stdout);
     }
-    // The extension for azure decides about its own capability.
+    // The Azure extension controls its own capability.
     let mut rng = fastrand::Rng::with_seed(2);
     let mut made = Made::new(&mut rng, "azure", 0);
     let (parent, child) = (made.text(), made.child());
@@ -224,7 +226,7 @@ fn rejects_invalid_capability_options() {
         "{}",
         ran.stderr
     );
-    // A child has no vocabulary of its own.
+    // A child cannot define capabilities.
     let ran = dir.run(&["migrate", "--write", "profile.yaml"]);
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
     dir.write("child.yaml", &child);
@@ -239,7 +241,7 @@ fn rejects_invalid_capability_options() {
     );
 }
 
-/// The server takes them, so cpcap does; it says why others would be better.
+/// The API server accepts them, so cpcap only recommends an alternative.
 #[test]
 fn advises_against_boolean_capabilities() {
     let good = aws(
@@ -286,7 +288,7 @@ fn advises_against_boolean_capabilities() {
     );
 }
 
-/// What the server or a webhook fills in, by provider.
+/// Fields that the API server or a webhook defaults, for each provider.
 #[test]
 fn reports_optional_fields() {
     let mut rng = fastrand::Rng::with_seed(41);
@@ -297,7 +299,7 @@ fn reports_optional_fields() {
         let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml"]);
         let told = ran.stderr.contains("optional: `capabilityFlavors`");
         assert_eq!(told, provider != "local", "{provider}: {}", ran.stderr);
-        // Without these flavors the server stores the same.
+        // Omitting these flavors results in the same stored object.
         let documents = cpcap::yaml::read(&ran.stdout);
         let tree = &documents[0].tree;
         let mut object = tree.to_json(tree.root().unwrap());

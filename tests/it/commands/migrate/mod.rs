@@ -1,5 +1,5 @@
-//! `cpcap migrate`: legacy profiles of all providers with a capability format become profiles with
-//! capabilities, and workers get what they got.
+//! `cpcap migrate` converts legacy profiles of every supported provider to capabilities without
+//! changing the images that workers get.
 
 mod axes;
 mod pools;
@@ -39,8 +39,7 @@ fn code(ran: &Ran) -> i32 {
     i32::from(ran.exit.code())
 }
 
-/// What every machine type gets of every image version in every region: the one look-up, asked of a
-/// text.
+/// Looks up the provider image for every machine type, image version and region in a file.
 fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
     let mut sources = Sources::default();
     let input = [Input {
@@ -68,7 +67,7 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
                 .unwrap_or("amd64");
             for image in usable.profile.machine_images.iter() {
                 for version in image.versions.iter() {
-                    // The question leaves out architectures that are not offered.
+                    // Skip architectures that the version does not offer.
                     let mut offered = version
                         .architectures
                         .iter()
@@ -121,7 +120,7 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
 /// Versions of an image, each with its architectures.
 type Offered<'a> = Vec<(&'a str, Vec<&'a str>)>;
 
-/// A legacy profile.
+/// A generator of random legacy profiles.
 struct Made<'r> {
     rng: &'r mut fastrand::Rng,
     provider: &'static str,
@@ -159,7 +158,7 @@ impl<'r> Made<'r> {
         format!(" # remark {}", self.count)
     }
 
-    /// An element of a list: in one line or in several.
+    /// Writes a list item in flow or block style.
     fn element(&mut self, indent: usize, fields: &[(&str, String)], out: &mut String) {
         self.comment(indent, out);
         if self.one_in(3) {
@@ -409,8 +408,7 @@ impl<'r> Made<'r> {
 }
 
 impl Made<'_> {
-    /// A NamespacedCloudProfile of the profile: an override, a version of its own for an image of
-    /// the parent, an image of its own, and machine types of its own.
+    /// Generates a child that overrides a version and adds a version, an image and machine types.
     fn child(&mut self) -> String {
         let (provider, dash) = (self.provider, self.dash);
         let mut types = String::new();
@@ -427,7 +425,7 @@ impl Made<'_> {
             self.element(2 + dash, &fields, &mut types);
         }
         let (mut core, mut part) = (String::new(), String::new());
-        // The extension of local does not merge the parts.
+        // provider-local does not merge `providerConfig`.
         let images: &[(&str, &str)] = match provider {
             "local" => &[],
             _ => &[("linux", "3.0.0"), ("own", "0.1.0")],
@@ -495,10 +493,10 @@ fn errors_of(dir: &Dir, args: &[&str]) -> serde_json::Value {
     report
 }
 
-/// Children follow their parents, in the same text, in another one of the run, and later.
+/// A child can be migrated in its parent's file, in a separate file, or in a later run.
 #[test]
 #[ignore = "slow sweep"]
-fn children_follow_their_parents() {
+fn children_are_migrated_with_their_parents() {
     let mut rng = fastrand::Rng::with_seed(11);
     let mut found = 0;
     for round in 0..3 {
@@ -526,7 +524,7 @@ fn children_follow_their_parents() {
                 .stderr
                 .contains("the extension dropped the legacy entry");
             for (key, before) in &was {
-                // Legacy lists that are merged have one entry a version, and lose the others.
+                // Merging legacy lists keeps only one entry per version.
                 let fixed = before.is_none() && key[0] == "child" && fixes;
                 assert!(
                     fixed || is[key] == *before,
@@ -548,7 +546,7 @@ fn children_follow_their_parents() {
             assert!(own || !several, "{new_child}");
             let after = errors_of(&dir, &["."]);
             assert_eq!(after["summary"]["errors"], 0, "{after}\n{new_child}");
-            // The same from one text, and once the parent is migrated.
+            // The result is the same for a single file, and for an already migrated parent.
             dir.write("one/both.yaml", format!("{parent}---\n{child}"));
             let mut one = vec!["migrate", "--now", NOW, "one/both.yaml"];
             one.extend((round % 2 == 1).then_some("--drop-legacy"));
@@ -561,7 +559,8 @@ fn children_follow_their_parents() {
             let ran = dir.run(&later);
             assert_eq!(code(&ran), 0, "{}", ran.stderr);
             assert_eq!(both(&new_parent, &child), both(&new_parent, &ran.stdout));
-            // A machine type under a vocabulary has got all kinds of networking, and keeps them.
+            // On Azure, a migrated parent gives the child's machine types all networking values,
+            // which they keep.
             if provider != "azure" {
                 assert_eq!(ran.stdout, new_child);
             }
@@ -570,8 +569,8 @@ fn children_follow_their_parents() {
     assert!(found > 150, "{found}");
 }
 
-/// Each stage proves the children too, and a child of the context that would change holds its
-/// parent back.
+/// Each stage also verifies the children. A `--with` child whose images would change blocks its
+/// parent's migration.
 #[test]
 fn children_keep_their_images_at_every_stage() {
     let mut rng = fastrand::Rng::with_seed(23);
@@ -610,7 +609,6 @@ fn children_keep_their_images_at_every_stage() {
     assert!(held_back > 0);
 }
 
-/// A child stays where its parent does.
 #[test]
 fn skips_children_of_unmigrated_parents() {
     let mut rng = fastrand::Rng::with_seed(3);
@@ -627,7 +625,7 @@ fn skips_children_of_unmigrated_parents() {
         "{}",
         ran.stderr
     );
-    // A child that cannot be read may need more of the vocabulary.
+    // An unreadable child may need additional capability values.
     dir.write(
         "broken.yaml",
         "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nspec: [\n",
@@ -635,7 +633,7 @@ fn skips_children_of_unmigrated_parents() {
     let ran = dir.run(&["migrate", "--diff", "parent.yaml", "--with", "broken.yaml"]);
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
     assert!(ran.stderr.contains("broken.yaml"), "{}", ran.stderr);
-    // The parent stays for the sake of another object of its text.
+    // The parent is not migrated because another object in its file fails.
     fs::remove_file(dir.path().join("broken.yaml")).unwrap();
     let broken = child
         .replace("name: child", "name: broken")
@@ -652,10 +650,10 @@ fn skips_children_of_unmigrated_parents() {
     assert_eq!(text_of(&dir, "child.yaml"), child);
 }
 
-/// Each stage is an update of the one before it, and the last one is the whole migration.
+/// Each stage is a valid update of the previous one, and the last equals the full migration.
 #[test]
 #[ignore = "slow sweep"]
-fn stages_follow_each_other() {
+fn stages_apply_in_sequence() {
     const STAGES: [&str; 5] = [
         "vocabulary",
         "machine-types",
@@ -695,7 +693,7 @@ fn stages_follow_each_other() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn migration_keeps_the_artifacts_of_workers() {
+fn migration_preserves_worker_images() {
     let mut rng = fastrand::Rng::with_seed(7);
     let (mut profiles, mut found) = (0, 0);
     for round in 0..12 {
@@ -720,7 +718,7 @@ fn migration_keeps_the_artifacts_of_workers() {
                 let (before, after) = (artifacts(&old), artifacts(&new));
                 assert_eq!(before, after, "{old}\n{new}");
                 found += before.values().flatten().count();
-                // Nothing else is left behind, and nothing lost that still has a place.
+                // Comments and unrelated content are preserved.
                 for line in old
                     .lines()
                     .filter(|line| line.trim_start().starts_with('#'))
@@ -768,7 +766,6 @@ fn migration_keeps_the_artifacts_of_workers() {
     assert!(profiles == 96 && found > 500, "{profiles} {found}");
 }
 
-/// The public files, where they are at hand.
 #[test]
 #[ignore = "requires CPCAP_REAL"]
 fn public_files_are_migrated() {
@@ -823,9 +820,9 @@ fn public_files_are_migrated() {
     assert!(migrated > 15, "{migrated}");
 }
 
-/// The page holds a profile of each provider, before and after.
+/// The page shows a profile for each provider, before and after migration.
 #[test]
-fn the_page_shows_the_printed_output() {
+fn documented_examples_match_the_output() {
     let page = fs::read_to_string(root().join("docs/reference/migration-examples.md")).unwrap();
     let mut out = String::new();
     let mut rest = page.as_str();
@@ -889,7 +886,7 @@ fn keeps_or_expands_anchors() {
     );
 }
 
-/// Whatever stands before it, the output names a lost comment; a `#` in a text is not one.
+/// A dropped comment is reported whatever precedes it. A `#` inside a string is not a comment.
 #[test]
 fn reports_dropped_comments() {
     let versions = "      - version: 1.0.0\n        regions:\n        - name: eu\n          ami: \
@@ -913,7 +910,7 @@ fn reports_dropped_comments() {
     }
 }
 
-/// Without two profiles to compare there is no proof.
+/// Verification needs both the old and the new profile.
 #[test]
 fn cannot_verify_a_missing_document() {
     let old = aws(
@@ -1127,7 +1124,7 @@ fn writes_only_verified_migrations() {
     assert_eq!(text_of(&dir, "profile.yaml"), good);
     assert_eq!(code(&dir.run(&["migrate", "--write", "."])), 0);
     assert_eq!(text_of(&dir, "profile.yaml"), new);
-    // An error of the result: selection cannot choose between this pair of flavors.
+    // The migrated profile would have two ambiguous flavors.
     let half = new.replace("values: [amd64, arm64]", "values: [amd64, arm64, other]");
     let half = half
         .replace("capabilities: {architecture: [amd64]}}", "x: 1}")

@@ -1,4 +1,4 @@
-//! Shoots beside the profiles, and several profiles in one file.
+//! Migration with Shoots as context, and with several profiles in one file.
 
 use super::{Made, NOW, PROVIDERS, code, text_of};
 use crate::common::Dir;
@@ -22,8 +22,8 @@ fn shoot(profile: &str, pools: &[(&str, &str)]) -> String {
     )
 }
 
-/// A legacy entry for each architecture: where the provider merges the lists of a child, it loses
-/// one of them.
+/// Has one legacy entry per architecture. The provider drops one of them when it merges a child's
+/// lists.
 const PARENT: &str = "apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata: {name: p}
@@ -68,7 +68,7 @@ fn report(dir: &Dir, args: &[&str]) -> (i32, serde_json::Value, String) {
     (code(&ran), report, ran.stderr)
 }
 
-/// Of equal pools only the count is told.
+/// Unchanged pools are only counted.
 #[test]
 fn pools_of_shoots_are_compared() {
     let of_parent = shoot("{name: p}", &[("one", "m"), ("two", "a")]);
@@ -91,7 +91,7 @@ fn pools_of_shoots_are_compared() {
         "{told}"
     );
     assert!(!told.contains("garden-a/s"), "{told}");
-    // The pool that had lost its artifact gets it, and no other.
+    // Only the pool whose provider image was lost in the merge changes.
     dir.write("c.yaml", CHILD);
     dir.write("shoots/t.yaml", &of_child);
     let (code, of, told) = report(&dir, &["p.yaml", "c.yaml", "--with", "shoots"]);
@@ -113,7 +113,7 @@ fn pools_of_shoots_are_compared() {
         told.contains("of Shoot garden-a/t (shoots/t.yaml)"),
         "{told}"
     );
-    // What maintenance or a person does to a Shoot is no matter of this: the Shoot names no version.
+    // The Shoot omits its image version. Maintenance and manual updates are out of scope.
     let bare = of_parent.replace(", version: 1.0.0", "");
     dir.write("shoots/s.yaml", bare);
     let (code, of, told) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
@@ -122,7 +122,7 @@ fn pools_of_shoots_are_compared() {
         (0, &serde_json::json!([])),
         "{told}"
     );
-    // Without Shoots nothing is said of them, and nothing where nothing changes.
+    // Pools are not mentioned if there are no Shoots or no changes.
     let (_, of, told) = report(&dir, &["p.yaml"]);
     assert!(
         of["pools"].is_null() && !told.contains("worker pool"),
@@ -134,7 +134,6 @@ fn pools_of_shoots_are_compared() {
     assert!(of["pools"].is_null(), "{of}");
 }
 
-/// A Shoot that cannot be read is named.
 #[test]
 fn reports_unverified_shoots() {
     let dir = Dir::with(&[
@@ -157,7 +156,7 @@ fn reports_unverified_shoots() {
     assert_eq!(ran.stderr, line);
 }
 
-/// Another artifact is no fix, although the server refused the pool in new Shoots before.
+/// This applies even if the pool was previously rejected in new Shoots.
 #[test]
 fn a_different_image_is_not_a_repair() {
     use cpcap::migrate::{Got, PoolChange};
@@ -183,10 +182,10 @@ fn a_different_image_is_not_a_repair() {
     assert!(fixes(got(Err("none"), true), got(Ok("b"), false)));
 }
 
-/// Profiles in one file come out as they do from files of their own, whatever stands between them.
+/// The result is the same as for separate files, with any document separator.
 #[test]
 #[ignore = "slow sweep"]
-fn profiles_of_one_file_are_migrated_as_alone() {
+fn profiles_in_one_file_are_migrated_independently() {
     let mut rng = fastrand::Rng::with_seed(43);
     for provider in PROVIDERS {
         let mut made = Made::new(&mut rng, provider, 0);
@@ -225,9 +224,8 @@ fn profiles_of_one_file_are_migrated_as_alone() {
     }
 }
 
-/// In one file nothing changes unless everything does.
 #[test]
-fn a_file_changes_as_a_whole() {
+fn a_file_is_migrated_completely_or_not_at_all() {
     let wrong = PARENT
         .replace("{name: p}", "{name: q}")
         .replace("version: 1.31.4", "version: x");

@@ -1,4 +1,5 @@
-//! Capabilities that profiles have in other words: proposed, and taken only where a user wants it.
+//! Capabilities inferred from version suffixes and machine types. They are suggested, and applied
+//! only on request.
 
 use std::fs;
 
@@ -9,7 +10,7 @@ use crate::common::{Dir, root};
 
 const GEN2: [&str; 3] = ["--suggested=generation", "--set", "generation=gen1:small"];
 
-/// The legacy profiles of the page, by provider.
+/// A provider's legacy profile from the migration examples.
 fn of_page(provider: &str) -> Value {
     let page = fs::read_to_string(root().join("docs/reference/migration-examples.md")).unwrap();
     let yaml = page
@@ -22,7 +23,8 @@ fn of_page(provider: &str) -> Value {
     tree.to_json(tree.root().unwrap())
 }
 
-/// Adds a version beside 1.0.0 in both parts, with artifacts of its own.
+/// Copies version 1.0.0 in `spec.machineImages` and `providerConfig`, with distinct provider
+/// images.
 fn with_version(profile: &mut Value, version: &str) {
     fn renamed(value: &Value, version: &str) -> Value {
         match value {
@@ -77,7 +79,8 @@ fn report(dir: &Dir, args: &[&str]) -> (i32, Value, String) {
     (code(&ran), report, ran.stderr)
 }
 
-/// Machine types get of the one version what they got of the version that is for them.
+/// After the versions are merged, each machine type gets the image from the variant intended for
+/// it.
 #[test]
 fn suffixed_versions_become_flavors() {
     for provider in PROVIDERS {
@@ -87,7 +90,7 @@ fn suffixed_versions_become_flavors() {
         for text in [yaml(&profile), profile.to_string()] {
             let dir = Dir::with(&[("p.yaml", &*text)]);
             let was = artifacts(&text);
-            // It is only said, and changes nothing.
+            // By default, the suggestion is reported but not applied.
             let (status, told, _) = report(&dir, &["p.yaml"]);
             assert_eq!(status, 0, "{provider}: {told}");
             let suggestion = &told["profiles"][0]["suggestions"][0];
@@ -96,7 +99,7 @@ fn suffixed_versions_become_flavors() {
             assert_eq!(suggestion["united"][0]["members"][1]["value"], "gen2");
             let ran = dir.run(&["migrate", "--now", NOW, "p.yaml"]);
             assert_eq!(artifacts(&ran.stdout), was);
-            // The same with the choice of the user.
+            // Now accept the suggestion.
             let mut args = vec!["migrate", "--now", NOW, "p.yaml"];
             args.extend(GEN2);
             args.extend(
@@ -121,13 +124,13 @@ fn suffixed_versions_become_flavors() {
                 "{provider}"
             );
             assert_eq!(of(&is, "arm", "1.0.0").is_some(), has_arm, "{provider}");
-            // Each difference is told with its cause.
+            // Each difference is reported with its cause.
             let differs = ran.stderr.matches("selects a different flavor").count();
             assert_eq!(differs, 1 + usize::from(has_arm), "{}", ran.stderr);
             dir.write("new.yaml", &ran.stdout);
             let update = errors_of(&dir, &["--old", "p.yaml", "new.yaml"]);
             assert_eq!(update["summary"]["errors"], 0, "{update}");
-            // Once more it changes nothing; what is suggested once is known.
+            // Repeating the command succeeds and changes nothing.
             args[3] = "new.yaml";
             let again = dir.run(&args);
             assert_eq!(
@@ -140,7 +143,7 @@ fn suffixed_versions_become_flavors() {
     }
 }
 
-/// Each stage is an update of the one before it, and the last one is the whole.
+/// Each stage is a valid update of the previous one, and the last equals the full migration.
 #[test]
 fn stages_apply_suggestions() {
     for provider in PROVIDERS {
@@ -176,9 +179,9 @@ fn stages_apply_suggestions() {
     }
 }
 
-/// Suffixes of several words differ by one of them; both may be taken.
+/// A suffix with two words yields two suggestions, and both can be applied.
 #[test]
-fn each_word_of_a_suffix_is_a_trait() {
+fn each_word_of_a_suffix_suggests_a_capability() {
     let mut profile = of_page("gcp");
     for version in ["1.0.0-gen2", "1.0.0-metal", "1.0.0-metal-gen2"] {
         with_version(&mut profile, version);
@@ -230,7 +233,7 @@ fn each_word_of_a_suffix_is_a_trait() {
             "{args:?}"
         );
     }
-    // The words of a user are found among others, too.
+    // User-defined values are also recognised within longer suffixes.
     let mut profile = of_page("gcp");
     let versions = ["2.0.0-metal-pxe-amd64-2b8d", "2.0.0-metal-usi-amd64-2b8d"];
     for version in versions {
@@ -249,9 +252,9 @@ fn each_word_of_a_suffix_is_a_trait() {
     );
 }
 
-/// Two suffixes without a version that has none.
+/// Two suffixed versions without an unsuffixed one.
 #[test]
-fn a_version_takes_the_name_without_suffix() {
+fn the_merged_version_has_no_suffix() {
     let mut profile = of_page("gcp");
     with_version(&mut profile, "1.0.0-gen1");
     with_version(&mut profile, "1.0.0-gen2");
@@ -271,7 +274,7 @@ fn a_version_takes_the_name_without_suffix() {
     assert!(of(&is, "small", "1.0.0").is_some(), "{}", ran.stdout);
 }
 
-/// The architecture may be in the suffix, too: then nothing changes for workers.
+/// Merging architecture suffixes does not affect workers.
 #[test]
 fn an_architecture_in_the_suffix_is_a_flavor() {
     let mut profile = of_page("ironcore-metal");
@@ -322,9 +325,9 @@ const CHILD: &str = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCl
     machineImages:\n  - name: linux\n    versions: [{version: 1.0.0-gen2, expirationDate: \
     '2028-01-01T00:00:00Z'}]\n";
 
-/// The server removes no version in use, and no pool gets something else without anybody's notice.
+/// The API server rejects removing a version in use, and no pool may change its image silently.
 #[test]
-fn users_of_renamed_versions_are_named() {
+fn objects_that_use_renamed_versions_are_listed() {
     let mut profile = of_page("gcp");
     with_version(&mut profile, "1.0.0-gen2");
     let text = yaml(&profile);
@@ -350,7 +353,7 @@ fn users_of_renamed_versions_are_named() {
         ran.stderr
     );
     assert_eq!(text_of(&dir, "p.yaml"), text);
-    // The same in the files of the run itself.
+    // The same applies to objects among the migrated files.
     let ran = dir.run(&[&["migrate", "--now", NOW, "--diff", "."], &GEN2[..]].concat());
     assert_ne!(code(&ran), 0, "{}", ran.stderr);
     assert!(
@@ -359,7 +362,7 @@ fn users_of_renamed_versions_are_named() {
         "{}",
         ran.stderr
     );
-    // A pool of the other version keeps its artifact, or it is said.
+    // A pool on the unsuffixed version keeps its provider image, or the change is reported.
     fs::remove_file(dir.path().join("users/c.yaml")).unwrap();
     dir.write("users/s.yaml", shoot("1.0.0"));
     let shown = [
@@ -370,7 +373,7 @@ fn users_of_renamed_versions_are_named() {
     let ran = dir.run(&[&shown[..], &["--suggested=generation"]].concat());
     assert_eq!(code(&ran), 1, "{}", ran.stderr);
     assert!(ran.stderr.contains("Shoot; 1 changed"), "{}", ran.stderr);
-    // A user can do it all the same.
+    // `--force` writes the change anyway.
     let ran = dir.run(&[&args[..], &["--suggested=generation", "--force"]].concat());
     assert_eq!(code(&ran), 1, "{}", ran.stderr);
     assert_ne!(text_of(&dir, "p.yaml"), text);
@@ -378,9 +381,9 @@ fn users_of_renamed_versions_are_named() {
 
 type Change = fn(&mut Value);
 
-/// What is not clear says what to do, and nothing is written.
+/// The error suggests a remedy, and nothing is written.
 #[test]
-fn ambiguous_suffixes_are_refused() {
+fn ambiguous_suffixes_are_rejected() {
     let cases: [(&str, Change, &[&str], &str); 9] = [
         (
             "1.0.0-gen2",
@@ -459,7 +462,7 @@ fn ambiguous_suffixes_are_refused() {
         assert!(ran.stderr.contains(said), "{said}: {}", ran.stderr);
         assert_eq!(text_of(&dir, "p.yaml"), text);
     }
-    // A name of the user's own makes the suffix clear.
+    // A user-defined capability resolves the ambiguity.
     let mut profile = of_page("gcp");
     with_version(&mut profile, "1.0.0-fips");
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
@@ -471,7 +474,7 @@ fn ambiguous_suffixes_are_refused() {
         "{}",
         ran.stdout
     );
-    // The name of a stage is no trait.
+    // A pre-release suffix is not a capability.
     let mut profile = of_page("gcp");
     with_version(&mut profile, "1.0.0-beta");
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
@@ -479,7 +482,7 @@ fn ambiguous_suffixes_are_refused() {
     assert_eq!(told["profiles"][0]["suggestions"], json!([]), "{told}");
 }
 
-/// Machine types by their names, and what machine types of azure say of themselves.
+/// Values are inferred from machine type names and from Azure's machine type settings.
 #[test]
 fn suggests_values_from_machine_type_names() {
     let mut profile = of_page("aws");
