@@ -1,4 +1,4 @@
-//! The integration tests, one program: a test of one file is `cargo test --locked --test it FILE::`.
+//! The integration test binary. Run one module with `cargo test --locked --test it MODULE::`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stdout)]
 
 mod analysis;

@@ -3,8 +3,7 @@
 use crate::common::{Dir, Ran};
 use serde_json::Value;
 
-/// A Shoot with two pools of machine types that the profile does not have, and one that is too
-/// long.
+/// A Shoot with two pools whose machine types are not in the profile.
 fn shoot(name: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, \

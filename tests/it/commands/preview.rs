@@ -90,7 +90,7 @@ fn run(files: &[(&str, &str)], args: &[&str]) -> Ran {
     Dir::with(files).run(args)
 }
 
-/// The errors that `lint` reports, with their fields.
+/// The rule and field of each `lint` error.
 fn refused(files: &[(&str, &str)], preview: bool) -> Vec<String> {
     let args = [
         "lint",

@@ -278,7 +278,7 @@ fn recorded_cases() {
             "{id}: {}",
             diff.stdout
         );
-        // The written version stays, so that nothing is dropped a second time.
+        // Rendering the output again drops no further versions.
         dir.write("again.yaml", &plain.stdout);
         let again = dir.run(&[
             "render",

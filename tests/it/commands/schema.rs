@@ -304,7 +304,7 @@ fn mutants(value: &Value) -> Vec<Value> {
 
 /// A schema may reject a formatted string only if the decoder does.
 #[test]
-fn texts() {
+fn formatted_strings() {
     let schemas = Schemas::new();
     let object = |cpu: &str, time: &str, timeout: &str| {
         json!({
@@ -352,7 +352,7 @@ fn patterns(schema: &Value, found: &mut BTreeSet<String>) {
 /// Patterns must be portable: Go and Rust lack look-around, and JavaScript lacks inline flags and
 /// some character classes.
 #[test]
-fn patterns_are_for_every_validator() {
+fn patterns_are_portable() {
     let mut found = BTreeSet::new();
     for entry in std::fs::read_dir(crate::common::root().join("docs/schemas")).unwrap() {
         let text = std::fs::read_to_string(entry.unwrap().path()).unwrap();
@@ -437,7 +437,7 @@ fn manifests() {
 
 /// Schemas suggest the known values of an enumeration, and leave validation to `lint`.
 #[test]
-fn closed_lists_of_values_are_offered() {
+fn enum_values_are_suggested() {
     let schema = editor::find("cloudprofile").unwrap();
     let field = |of: &str, name: &str| schema["$defs"][of]["properties"][name].clone();
     let classification = field("v1beta1.ExpirableVersion", "classification");

@@ -1,10 +1,9 @@
-//! Silencing: comments, annotations and baselines, from the outside.
+//! End-to-end tests of suppression by comments, annotations and baselines.
 
 use crate::common::Dir;
 use serde_json::Value;
 
-/// Two findings: an expired version (line 9) and a type without architecture in no vocabulary, so
-/// none; a negative quantity (line 19).
+/// Has two findings: an expired version (line 9) and a negative quantity (line 19).
 const PROFILE: &str = "\
 apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
@@ -37,7 +36,7 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
 }
 
-/// The findings as `line rule`, and the number of silenced ones.
+/// The findings as `line rule`, and the number of suppressed findings.
 fn found(text: &str, args: &[&str]) -> (Vec<String>, u64) {
     let dir = Dir::with(&[("profile.yaml", text)]);
     let report = json(
@@ -68,7 +67,8 @@ fn found(text: &str, args: &[&str]) -> (Vec<String>, u64) {
     )
 }
 
-/// The profile with texts after some lines (from 1), or before them when they end with a line end.
+/// Appends strings to the given 1-based lines of the profile. A string that ends with a newline is
+/// inserted before the line instead.
 fn with(places: &[(usize, &str)]) -> String {
     let mut out = String::new();
     for (number, line) in PROFILE.lines().enumerate() {
@@ -90,7 +90,7 @@ fn both() -> Vec<String> {
 }
 
 #[test]
-fn comments_silence_their_line_or_the_next() {
+fn comments_suppress_their_line_or_the_next() {
     assert_eq!(found(PROFILE, &[]), (both(), 0));
     let (behind, before) = (
         "  # cpcap: ignore[lifecycle/dropped-on-create] known",
@@ -104,7 +104,8 @@ fn comments_silence_their_line_or_the_next() {
     );
     let stacked = "  # cpcap: ignore[lifecycle/dropped-on-create] known\n  # it is\n";
     assert_eq!(found(&with(&[(9, stacked)]), &[]).1, 1);
-    // A comment after a value says nothing of the next line, and none of a line above.
+    // A trailing comment does not apply to the next line, and no comment applies to an earlier
+    // line.
     let (findings, ignored) = found(&with(&[(8, behind), (19, behind)]), &[]);
     assert_eq!(ignored, 0);
     assert_eq!(
@@ -120,7 +121,7 @@ fn comments_silence_their_line_or_the_next() {
 }
 
 #[test]
-fn comments_silence_a_file() {
+fn comments_suppress_findings_in_a_file() {
     let whole = "# cpcap: ignore-file[lifecycle, cloudprofile/negative-quantity] generated\n";
     assert_eq!(found(&with(&[(1, whole)]), &[]), (vec![], 2));
     let text = with(&[(1, whole)]);
@@ -133,7 +134,7 @@ fn comments_silence_a_file() {
 }
 
 #[test]
-fn annotations_silence_an_object() {
+fn annotations_suppress_findings_in_an_object() {
     let annotated = with(&[(
         5,
         "  annotations: {cpcap/ignore: 'lifecycle/dropped-on-create, cloudprofile'}\n",
@@ -142,7 +143,7 @@ fn annotations_silence_an_object() {
     assert_eq!(found(&annotated, &[]), (vec![], 2));
     let (findings, ignored) = found(&format!("{annotated}---\n{other}"), &[]);
     assert_eq!((findings.len(), ignored), (2, 2), "{findings:?}");
-    // JSON has no comments; nor have lists a line for each object.
+    // Annotations also work in JSON lists, where comments are not possible.
     let documents = cpcap::yaml::read(&annotated);
     let item = documents[0].tree.to_json(documents[0].tree.root().unwrap());
     let list = serde_json::json!({"apiVersion": "v1", "kind": "List", "items": [item]}).to_string();
@@ -165,7 +166,7 @@ fn annotations_silence_an_object() {
 }
 
 #[test]
-fn texts_that_look_like_comments_silence_nothing() {
+fn strings_that_look_like_comments_suppress_nothing() {
     let annotated = "  annotations: {note: '# cpcap: ignore-file[all] x'}\n";
     let block = "  annotations:\n    note: |\n      # cpcap: ignore-file[all] x\n";
     for text in [annotated, block] {
@@ -223,7 +224,7 @@ fn a_directive_without_effect_is_reported() {
             "{other}"
         );
     }
-    // It is unknown whether it would be used.
+    // A suppression of a rule that did not run is not reported as unused.
     assert_eq!(
         said(
             " # cpcap: ignore[design] x",
@@ -250,7 +251,7 @@ fn a_directive_without_effect_is_reported() {
         said(" # cpcap: ignore[cloudprofile/in-use] x", &[]),
         Vec::<String>::new()
     );
-    // A file can silence findings about comments.
+    // A file-level comment can suppress findings about other suppressions.
     let quiet = with(&[
         (
             1,
@@ -262,7 +263,7 @@ fn a_directive_without_effect_is_reported() {
 }
 
 #[test]
-fn a_child_without_its_parent_is_not_judged_to_the_end() {
+fn suppressions_are_not_reported_as_unused_without_the_parent() {
     let child = include_str!("../../../testdata/examples/namespaced.yaml").replace(
         "spec:",
         "spec: # cpcap: ignore[namespaced/shadowed-entry] x",
@@ -289,9 +290,9 @@ fn a_child_without_its_parent_is_not_judged_to_the_end() {
     assert!(unused(&["--with", "parent"]));
 }
 
-/// Other commands ask what the server would do, and it reads no comments.
+/// Other commands model the API server, which ignores comments.
 #[test]
-fn only_lint_heeds_silences() {
+fn only_lint_honours_suppressions() {
     let child = include_str!("../../../testdata/examples/namespaced.yaml").replace(
         "spec:",
         "# cpcap: ignore-file[all] x\nspec:\n  regions: [{}]",
@@ -312,7 +313,7 @@ fn only_lint_heeds_silences() {
 }
 
 #[test]
-fn the_fix_takes_the_comment_away() {
+fn the_fix_removes_an_unused_suppression() {
     for (comment, line) in [
         ("  # cpcap: ignore[design] x", 21),
         ("    # cpcap: ignore[design] x\n", 21),
@@ -342,7 +343,7 @@ fn the_fix_takes_the_comment_away() {
 }
 
 #[test]
-fn a_baseline_accepts_what_exists_until_it_goes() {
+fn a_baseline_suppresses_existing_findings_until_they_are_fixed() {
     let dir = Dir::with(&[("sub/profile.yaml", PROFILE)]);
     let lint = |args: &[&str]| {
         dir.run(
@@ -396,7 +397,7 @@ fn a_baseline_accepts_what_exists_until_it_goes() {
         accepted.stderr,
         "no findings in 1 file, 1 document, 2 suppressed\n"
     );
-    // From another directory the same files are meant.
+    // Baseline paths do not depend on the working directory.
     let below = crate::common::run_in(
         &dir.path().join("sub"),
         &[
@@ -412,7 +413,7 @@ fn a_baseline_accepts_what_exists_until_it_goes() {
     );
     assert_eq!(below.exit.code(), 0, "{}", below.stdout);
 
-    // Lines and entries move; one more of the same kind is new.
+    // Moved findings still match, but an additional finding of the same rule is new.
     let moved = PROFILE.replace("spec:", "# more\n\nspec:").replace(
         "  machineTypes:\n",
         "  machineTypes:\n  - {name: other, cpu: '-1', gpu: '0', memory: 1Gi}\n",
@@ -535,9 +536,9 @@ fn a_malformed_baseline_is_an_error() {
     );
 }
 
-/// Baselines lie beside the files that they are for.
+/// Baselines are stored next to the manifests.
 #[test]
-fn a_baseline_among_the_files_is_no_document_of_another_kind() {
+fn a_baseline_in_the_input_is_not_counted_as_a_skipped_document() {
     let dir = Dir::with(&[
         ("sub/profile.yaml", PROFILE),
         ("sub/report.json", "{\"schemaVersion\": 1}"),
@@ -562,7 +563,6 @@ fn a_baseline_among_the_files_is_no_document_of_another_kind() {
     }
 }
 
-/// Context is not part of the counts.
 #[test]
 fn context_is_not_counted() {
     let dir = Dir::with(&[
@@ -588,7 +588,7 @@ fn context_is_not_counted() {
 }
 
 #[test]
-fn a_misspelt_rule_is_named_as_on_the_command_line() {
+fn misspelt_rules_get_the_same_suggestion_as_on_the_command_line() {
     for (wrong, meant) in [
         ("shoot/no-artefact", "shoot/no-artifact"),
         ("suppression/unsed", "suppression/unused"),

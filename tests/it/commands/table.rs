@@ -74,7 +74,7 @@ fn plain(line: &str) -> String {
 }
 
 #[test]
-fn every_form_fits_its_terminal() {
+fn every_table_fits_the_terminal() {
     for (name, path, args) in FORMS {
         for width in [80, 160] {
             let ran = table(Some(width), path, args);
@@ -98,7 +98,7 @@ fn every_form_fits_its_terminal() {
 }
 
 #[test]
-fn forms_for_documents_and_programs() {
+fn document_and_machine_readable_formats() {
     let kinds: [(&str, &[&str]); 5] = [
         ("version", &[]),
         ("flavor", &["--by", "flavor"]),
@@ -308,7 +308,7 @@ fn filters_narrow_rows_and_columns() {
 }
 
 #[test]
-fn filters_are_those_of_match() {
+fn filters_agree_with_match() {
     let short = table(
         None,
         FLAVORS,
@@ -332,7 +332,7 @@ fn filters_are_those_of_match() {
 }
 
 #[test]
-fn a_filter_that_matches_nothing_is_said() {
+fn a_filter_that_matches_nothing_is_reported() {
     let refused = |args: &[&str], wanted: &[&str]| {
         let ran = table(None, FLAVORS, args);
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{args:?}");
@@ -394,7 +394,7 @@ fn a_filter_that_matches_nothing_is_said() {
 
 /// An unmatched pattern is an error, but the other patterns' matches are still shown.
 #[test]
-fn a_pattern_that_matches_nowhere_is_said_beside_the_table() {
+fn an_unmatched_pattern_is_reported_with_the_table() {
     let ran = table(None, FLAVORS, &["--machine-type", "any.large,any.lagre"]);
     assert_eq!(ran.exit.code(), 2);
     assert!(ran.stdout.contains("any.large"), "{}", ran.stdout);
@@ -752,7 +752,7 @@ fn the_table_by_regions_agrees_with_match() {
 }
 
 #[test]
-fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
+fn the_region_table_requires_a_readable_provider_config() {
     let gcp = std::fs::read_to_string(root().join(GCP)).unwrap();
     let dir = Dir::with(&[
         ("typo.yaml", &gcp.replace("type: gcp", "type: gpc")),

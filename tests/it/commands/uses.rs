@@ -59,8 +59,8 @@ fn json_keeps_its_contract() {
             .cloned()
             .unwrap_or_default()
     };
-    // A Shoot of a child runs on the parent's version, on the child's own type, and not on the type
-    // that the child replaces.
+    // A child's Shoot uses the parent's version and the child's machine type, but not the shadowed
+    // machine type.
     assert_eq!(
         entry(0, "imageVersion", "1443.5.0")["users"][1]["throughChild"],
         true
@@ -78,7 +78,7 @@ fn json_keeps_its_contract() {
     );
     assert!(entry(0, "machineType", "x1.large").is_null());
     assert_eq!(entry(0, "machineType", "m5.huge")["presence"], "missing");
-    // A Shoot with the beginning of a version has the version that the server completes.
+    // A version prefix counts as the version that the API server resolves it to.
     assert!(entry(0, "kubernetesVersion", "1.34").is_null());
     assert_eq!(
         entry(0, "kubernetesVersion", "1.34.1")["users"][0]["written"],
@@ -117,9 +117,8 @@ fn context_is_known_but_not_listed() {
     );
 }
 
-/// Of two landscapes in one tree, each Shoot counts in its own.
 #[test]
-fn the_nearest_profile_is_meant() {
+fn shoots_use_the_nearest_profile() {
     let profile = std::fs::read_to_string(root().join("testdata/uses/profile.yaml")).unwrap();
     let shoot = |name: &str| {
         format!(

@@ -1,11 +1,9 @@
-//! `with` and `exclude` of the configuration file are settings of the input: they hold for every
-//! command that reads files, in every format.
+//! The `with` and `exclude` settings apply to every command that reads files, in every format.
 
 use crate::common::diff::{CHILD, PROFILE, SHOOT};
 use crate::common::{Dir, Ran, formats, run_in};
 
-/// The commands: where they are run, and with which arguments. Each of them needs what lies
-/// elsewhere.
+/// The working directory and arguments of each command. Each needs context from other files.
 const WITH: &[(&str, &[&str])] = &[
     ("projects", &["lint", "shop.yaml"]),
     ("projects", &["match", "-m", "m5.large", "-p", "shop.yaml"]),
@@ -19,7 +17,7 @@ const WITH: &[(&str, &[&str])] = &[
     ("projects", &["diff", "web.yaml", "../moved.yaml"]),
 ];
 
-/// Directories with a part to leave out.
+/// Commands that search a directory with excluded files.
 const EXCLUDE: &[&[&str]] = &[
     &["lint", "new"],
     &["lint", "new", "--old", "old"],
@@ -51,7 +49,7 @@ fn said(ran: &Ran) -> (u8, &str, &str) {
 }
 
 #[test]
-fn context_of_the_file_holds_for_every_command() {
+fn configured_context_applies_to_every_command() {
     let dir = Dir::with(&[
         ("landscape/aws.yaml", PROFILE),
         ("projects/shop.yaml", CHILD),
@@ -86,7 +84,8 @@ fn context_of_the_file_holds_for_every_command() {
 fn every_command_honours_exclude() {
     let dir = Dir::with(&[(".cpcap.yaml", "exclude: [generated/]\n")]);
     for side in ["old", "new"] {
-        // An unchanged unreadable document decides nothing.
+        // Make the revisions differ, because an unchanged unreadable document would not affect the
+        // result.
         let broken =
             format!("apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\n{side}: [\n");
         for (name, text) in [
@@ -116,7 +115,7 @@ fn every_command_honours_exclude() {
     );
 }
 
-/// A file of the question is judged, and is not also context, whatever its spelling.
+/// An input file is not also loaded as context, however its path is spelled.
 #[test]
 fn named_files_are_not_context() {
     let dir = Dir::with(&[
@@ -143,9 +142,8 @@ fn named_files_are_not_context() {
     }
 }
 
-/// The settings of the server count where a command asks what the server would say.
 #[test]
-fn settings_of_the_server_hold_beside_lint() {
+fn server_settings_apply_to_commands_other_than_lint() {
     let dir = Dir::with(&[
         ("aws.yaml", &PROFILE.replace("ami: ami-1", "amy: ami-1")),
         ("shop.yaml", CHILD),
@@ -171,10 +169,9 @@ fn settings_of_the_server_hold_beside_lint() {
     }
 }
 
-/// Of two manifests without a separator one is lost: every command says so, and none answers as if
-/// it had read both.
+/// Without a separator, one of two manifests is lost. No command may behave as if it had read both.
 #[test]
-fn a_manifest_that_is_lost_is_said() {
+fn every_command_reports_a_missing_separator() {
     let other = PROFILE.replace("name: aws", "name: gcp");
     let (both, split) = (
         format!("{PROFILE}{other}"),
@@ -213,9 +210,9 @@ fn a_manifest_that_is_lost_is_said() {
     }
 }
 
-/// What cannot be read is said with its reason, and where it was named.
+/// The error also says where the path was specified.
 #[test]
-fn what_is_missing_is_said_with_its_reason() {
+fn missing_inputs_are_reported_with_the_reason() {
     let dir = Dir::with(&[
         ("set/.cpcap.yaml", "exclude: [left/]\nwith:\n- ../nowhere\n"),
         ("set/left/aws.yaml", PROFILE),

@@ -51,7 +51,7 @@ fn found(dir: &Dir, args: &[&str]) -> Vec<(String, String)> {
 }
 
 #[test]
-fn files_of_others_are_skipped_and_counted() {
+fn unrelated_files_are_skipped_and_counted() {
     let dir = strangers(&[("valid.yaml", VALID)]);
     for paths in [
         &["."][..],
@@ -65,8 +65,8 @@ fn files_of_others_are_skipped_and_counted() {
         assert_eq!(errors, [], "{paths:?}");
     }
     let summary = json(&dir.run(&["lint", "--level=note", "-f", "json"]).stdout)["summary"].clone();
-    // Seven documents of charts (two in one file), two of spiff, two Secrets, settings, the list of
-    // patches, and one of operations.
+    // Skipped: seven chart documents (two in one file), two spiff documents, two Secrets, settings,
+    // a kustomization and a list of patch operations.
     assert_eq!(
         (
             summary["files"].as_u64(),
@@ -106,7 +106,7 @@ fn named_files_are_reported_in_full() {
             named.contains(&(path.to_owned(), rule.to_owned())),
             "{path}: {named:?}"
         );
-        // Also where a search would find it as well.
+        // This applies even if the directory search also finds the file.
         assert!(
             found(&dir, &[".", path]).contains(&(path.to_owned(), rule.to_owned())),
             "{path}"
@@ -115,7 +115,7 @@ fn named_files_are_reported_in_full() {
 }
 
 #[test]
-fn documents_that_may_be_ours_are_not_skipped() {
+fn possible_gardener_manifests_are_not_skipped() {
     for text in [
         "apiVersion: core.gardener.cloud/v1beta1\nkind: {{ .Values.kind }}\nspec: [\n",
         "{{- if .Values.x }}\napiVersion: {{ .Values.v }}\nkind: CloudProfile\n{{- end }}\n",
@@ -136,7 +136,7 @@ fn documents_that_may_be_ours_are_not_skipped() {
 }
 
 #[test]
-fn all_commands_skip_files_of_others() {
+fn all_commands_skip_unrelated_files() {
     let dir = strangers(&[("valid.yaml", VALID)]);
     for args in [
         &["uses", "."][..],
@@ -161,7 +161,7 @@ fn all_commands_skip_files_of_others() {
 }
 
 #[test]
-fn patches_of_kustomize_are_judged_by_their_shape() {
+fn kustomize_patches_get_only_schema_checks() {
     let dir = strangers(&[]);
     let note = |file: &str| (file.to_owned(), "schema/kustomize-patch".to_owned());
     assert_eq!(
@@ -171,7 +171,7 @@ fn patches_of_kustomize_are_judged_by_their_shape() {
             note("overlay/profile.yaml")
         ]
     );
-    // The list is found for a patch that is named alone.
+    // The kustomization is found even if only the patch is passed.
     assert_eq!(
         found(&dir, &["overlay/patches/shoot.yaml"]),
         [note("overlay/patches/shoot.yaml")]
@@ -194,7 +194,7 @@ fn patches_of_kustomize_are_judged_by_their_shape() {
             "schema/unknown-field"
         ]
     );
-    // Without list and directive it is an object like others.
+    // Without a kustomization or a patch directive, it is an ordinary object.
     let dir = Dir::with(&[(
         "patch.yaml",
         &wrong.replace("    $retainKeys: [type]\n", "    type: x\n"),
@@ -215,7 +215,7 @@ fn patches_of_kustomize_are_judged_by_their_shape() {
 
 #[cfg(unix)]
 #[test]
-fn a_search_passes_by_what_is_no_file() {
+fn discovery_skips_non_regular_files() {
     let dir = Dir::with(&[("valid.yaml", VALID), ("sub/valid.json", "{}")]);
     let made = Command::new("mkfifo")
         .arg(dir.path().join("pipe.yaml"))
@@ -252,7 +252,7 @@ fn a_search_passes_by_what_is_no_file() {
 }
 
 #[test]
-fn keys_with_dots_are_named_whole() {
+fn keys_with_dots_are_printed_in_full() {
     let shoot = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata:\n  name: x\n  \
         namespace: garden-x\n  labels: {a.b/c: true}\n  annotations: \
         {shoot.gardener.cloud/d: [1]}\nspec:\n  provider:\n    workers:\n    - name: w\n      \
@@ -351,7 +351,7 @@ fn an_existing_name_is_not_a_suggestion() {
 }
 
 #[test]
-fn an_unclosed_bracket_is_reported_at_its_begin() {
+fn an_unclosed_bracket_is_reported_where_it_opens() {
     let profile = |text: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
@@ -377,7 +377,7 @@ fn an_unclosed_bracket_is_reported_at_its_begin() {
 }
 
 #[test]
-fn dashes_and_blanks_that_are_none_are_named() {
+fn lookalike_dashes_and_spaces_are_reported() {
     for (text, help) in [
         ("spec:\n  regions:\n  -name: a\n", "`- name:`"),
         ("spec:\n  regions:\n  -\u{a0}name: a\n", "U+00A0"),
@@ -402,7 +402,7 @@ fn dashes_and_blanks_that_are_none_are_named() {
     }
 }
 
-/// A document that cannot be of another kind is never silently skipped, wherever it stands.
+/// A document that can only be a Gardener manifest is never silently skipped, wherever it appears.
 #[test]
 fn documents_without_kind_are_reported() {
     let (head, spec) = VALID.split_once("spec:\n").unwrap();
@@ -459,7 +459,7 @@ fn documents_without_kind_are_reported() {
     );
 }
 
-/// The objects of a list are judged as they are by themselves, and answered about.
+/// List items are validated and queried like standalone objects.
 #[test]
 fn a_list_of_objects_is_read() {
     let broken = VALID.replace("  type: ", "  typ: ");
@@ -487,7 +487,7 @@ fn a_list_of_objects_is_read() {
     assert!(ran.stdout.contains("\"[1].spec.typ\""), "{}", ran.stdout);
 }
 
-/// Equal tabs are one fault, also behind the one that stops the parser.
+/// Tabs after the one that stops the parser are reported under the same rule.
 #[test]
 fn all_tabs_of_a_document_have_one_rule() {
     let text = VALID.replacen("\nspec:\n  ", "\nspec:\n\t", 1);

@@ -1,6 +1,5 @@
-//! Both readers of YAML say the same: the one that needs one pass, and the parser, its judge. A
-//! debug build takes a part of the inputs, a release build (or `CPCAP_ALL_CASES=1`) all;
-//! `fuzz/main.rs` takes as many as one likes.
+//! The single-pass YAML parser must agree with the general parser. Debug builds use a sample of the
+//! inputs unless `CPCAP_ALL_CASES=1` is set. `fuzz/main.rs` generates further inputs.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -12,7 +11,7 @@ use serde_json::Value;
 use crate::common::{files_below, recorded};
 use crate::properties::corpus::targets::trees;
 
-/// Asks the same of many things by several threads.
+/// Runs a check on all inputs in parallel.
 fn each<T: Sync>(inputs: &[T], ask: impl Fn(&T) + Sync) {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
@@ -35,21 +34,21 @@ fn texts(files: &[PathBuf]) -> Vec<String> {
         .collect()
 }
 
-/// Public files, where they are.
+/// The public manifests, if available.
 fn real() -> Vec<PathBuf> {
     recorded::real_files().map_or_else(Vec::new, |dir| files_below(dir.to_str().unwrap()))
 }
 
 #[test]
 #[ignore = "slow sweep"]
-fn files_read_the_same() {
+fn parsers_agree_on_files() {
     let mut texts = texts(&files_below("testdata"));
     texts.retain(|text| recorded::all_cases() || text.len() < 100_000);
     assert!(texts.len() > 200, "{}", texts.len());
     each(&texts, |text| {
         same(text);
     });
-    // Other line ends, and a text that breaks off in its last line.
+    // Also test other line endings and a truncated last line.
     each(&texts, |text| {
         same(&text.replace('\n', "\r\n"));
     });
@@ -62,7 +61,7 @@ fn files_read_the_same() {
 }
 
 #[test]
-fn nearly_all_real_documents_need_one_pass() {
+fn nearly_all_real_documents_use_the_fast_parser() {
     let (mut readable, mut quick) = (0, 0);
     for text in texts(&real()) {
         same(&text);
@@ -76,7 +75,7 @@ fn nearly_all_real_documents_need_one_pass() {
     }
     println!("{quick} of {readable} readable documents were read in one pass");
     assert!(quick * 100 >= readable * 97, "{quick} of {readable}");
-    // The repository has more odd files.
+    // The test data has a higher share of unusual files.
     let mut examples = files_below("testdata");
     examples.retain(|path| {
         path.extension()
@@ -97,9 +96,9 @@ fn nearly_all_real_documents_need_one_pass() {
     );
 }
 
-/// The statements of `docs/reference/yaml.md` about texts for one pass.
+/// Covers the syntax that `docs/reference/yaml.md` lists for the fast parser.
 #[test]
-fn common_documents_need_one_pass() {
+fn common_documents_use_the_fast_parser() {
     for text in [
         "a: b\n",
         "a: b",
@@ -135,9 +134,9 @@ fn common_documents_need_one_pass() {
     }
 }
 
-/// Texts that once differed, and texts for the parser.
+/// Includes regression cases.
 #[test]
-fn uncommon_documents_go_to_the_parser() {
+fn uncommon_documents_use_the_general_parser() {
     for text in [
         "---\n----\n",
         "---\n",
@@ -218,7 +217,7 @@ fn strings(value: &Value, found: &mut BTreeSet<String>) {
 }
 
 #[test]
-fn recorded_texts_read_the_same() {
+fn parsers_agree_on_recorded_manifests() {
     let mut found = BTreeSet::new();
     for name in recorded::names()
         .into_iter()
@@ -240,9 +239,9 @@ fn recorded_texts_read_the_same() {
     });
 }
 
-/// Every truncation of up to a hundred files, and every byte of them changed.
+/// Every truncation and a mutation of every byte, for up to a hundred files.
 #[test]
-fn broken_files_read_the_same() {
+fn parsers_agree_on_corrupted_files() {
     let mut paths = files_below("testdata");
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "yaml"));
     paths.extend(real());
@@ -269,7 +268,7 @@ fn broken_files_read_the_same() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn changed_texts_read_the_same() {
+fn parsers_agree_on_mutated_files() {
     let mut corpus = texts(&real());
     corpus.extend(texts(&files_below("testdata/small")));
     corpus.extend(texts(&files_below("testdata/examples")));
@@ -286,7 +285,7 @@ fn changed_texts_read_the_same() {
             let found = same(&trees::input(&corpus, &mut rng));
             (documents, quick) = (documents + found.0, quick + found.1);
         }
-        // Both ways must be taken, or nothing is compared.
+        // The comparison is only meaningful if both parsers are exercised.
         assert!(
             quick * 4 > documents && quick * 10 < documents * 9,
             "{quick} of {documents}"

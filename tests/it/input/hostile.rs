@@ -1,5 +1,5 @@
-//! Texts made to break parsers, and what is said of each. Their time and memory are measured in
-//! `docs/reference/performance.md`; here it matters that they end and what they say.
+//! cpcap must terminate with the expected findings on pathological input. Time and memory
+//! measurements are in `docs/reference/performance.md`.
 
 use crate::common::Dir;
 
@@ -24,7 +24,7 @@ fn says(text: impl AsRef<[u8]>, rule: &str) {
     );
 }
 
-/// The same for texts of which nothing else is said.
+/// Asserts that exactly these rules are reported.
 #[track_caller]
 fn says_only(text: impl AsRef<[u8]>, rules: &[&str]) {
     assert_eq!(rules_of(text.as_ref()), rules);
@@ -120,7 +120,7 @@ fn the_size_cap() {
     assert!(ran.stdout.contains("1 file"), "{}", ran.stdout);
 }
 
-/// The spec of a CloudProfile as a text.
+/// Wraps a spec in a CloudProfile manifest.
 fn profile(spec: impl AsRef<str>) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
@@ -133,7 +133,7 @@ fn lines(count: usize, line: impl Fn(usize) -> String) -> String {
     (0..count).map(line).collect()
 }
 
-/// What was slow while the work grew with the square of the text. Nothing here asks for the time.
+/// Inputs that would expose quadratic behaviour. The run time is not asserted.
 #[test]
 #[ignore = "slow sweep"]
 fn many_findings_of_one_kind() {
@@ -158,8 +158,8 @@ fn many_findings_of_one_kind() {
     );
 }
 
-/// Pairs of few versions are findings each; those of many are one for each version, so that the
-/// answer grows with the list and not with its square.
+/// Short lists get one finding per pair. Long lists get one per version, which keeps the output
+/// linear.
 #[test]
 fn pairs_of_many_supported_versions_are_one_finding_for_each_version() {
     let told = |count: usize| {
@@ -221,7 +221,7 @@ fn many_stored_objects() {
     assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
 }
 
-/// A search for the intended names does not run for very many unknown fields.
+/// Name suggestions are skipped when there are very many unknown fields.
 #[test]
 fn many_unknown_fields() {
     let mut text = String::from(
@@ -243,7 +243,7 @@ fn many_unknown_fields() {
 /// Each of these multiplies: entries by versions, flavors by regions.
 #[test]
 #[ignore = "slow sweep"]
-fn provider_parts() {
+fn large_provider_configs() {
     let header = |of_type: &str| {
         format!(
             "    apiVersion: {of_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \

@@ -1,4 +1,4 @@
-//! Markers in texts: those of templates, of lists that are none, and of git.
+//! Template markers, malformed lists and git conflict markers.
 
 use serde_json::Value;
 
@@ -8,9 +8,9 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).unwrap_or_else(|_| panic!("{text}"))
 }
 
-/// One finding stands for all markers of a file, and a marker hides no mistake in another field.
+/// One finding covers all markers in a file. Errors in other fields are still reported.
 #[test]
-fn markers_of_templates_are_counted_and_hide_nothing_else() {
+fn template_markers_are_counted_and_hide_no_other_findings() {
     let shoot = |region: &str, version: &str, pool: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: web, namespace: \
@@ -70,7 +70,7 @@ fn markers_of_templates_are_counted_and_hide_nothing_else() {
             "{markers:?}: {text}"
         );
     }
-    // The name of an entry does not matter to what is wrong with the entry itself.
+    // An entry with a templated name is still validated.
     let marked = profile
         .replace("name: small", "name: \"${M}\"")
         .replace("gpu: 0", "gpu: -1")
@@ -91,7 +91,7 @@ fn markers_of_templates_are_counted_and_hide_nothing_else() {
 }
 
 #[test]
-fn lists_that_are_none_are_reported() {
+fn malformed_lists_are_reported() {
     let item = "{apiVersion: core.gardener.cloud/v1beta1, kind: CloudProfile, metadata: {name: a}}";
     for kind in [
         "apiVersion: v1\nkind: List\n",

@@ -1,7 +1,6 @@
-//! Broken files neither panic nor hang: every truncation and every single-byte flip of the small
-//! files in `testdata/small`, read and judged; and a part of them asked by every other question of
-//! the library. The texts that are known to be hostile are in `tests/it/input/hostile.rs`;
-//! random ones come from `fuzz/main.rs`.
+//! Corrupted files cause neither panics nor hangs. Lints every truncation and single-byte flip of
+//! the files in `testdata/small`, and runs the other commands on a sample. Pathological inputs are
+//! in `tests/it/input/hostile.rs`, and `fuzz/main.rs` generates random ones.
 
 use cpcap::config::{Gates, Settings};
 use cpcap::landscape::Input;
@@ -36,7 +35,7 @@ fn judge(bytes: &[u8]) {
     let inputs = [input];
     let outcome = lint(&sources, &inputs, &[], &settings);
     let mut findings = outcome.findings;
-    // Each Shoot as an update of itself too.
+    // Also validate each Shoot as an update of itself.
     if bytes.windows(SHOOT.len()).any(|window| window == SHOOT) {
         findings.extend(lint(&sources, &inputs, &inputs, &settings).findings);
     }
@@ -85,8 +84,8 @@ fn every_single_byte_flip() {
         let flip = |from: usize| {
             for at in (from..file.len()).step_by(threads) {
                 let mut flipped = file.clone();
-                // One bit of each kind: another letter, another case, a control character, no
-                // ASCII.
+                // These bits yield a different letter, a different case, a control character or a
+                // non-ASCII byte.
                 for bit in [0x01, 0x02, 0x10, 0x20, 0x40, 0x80] {
                     flipped[at] = file[at] ^ bit;
                     judge(&flipped);
@@ -100,8 +99,7 @@ fn every_single_byte_flip() {
     }
 }
 
-/// Command lines that ask each function of the library that the README names, about a file `broken.yaml`
-/// and what belongs to it.
+/// Command lines that exercise the library's entry points on `broken.yaml`.
 const QUESTIONS: &[&str] = &[
     "lint --diff broken.yaml --with whole.yaml",
     "lint --old whole.yaml broken.yaml",
@@ -122,7 +120,7 @@ const QUESTIONS: &[&str] = &[
 /// None of them panics or hangs; a thread that panics fails the test.
 #[test]
 #[ignore = "slow sweep"]
-fn every_question_about_broken_files() {
+fn every_command_handles_corrupted_files() {
     let mut files = small_files();
     for name in ["valid", "namespaced"] {
         let path = crate::common::root().join(format!("testdata/examples/{name}.yaml"));

@@ -1,5 +1,5 @@
-//! What follows the place where cpcap stopped reading is not known, and not missing: whatever
-//! breaks off, no command says what it does not say of the whole text.
+//! Content after a parse error is unknown, not missing. No command may report anything about a
+//! partly read file that it would not report about the whole file.
 
 use std::collections::BTreeSet;
 
@@ -148,7 +148,7 @@ spec:
       machine: {type: m6g.large, image: {name: gardenlinux, version: 1877.2.0}}
       volume: {type: gp3, size: 50Gi}
 ";
-/// Lines after which cpcap does not read on.
+/// Lines that stop the parser.
 const BREAKS: [&str; 2] = ["\t- x: y\n", "  - {name: x\n"];
 const COMMANDS: &[&str] = &[
     "match -p p.yaml -m m5.large -i gardenlinux",
@@ -180,7 +180,7 @@ fn run(dir: &Dir, command: &str) -> Ran {
     dir.run(&command.split(' ').collect::<Vec<_>>())
 }
 
-/// What a text says: its lines, or the scalars of JSON with their keys.
+/// Splits output into comparable facts: text lines, or JSON scalars with their keys.
 fn facts(text: &str) -> BTreeSet<String> {
     fn walk(key: &str, value: &Value, out: &mut BTreeSet<String>) {
         match value {
@@ -194,7 +194,7 @@ fn facts(text: &str) -> BTreeSet<String> {
     let mut out = BTreeSet::new();
     match serde_json::from_str::<Value>(text) {
         Ok(json) => walk("", &json, &mut out),
-        // How many users there are counts those that are known.
+        // Usage counts include only readable objects, so they may differ.
         Err(_) => out.extend(
             text.lines()
                 .filter(|line| !line.contains(": used by "))
@@ -204,7 +204,7 @@ fn facts(text: &str) -> BTreeSet<String> {
     out
 }
 
-/// The text with a line in front of one of its lines.
+/// Inserts `line` before line `at`.
 fn broken(text: &str, at: usize, line: &str) -> String {
     let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
     lines.insert(at, line);
@@ -213,7 +213,7 @@ fn broken(text: &str, at: usize, line: &str) -> String {
 
 #[test]
 #[ignore = "slow sweep"]
-fn nothing_is_said_of_a_part_that_is_not_said_of_the_whole() {
+fn partial_input_yields_a_subset_of_the_full_output() {
     let mut wrong = Vec::new();
     let (mut answers, mut cases) = (0, 0);
     for (order, parts) in [[LISTS, ARTIFACTS], [ARTIFACTS, LISTS]]
@@ -240,7 +240,7 @@ fn nothing_is_said_of_a_part_that_is_not_said_of_the_whole() {
                     answers += usize::from(!ran.stdout.is_empty());
                     let mut new: Vec<String> =
                         facts(&ran.stdout).difference(&known).cloned().collect();
-                    // That is what is not known.
+                    // The notice about unreadable input is expected.
                     new.retain(|fact| !fact.ends_with("unreadable or incomplete objects"));
                     if !new.is_empty() || ran.exit.code() == 1 || ran.stderr.is_empty() {
                         wrong.push(format!("{command}, {file}:{at}: {new:#?}\n{}", ran.stderr));
@@ -269,7 +269,7 @@ fn nothing_is_said_of_a_part_that_is_not_said_of_the_whole() {
 }
 
 #[test]
-fn what_is_asked_and_not_known_has_no_answer() {
+fn queries_about_unreadable_parts_have_no_result() {
     let asked = |parts: [&str; 2], line: &str, command: &str| {
         let profile = [HEAD, &parts.concat(), "\n"].concat();
         let regions = profile.lines().position(|line| line == "  regions:");
@@ -306,7 +306,8 @@ fn what_is_asked_and_not_known_has_no_answer() {
                 ran.stderr
             );
         }
-        // The webhook takes flavors from `providerConfig`: with it what fits is known.
+        // The webhook derives flavors from `providerConfig`, so compatibility is known once that
+        // has been read.
         let command = "match -p p.yaml -m m5.large -i gardenlinux";
         let ran = asked([ARTIFACTS, LISTS], line, command);
         assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
@@ -331,9 +332,9 @@ fn what_is_asked_and_not_known_has_no_answer() {
     }
 }
 
-/// Beside a good file a broken one is named, and keeps nobody from the rest.
+/// The valid file is still processed.
 #[test]
-fn a_broken_file_beside_a_good_one_is_named() {
+fn a_broken_file_next_to_a_valid_one_is_reported() {
     let profile = [HEAD, LISTS, ARTIFACTS, "\n"].concat();
     let half = broken(&profile, 30, BREAKS[0]).replace("name: aws", "name: half");
     for (bad, is_asked) in [("a: b: c\n", false), (&*half, true)] {
@@ -347,7 +348,7 @@ fn a_broken_file_beside_a_good_one_is_named() {
             "resolve s.yaml -p bad.yaml -p p.yaml",
         ] {
             let ran = run(&dir, command);
-            // `match` answers for each profile that it is given, or fails.
+            // `match` fails unless it can query every given profile.
             let code = if is_asked && command.starts_with("match") {
                 2
             } else {
@@ -364,9 +365,9 @@ fn a_broken_file_beside_a_good_one_is_named() {
     }
 }
 
-/// What cannot be read somewhere else hides no version.
+/// A parse error elsewhere in the file cannot hide a version.
 #[test]
-fn a_version_is_missing_where_its_list_was_read() {
+fn a_version_is_missing_if_its_list_was_fully_read() {
     let profile = [HEAD, LISTS, ARTIFACTS, "\n"].concat();
     let other = profile.replace("name: aws", "name: other");
     for (command, refused) in [

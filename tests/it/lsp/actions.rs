@@ -1,4 +1,4 @@
-//! Code actions beside fixes: the page of a rule, the migration of a profile, and expiration dates.
+//! Code actions other than fixes: rule documentation, profile migration and expiration dates.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::client::{Client, applied};
 use super::{PROFILE, SHOOT, after};
 use crate::common::{Dir, root};
 
-/// The actions at a mark of a text.
+/// The code actions at a position.
 fn actions(client: &mut Client, uri: &str, at: &Value, kind: u8) -> Vec<Value> {
     let params = json!({
         "textDocument": {"uri": uri},
@@ -24,7 +24,7 @@ fn titled<'a>(all: &'a [Value], start: &str) -> Option<&'a Value> {
 }
 
 #[test]
-fn the_page_of_a_rule_is_shown() {
+fn shows_rule_documentation() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let at = after(PROFILE, "clasi");
     let mut client = Client::new(dir.path(), &json!({}));
@@ -44,7 +44,7 @@ fn the_page_of_a_rule_is_shown() {
     let path = path.strip_prefix("file://").unwrap();
     assert_eq!(std::fs::read_to_string(path).unwrap(), page);
     client.respond(&shown, &json!({"success": true}));
-    // The file goes with the server.
+    // The file is deleted when the server exits.
     client.ask("shutdown", &Value::Null);
     client.tell("exit", &Value::Null);
     assert_eq!(client.end().code(), Some(0));
@@ -52,7 +52,7 @@ fn the_page_of_a_rule_is_shown() {
 }
 
 #[test]
-fn unknown_commands_are_refused() {
+fn unknown_commands_are_rejected() {
     let dir = Dir::new();
     let mut client = Client::new(dir.path(), &json!({}));
     for params in [
@@ -68,7 +68,7 @@ fn unknown_commands_are_refused() {
     assert_eq!(answer["result"], Value::Null, "{answer}");
 }
 
-/// Profiles in both formats, of several providers; some of them `cpcap migrate` refuses.
+/// Profiles of several providers in both formats. `cpcap migrate` rejects some of them.
 fn profiles() -> Vec<String> {
     let own = |name: &str| std::fs::read_to_string(root().join("testdata").join(name)).unwrap();
     let gcp = own("regions/gcp.yaml");
@@ -86,9 +86,9 @@ fn profiles() -> Vec<String> {
     ]
 }
 
-/// The migration in an editor is that of the command, and offered where the command makes one.
+/// The action is offered exactly when `cpcap migrate` would change the file.
 #[test]
-fn profiles_are_migrated_as_by_the_command() {
+fn the_migration_action_matches_the_command() {
     let mut migrated = 0;
     for text in profiles() {
         for text in [text.clone(), text.replace('\n', "\r\n")] {
@@ -107,7 +107,7 @@ fn profiles_are_migrated_as_by_the_command() {
                 assert_eq!(applied(&text, edit), written);
                 migrated += 1;
             }
-            // Not with each move of the cursor.
+            // Automatic requests, such as on cursor movement, do not offer it.
             let all = actions(&mut client, &uri, &at, 2);
             assert_eq!(titled(&all, "migrate"), None);
         }
@@ -116,12 +116,12 @@ fn profiles_are_migrated_as_by_the_command() {
 }
 
 #[test]
-fn migration_is_offered_only_where_there_is_one() {
+fn migration_is_offered_only_when_applicable() {
     let gcp = std::fs::read_to_string(root().join("testdata/regions/gcp.yaml")).unwrap();
     for (text, mark) in [
-        // It has capabilities.
+        // Already migrated.
         (PROFILE.to_owned(), "machineTypes"),
-        // `migrate` refuses a provider that cpcap does not know, and what it cannot decode.
+        // `migrate` rejects unknown providers and undecodable profiles.
         (gcp.replace("type: gcp", "type: other"), "machineTypes"),
         (gcp.replace("cpu: \"2\"", "cpu: [2]"), "machineTypes"),
         (SHOOT.to_owned(), "machine"),
@@ -134,15 +134,15 @@ fn migration_is_offered_only_where_there_is_one() {
     }
 }
 
-/// An expiration date is set as `cpcap retire` sets it, in the form that the profile uses, and
-/// offered where that command writes it.
+/// The action uses the profile's lifecycle format, and is offered when `cpcap retire` would write
+/// the date.
 #[test]
-fn versions_expire_as_by_retire() {
+fn the_expiration_action_matches_retire() {
     let stages = PROFILE.replace(
         "      classification: deprecated\n      expirationDate: \"2027-01-31T00:00:00Z\"\n",
         "      lifecycle:\n      - classification: supported\n      - {classification: deprecated, startTime: \"2026-12-31T00:00:00Z\"}\n      - {classification: expired, startTime: \"2027-01-31T00:00:00Z\"}\n",
     );
-    // Without errors that the command would name first.
+    // Remove the errors that would stop the command.
     let [text, stages] = [PROFILE, &stages].map(|text| {
         text.replace("type: local", "type: other")
             .replace("      clasification: supported\n", "")
@@ -195,7 +195,7 @@ fn versions_expire_as_by_retire() {
             "{edited}"
         );
         assert_eq!(edited, retired);
-        // A version that expires has its date.
+        // The action is not offered again once the date is set.
         client.tell(
             "textDocument/didChange",
             &json!({"textDocument": {"uri": uri, "version": 2}, "contentChanges": [{"text": edited}]}),
@@ -206,7 +206,7 @@ fn versions_expire_as_by_retire() {
     assert!(offered >= 4, "{offered}");
 }
 
-/// What may change the meaning says so, is never preferred, and is no part of all fixes.
+/// An unsafe fix is labelled, never preferred, and excluded from "fix all".
 #[test]
 fn unsafe_fixes_are_marked() {
     let text =
@@ -247,9 +247,9 @@ fn unsafe_fixes_are_marked() {
     assert!(unsafe_fixes > 0);
 }
 
-/// A profile and its child have the same finding in one place: one way out is enough.
+/// A profile and its child can have the same finding at the same location.
 #[test]
-fn no_action_comes_twice() {
+fn actions_are_deduplicated() {
     let profile = PROFILE
         .replace("clasification", "classification")
         .replace("updateStrategy: major", "updateStrategy: majr");

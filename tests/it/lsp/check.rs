@@ -1,4 +1,4 @@
-//! `cpcap lsp --check`: what an editor would find.
+//! `cpcap lsp --check`: the editor features available in a folder.
 
 use super::{PROFILE, SHOOT};
 use crate::common::{Dir, golden, root, run_at};
@@ -68,7 +68,7 @@ fn folders() -> Vec<(&'static str, Vec<(&'static str, String)>)> {
 }
 
 #[test]
-fn a_folder_is_told_with_what_is_missing() {
+fn check_reports_what_a_folder_lacks() {
     let mut page = String::new();
     for (name, files) in folders() {
         let dir = Dir::new();

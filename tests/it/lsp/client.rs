@@ -1,4 +1,4 @@
-//! A client of `cpcap lsp`, which runs as a process of its own.
+//! A test client that runs `cpcap lsp` as a subprocess.
 
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
@@ -8,24 +8,24 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-/// A server that hangs fails the test instead of stopping it.
+/// The timeout after which a hanging server fails the test.
 const PATIENCE: Duration = Duration::from_secs(120);
 
 pub struct Client {
     child: Child,
     messages: Receiver<Value>,
     asked: i64,
-    /// Notifications and requests of the server, which nobody has looked at yet.
+    /// Unconsumed notifications and requests from the server.
     pub heard: Vec<Value>,
 }
 
 impl Client {
-    /// A server in a directory, without a word said to it.
+    /// Starts a server in a directory without initializing it.
     pub fn start(cwd: &Path) -> Self {
         Self::start_with(cwd, &[])
     }
 
-    /// The same with options.
+    /// Like [`Self::start`], with command-line options.
     pub fn start_with(cwd: &Path, options: &[&str]) -> Self {
         let mut child = Command::new(env!("CARGO_BIN_EXE_cpcap"))
             .args(["lsp", "--stdio", "--now", "2026-11-27T00:00:00Z"])
@@ -53,14 +53,14 @@ impl Client {
         }
     }
 
-    /// A server that has the directory as its folder, for a client with these capabilities.
+    /// Starts and initializes a server with `cwd` as its workspace folder.
     pub fn new(cwd: &Path, capabilities: &Value) -> Self {
         let mut client = Self::start(cwd);
         client.greet(cwd, capabilities, &Value::Null);
         client
     }
 
-    /// Agrees with the server: the folder, what the client can do, and its settings.
+    /// Performs the `initialize` handshake with a folder, client capabilities and settings.
     pub fn greet(&mut self, cwd: &Path, capabilities: &Value, settings: &Value) {
         let answer = self.ask(
             "initialize",
@@ -75,7 +75,7 @@ impl Client {
         self.tell("initialized", &json!({}));
     }
 
-    /// Waits for a request of the server.
+    /// Waits for a request from the server.
     pub fn asked(&mut self, method: &str) -> Value {
         let known = self.heard.iter().position(|of| of["method"] == method);
         match known {
@@ -84,12 +84,12 @@ impl Client {
         }
     }
 
-    /// Answers a request of the server.
+    /// Responds to a request from the server.
     pub fn respond(&mut self, request: &Value, result: &Value) {
         self.message(&json!({"jsonrpc": "2.0", "id": request["id"], "result": result}));
     }
 
-    /// Sends bytes as they are.
+    /// Sends raw bytes.
     pub fn send(&mut self, bytes: &[u8]) {
         let stdin = self.child.stdin.as_mut().unwrap();
         stdin.write_all(bytes).unwrap();
@@ -106,7 +106,7 @@ impl Client {
         self.message(&json!({"jsonrpc": "2.0", "method": method, "params": params}));
     }
 
-    /// Sends a request, and waits for its answer.
+    /// Sends a request and waits for the response.
     pub fn ask(&mut self, method: &str, params: &Value) -> Value {
         let id = self.request(method, params);
         self.answer(id)
@@ -120,7 +120,7 @@ impl Client {
         id
     }
 
-    /// Waits for the answer to a request.
+    /// Waits for the response to a request.
     pub fn answer(&mut self, id: i64) -> Value {
         loop {
             let message = self.next();
@@ -131,12 +131,12 @@ impl Client {
         }
     }
 
-    /// The next message of the server.
+    /// The next message from the server.
     pub fn next(&mut self) -> Value {
         self.messages.recv_timeout(PATIENCE).unwrap()
     }
 
-    /// The next answer of the server, whatever it answers.
+    /// The next response to any request.
     pub fn reply(&mut self) -> Value {
         loop {
             let message = self.next();
@@ -165,7 +165,7 @@ impl Client {
         uri
     }
 
-    /// Waits for the end of the server.
+    /// Closes stdin and waits for the server to exit.
     pub fn end(mut self) -> ExitStatus {
         drop(self.child.stdin.take());
         self.child.wait().unwrap()
@@ -202,7 +202,7 @@ fn read(from: &mut impl BufRead) -> Option<Value> {
     Some(serde_json::from_slice(&body).unwrap())
 }
 
-/// A text after the edits of a server, whose columns count UTF-16.
+/// Applies text edits with UTF-16 columns.
 pub fn applied(text: &str, edits: &Value) -> String {
     let byte = |place: &Value| {
         let line = usize::try_from(place["line"].as_u64().unwrap()).unwrap();

@@ -1,5 +1,4 @@
-//! At every step of random edits the server finds what `cpcap lint` finds in the same text, in both
-//! units of columns.
+//! After each random edit, the diagnostics match `cpcap lint`, in both position encodings.
 
 use fastrand::Rng;
 use serde_json::{Value, json};
@@ -7,7 +6,7 @@ use serde_json::{Value, json};
 use super::client::Client;
 use crate::common::{Dir, files_below, recorded};
 
-/// What people write into such files.
+/// Fragments that the random edits insert.
 const PIECES: &[&str] = &[
     "\n",
     " ",
@@ -38,7 +37,7 @@ const PIECES: &[&str] = &[
     "kind: Shoot",
 ];
 
-/// A finding: its rule, its text, and where it is, in characters.
+/// A finding's rule, message and range in characters.
 type Told = (String, String, [usize; 4]);
 
 fn of_lint(dir: &Dir) -> Vec<Told> {
@@ -109,14 +108,14 @@ fn of_server(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<Tol
     all
 }
 
-/// A text without what an editor could obey.
+/// Normalizes whitespace and control characters.
 fn plain(text: &str) -> String {
     let blank = |c: char| c.is_whitespace() || c.is_control();
     let words: Vec<&str> = text.split(blank).filter(|word| !word.is_empty()).collect();
     words.join(" ")
 }
 
-/// The lines of a text, as the protocol counts them.
+/// Splits text into lines as LSP defines them.
 fn lines(text: &str) -> Vec<&str> {
     let mut all = Vec::new();
     let mut rest = text;
@@ -135,7 +134,7 @@ fn lines(text: &str) -> Vec<&str> {
 
 fn position(text: &str, at: usize, bytes: bool) -> Value {
     let before = lines(&text[..at]);
-    // A position between CR and LF is none.
+    // A position between CR and LF is invalid.
     let last = before.last().unwrap();
     let units = if bytes {
         last.len()
@@ -147,7 +146,7 @@ fn position(text: &str, at: usize, bytes: bool) -> Value {
 
 #[test]
 #[ignore = "slow sweep"]
-fn the_server_says_what_lint_says() {
+fn diagnostics_match_lint() {
     let real =
         recorded::real_files().unwrap_or_else(|| crate::common::root().join("testdata/examples"));
     let mut files: Vec<String> = files_below(real.to_str().unwrap())

@@ -1,4 +1,4 @@
-//! Every request at every position of real files is answered, without a failure.
+//! Every request succeeds at every position in real files.
 
 use fastrand::Rng;
 use serde_json::{Value, json};
@@ -7,7 +7,7 @@ use super::ENCODINGS;
 use super::client::Client;
 use crate::common::{Dir, files_below, recorded, root};
 
-/// The requests about a position.
+/// Requests that take a position.
 const AT: [&str; 8] = [
     "hover",
     "completion",
@@ -19,7 +19,7 @@ const AT: [&str; 8] = [
     "codeAction",
 ];
 
-/// The requests about a text.
+/// Requests that take a document.
 const OF: [&str; 7] = [
     "diagnostic",
     "documentSymbol",
@@ -30,10 +30,10 @@ const OF: [&str; 7] = [
     "selectionRange",
 ];
 
-/// Texts with fewer bytes are short.
+/// The size in bytes below which a document counts as short.
 const SHORT: usize = 700;
 
-/// How many requests are on their way at once.
+/// The number of requests in flight.
 const AT_ONCE: usize = 200;
 
 fn texts() -> Vec<String> {
@@ -61,8 +61,8 @@ fn texts() -> Vec<String> {
     all
 }
 
-/// Positions of a text, behind the ends of lines too: all of a short one in a run over all cases,
-/// else some.
+/// A sample of positions, including some past the end of a line. An exhaustive run uses every
+/// position of short documents.
 fn positions(text: &str, bytes: bool, rng: &mut Rng) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
     for (line, of) in text.lines().enumerate() {
@@ -103,9 +103,9 @@ fn every_request_is_answered_at_every_position() {
         let place =
             |(line, character): (usize, usize)| json!({"line": line, "character": character});
         for at in positions(text, bytes, &mut rng) {
-            // A name that would break the text, one that is there, and a plain one.
+            // A name with YAML syntax, an existing name and an ordinary one.
             let new = ["x: [", "amd64", "other"][(at.0 + at.1) % 3];
-            // A migration is worked out when a person asks for it only.
+            // Migrations are computed only for explicitly invoked requests.
             let kind = if at.1 % 41 == 0 { 1 } else { 2 };
             for method in AT {
                 let params = json!({
@@ -135,7 +135,7 @@ fn every_request_is_answered_at_every_position() {
             for (id, (method, params)) in ids.into_iter().zip(chunk) {
                 let answer = client.answer(id);
                 let code = answer["error"]["code"].as_i64();
-                // A rename that the server would refuse says so.
+                // An invalid rename may fail with `RequestFailed`.
                 let is_sound = code.is_none() || method.ends_with("rename") && code == Some(-32803);
                 assert!(is_sound, "{method} {params}\n{answer}\n{text}");
                 asked += 1;

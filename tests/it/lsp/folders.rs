@@ -1,4 +1,5 @@
-//! Which texts count for which: folders in folders, texts without a file, settings with faults.
+//! Which documents are visible to each other: nested folders, untitled documents and invalid
+//! configuration.
 
 use std::path::Path;
 
@@ -40,7 +41,7 @@ fn unknown_profile() -> Vec<String> {
 }
 
 #[test]
-fn texts_without_a_file_are_apart() {
+fn documents_without_a_file_are_distinct() {
     let dir = Dir::new();
     let mut client = Client::new(dir.path(), &json!({}));
     let bad = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: x}\nspec: {typ: x}\n";
@@ -75,7 +76,7 @@ fn texts_without_a_file_are_apart() {
     assert_eq!(codes(&mut client, names[1]), [""; 0]);
     assert_eq!(is_unknown(&codes(&mut client, names[0])), 1);
     assert_eq!(is_unknown(&codes(&mut client, names[2])), 1);
-    // A closed one counts for nobody.
+    // A closed document no longer provides context.
     client.tell(
         "textDocument/didClose",
         &json!({"textDocument": {"uri": names[0]}}),
@@ -85,7 +86,7 @@ fn texts_without_a_file_are_apart() {
 }
 
 #[test]
-fn an_open_text_counts_in_all_folders_that_have_it() {
+fn an_open_document_is_visible_in_all_enclosing_folders() {
     let dir = Dir::with(&[("in/profile.yaml", PROFILE), ("web.yaml", SHOOT)]);
     let inner = dir.path().join("in");
     let mut client = with_folders(dir.path(), &[dir.path(), &inner]);
@@ -102,7 +103,7 @@ fn an_open_text_counts_in_all_folders_that_have_it() {
 }
 
 #[test]
-fn folders_come_and_go() {
+fn folders_can_be_added_and_removed() {
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("sub/web.yaml", SHOOT)]);
     let sub = dir.path().join("sub");
     let mut client = with_folders(dir.path(), &[&sub]);
@@ -126,9 +127,8 @@ fn folders_come_and_go() {
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
 }
 
-/// Files that a search leaves out count while they are open only.
 #[test]
-fn left_out_files_count_while_they_are_open() {
+fn excluded_files_are_visible_only_while_open() {
     let dir = Dir::with(&[
         ("profile.yaml", PROFILE),
         ("web.yaml", SHOOT),
@@ -147,7 +147,7 @@ fn left_out_files_count_while_they_are_open() {
 }
 
 #[test]
-fn settings_with_faults_take_no_file_away() {
+fn invalid_configuration_hides_no_files() {
     let dir = Dir::with(&[
         ("profile.yaml", PROFILE),
         ("web.yaml", SHOOT),
@@ -163,13 +163,12 @@ fn settings_with_faults_take_no_file_away() {
             .count()
     };
     assert_eq!(logged(&client), 1);
-    // The same again is no news.
+    // The same error is not logged twice.
     client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
     assert_eq!(logged(&client), 1);
 }
 
-/// Each directory without a folder has its own settings.
 #[test]
 fn directories_outside_of_folders_have_their_own_settings() {
     let dir = Dir::with(&[("b/.cpcap.yaml", "ignore: [schema]\n")]);

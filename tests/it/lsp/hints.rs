@@ -1,4 +1,4 @@
-//! Remarks in the text, and the settings that switch them off.
+//! Inlay hints, code lenses and the settings that disable them.
 
 use std::fmt::Write as _;
 
@@ -13,7 +13,7 @@ fn everything() -> Value {
     json!({"start": {"line": 0, "character": 0}, "end": {"line": 9999, "character": 0}})
 }
 
-/// The remarks of a text, each with what stands before it on its line.
+/// The inlay hints of a document, each with the text that precedes it on its line.
 fn hints(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<(String, String)> {
     let params = json!({"textDocument": {"uri": uri}, "range": everything()});
     let answer = client.ask("textDocument/inlayHint", &params);
@@ -37,7 +37,7 @@ fn hints(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<(String
 }
 
 #[test]
-fn what_the_server_fills_in_is_told() {
+fn inlay_hints_show_defaulted_values() {
     let dir = landscape();
     let aws = shoot("in-part", "aws", "aws", "eu-west-1", "m7i.large");
     let parts = [
@@ -82,7 +82,7 @@ fn what_the_server_fills_in_is_told() {
     }
 }
 
-/// The labels of the remarks and lenses in a profile and a Shoot of it.
+/// The labels of the inlay hints and code lenses in a profile and its Shoot.
 fn labels(client: &mut Client, dir: &Dir) -> Vec<String> {
     let mut all = Vec::new();
     for (name, text) in [("profile.yaml", PROFILE), ("web.yaml", SHOOT)] {
@@ -107,9 +107,9 @@ const DEFAULT: &str = "→ 1.32.0";
 const FLAVOR: &str = "flavor 0";
 const USES: &str = "used by 1 Shoot";
 
-/// Every kind of remark can be switched off, in every way in which clients say their settings.
+/// Covers every way in which a client can supply settings.
 #[test]
-fn every_kind_of_remark_can_be_switched_off() {
+fn every_kind_of_hint_can_be_disabled() {
     let shoot = SHOOT.replace("version: 1.32.0", "version: \"1.32\"");
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", &shoot)]);
     let kinds = [
@@ -131,12 +131,12 @@ fn every_kind_of_remark_can_be_switched_off() {
         );
         let off = json!({group: {name: false}});
         let rest: Vec<&str> = whole.into_iter().filter(|label| *label != gone).collect();
-        // From the start.
+        // Initialization options.
         let mut client = Client::start(dir.path());
         client.greet(dir.path(), &json!({}), &off);
         open(&mut client);
         assert_eq!(labels(&mut client, &dir), rest);
-        // A client that says what changes; what it does not say is as at the start.
+        // A client that pushes changes. Omitted settings keep their initial values.
         let say = |client: &mut Client, settings: &Value| {
             let params = json!({"settings": settings});
             client.tell("workspace/didChangeConfiguration", &params);
@@ -148,7 +148,7 @@ fn every_kind_of_remark_can_be_switched_off() {
         assert_eq!(labels(&mut client, &dir), rest);
         say(&mut client, &json!({"cpcap": {}}));
         assert_eq!(labels(&mut client, &dir), whole);
-        // A client that is asked.
+        // A client that supports `workspace/configuration`.
         let can = json!({"workspace": {
             "configuration": true,
             "didChangeConfiguration": {"dynamicRegistration": true},
@@ -171,7 +171,7 @@ fn every_kind_of_remark_can_be_switched_off() {
 }
 
 #[test]
-fn settings_of_another_type_change_nothing_and_are_told() {
+fn settings_of_the_wrong_type_are_ignored_and_logged() {
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", SHOOT)]);
     let mut client = Client::start(dir.path());
     let wrong = json!({"inlayHints": {"dates": "no"}, "codeLens": 5, "path": "x"});

@@ -1,4 +1,4 @@
-//! Hover on what other commands answer about: the worker pools of Shoots, image versions and flavors.
+//! Hovers on worker pools, image versions and flavors.
 
 use std::fmt::Write as _;
 
@@ -8,7 +8,8 @@ use super::client::Client;
 use super::{ENCODINGS, after_in};
 use crate::common::{Dir, golden, root};
 
-/// A Shoot with one worker pool on one line, behind characters that count differently.
+/// A Shoot with a single-line worker pool, preceded by characters whose length depends on the
+/// position encoding.
 pub fn shoot(name: &str, profile: &str, provider: &str, region: &str, machine: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, namespace: garden-x}}\nspec:\n  \
@@ -108,14 +109,14 @@ fn entries_are_explained_for_every_provider() {
     }
 }
 
-/// Text without the breaks of lines.
+/// Removes line wrapping.
 fn joined(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// What stands at a worker pool is what `cpcap resolve` prints of a Shoot with this pool alone.
+/// Compares with `cpcap resolve` on a Shoot that has only this pool.
 #[test]
-fn worker_pools_are_told_as_by_resolve() {
+fn worker_pool_hovers_match_resolve() {
     let dir = landscape();
     let mut client = Client::new(dir.path(), &json!({}));
     for (provider, ..) in PROVIDERS {
@@ -127,7 +128,7 @@ fn worker_pools_are_told_as_by_resolve() {
         let text = std::fs::read_to_string(&path).unwrap();
         let uri = client.open(&path, &text);
         let told = hovered(&mut client, &uri, &text, "name: bl", false);
-        // A window is narrower than a terminal, where rows are not folded.
+        // Skip table rows, which wrap in a hover but not in a terminal.
         let is_row = |line: &str| line.trim_start().starts_with(['P', 'b']);
         for line in ran.stdout.lines().filter(|line| !is_row(line)) {
             assert!(joined(&told).contains(&joined(line)), "{line}\n{told}");
@@ -135,9 +136,9 @@ fn worker_pools_are_told_as_by_resolve() {
     }
 }
 
-/// An edit of a profile that is not saved shows in the Shoot at once.
+/// An unsaved profile edit is immediately visible in the Shoot's hovers.
 #[test]
-fn hover_follows_unsaved_texts() {
+fn hovers_reflect_unsaved_edits() {
     let dir = landscape();
     let mut client = Client::new(dir.path(), &json!({}));
     let path = dir.path().join("of-aws.yaml");
@@ -156,9 +157,9 @@ fn hover_follows_unsaved_texts() {
     );
 }
 
-/// The verdict on a Shoot stands below each of its pools, and names the pool that is the reason.
+/// Every pool's hover shows the Shoot's verdict and the pool that causes it.
 #[test]
-fn healthy_pools_name_the_one_that_is_not() {
+fn valid_pools_point_to_the_invalid_one() {
     let bad = "    - {name: red, machine: {type: gone}, minimum: 1, maximum: 2}\n";
     let text = super::SHOOT.to_owned() + bad;
     let dir = Dir::with(&[("profile.yaml", super::PROFILE), ("web.yaml", &text)]);
@@ -175,9 +176,8 @@ fn healthy_pools_name_the_one_that_is_not() {
     assert_eq!(told.matches("machine.type: ").count(), 1, "{told}");
 }
 
-/// A flavor can lose to others between which selection cannot choose.
 #[test]
-fn a_flavor_behind_a_tie_is_never_selected() {
+fn a_flavor_that_loses_to_ambiguous_ones_is_never_selected() {
     let text = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: p}\nspec:\n  type: local\n  \
         machineCapabilities:\n  - {name: architecture, values: [amd64]}\n  - {name: disk, values: [fast, slow]}\n  \
         machineTypes:\n  - {name: any, cpu: \"1\", gpu: \"0\", memory: 1Gi, capabilities: {architecture: [amd64]}}\n  \
@@ -204,7 +204,7 @@ fn a_flavor_behind_a_tie_is_never_selected() {
 }
 
 #[test]
-fn counts_are_no_sizes() {
+fn counts_are_not_formatted_as_sizes() {
     let dir = Dir::with(&[("profile.yaml", super::PROFILE)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("profile.yaml"), super::PROFILE);

@@ -1,4 +1,5 @@
-//! Links from names of profiles to their places, and from silenced rules to their pages.
+//! Document links from profile names to their definitions, and from suppressed rules to their
+//! documentation.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! The language server, as a process that a client talks to.
+//! End-to-end tests of the language server.
 
 mod actions;
 mod check;
@@ -28,12 +28,12 @@ use serde_json::{Value, json};
 use crate::common::{Dir, golden, root};
 use client::{Client, uri};
 
-/// The byte after the first place of a mark in a text, as a position.
+/// The position after the first occurrence of `mark`.
 fn after(text: &str, mark: &str) -> Value {
     after_in(text, mark, false)
 }
 
-/// The same with columns in bytes, or in UTF-16.
+/// Like [`after`], with columns in bytes or UTF-16 code units.
 fn after_in(text: &str, mark: &str, bytes: bool) -> Value {
     let at = text.find(mark).unwrap_or_else(|| panic!("no {mark}")) + mark.len();
     let line = text[..at].matches('\n').count();
@@ -47,7 +47,7 @@ fn after_in(text: &str, mark: &str, bytes: bool) -> Value {
     json!({"line": line, "character": column})
 }
 
-/// Both units of columns: what a client offers, and whether columns are bytes.
+/// The name of each position encoding, and whether it counts bytes.
 const ENCODINGS: [(&str, bool); 2] = [("utf-16", false), ("utf-8", true)];
 
 const PROFILE: &str = "\
@@ -130,7 +130,7 @@ spec:
       maximum: 2
 ";
 
-/// Each request with its answer, as a page to read.
+/// Compares a readable transcript of requests and responses with a golden file.
 #[test]
 fn every_request_is_answered() {
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("shoots/web.yaml", SHOOT)]);
@@ -264,9 +264,8 @@ fn every_request_is_answered() {
     golden(root().join("testdata/lsp/requests.txt"), &page);
 }
 
-/// All safe fixes at once lead to the text that `--fix` makes.
 #[test]
-fn all_fixes_are_those_of_lint() {
+fn fix_all_matches_lint_fix() {
     let text = PROFILE
         .replace("version: 1.31.1", "version: 1.31")
         .replace("- name: eu\n", "- name: 5\n")
@@ -293,9 +292,9 @@ fn all_fixes_are_those_of_lint() {
     }
 }
 
-/// A comment that an action writes silences what it is about, and changes nothing else.
+/// The inserted comment suppresses its finding and changes nothing else.
 #[test]
-fn silencing_comments_silence() {
+fn suppression_actions_suppress_the_finding() {
     // Supported Kubernetes versions keep the findings independent of the date.
     let profile = PROFILE
         .replace("1.32.0", "1.33.0")

@@ -1,4 +1,4 @@
-//! Names that control what shows them, and names that mean something else without quotes.
+//! Names that contain control characters or markup, or that need quoting in YAML.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::client::Client;
 use super::{PROFILE, SHOOT, after};
 use crate::common::{Dir, root};
 
-/// The texts of a message that a person sees.
+/// Collects the user-visible strings of a message.
 fn shown(of: &Value, found: &mut Vec<String>) {
     match of {
         Value::String(text) => found.push(text.clone()),
@@ -23,7 +23,7 @@ fn shown(of: &Value, found: &mut Vec<String>) {
 }
 
 #[test]
-fn no_answer_controls_an_editor() {
+fn responses_contain_no_control_characters() {
     let path = root().join("testdata/report/awkward.yaml");
     let text = std::fs::read_to_string(&path).unwrap();
     let dir = Dir::with(&[("awkward.yaml", &text)]);
@@ -81,7 +81,7 @@ fn hover_shows_names_as_they_are() {
         let params = json!({"textDocument": {"uri": uri}, "position": after(&hostile, mark)});
         let answer = client.ask("textDocument/hover", &params);
         let text = answer["result"]["contents"]["value"].as_str().unwrap();
-        // Between backticks all of it is text.
+        // Markup inside code spans is harmless.
         let outside: String = text.split('`').step_by(2).collect();
         assert!(
             !outside.replace("\\]", "").contains("](") && !outside.contains("<img"),
@@ -119,7 +119,7 @@ fn values_keep_their_meaning() {
     assert_eq!(found, expected.map(|(a, b)| (a.to_owned(), b.to_owned())));
 }
 
-/// Lists of texts over several lines, and objects after the first one of a text.
+/// Covers multi-line string lists and files with several documents.
 #[test]
 fn every_document_and_every_layout_is_completed() {
     let shoot = SHOOT.replace(
@@ -157,9 +157,9 @@ fn every_document_and_every_layout_is_completed() {
     );
 }
 
-/// What completion offers is what the server accepts.
+/// Completion offers only versions that the API server accepts.
 #[test]
-fn offered_versions_fit_the_kubelet_too() {
+fn completed_versions_satisfy_the_kubelet_constraint() {
     let profile = PROFILE
         .replace("      clasification: supported\n", "")
         .replace("    - version: 1.0.0\n", "    - version: 1.1.0\n      kubeletVersionConstraint: \"< 1.32\"\n      capabilityFlavors:\n      - architecture: [amd64]\n    - version: 1.0.0\n");
@@ -173,7 +173,6 @@ fn offered_versions_fit_the_kubelet_too() {
     );
 }
 
-/// The profile of a Shoot is where its name leads.
 #[test]
 fn profiles_are_found_by_their_references() {
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", SHOOT)]);
@@ -200,7 +199,7 @@ fn profiles_are_found_by_their_references() {
 }
 
 #[test]
-fn an_empty_name_is_refused_in_words_of_its_own() {
+fn renaming_to_an_empty_name_has_a_specific_error() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);

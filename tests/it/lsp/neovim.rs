@@ -1,12 +1,12 @@
-//! The client of an editor that people use.
+//! Tests the language server with Neovim's client.
 
 use std::process::{Command, Stdio};
 
 use super::{PROFILE, SHOOT};
 use crate::common::Dir;
 
-/// Runs `test.lua` of a directory in Neovim. Gives back what it wrote into `out.txt`, or what Neovim
-/// said.
+/// Runs a directory's `test.lua` in Neovim. Returns the contents of `out.txt`, or else Neovim's
+/// output.
 pub(super) fn script<'e>(
     dir: &Dir,
     args: &[&str],

@@ -1,4 +1,4 @@
-//! Versions of which a Shoot names the beginning: what `cpcap uses` says is what an editor shows.
+//! The language server resolves version prefixes like `cpcap uses`.
 
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ use crate::common::Dir;
 const NAMES: [&str; 2] = ["profile.yaml", "web.yaml"];
 
 #[test]
-fn beginnings_mean_versions_in_full() {
+fn prefixes_resolve_to_full_versions() {
     let shoot = SHOOT
         .replace("version: 1.32.0", "version: \"1.32\"")
         .replace("version: 1.0.0", "version: \"1\"");
@@ -25,7 +25,7 @@ fn beginnings_mean_versions_in_full() {
     for (name, text) in NAMES.iter().zip(texts) {
         client.open(&dir.path().join(name), text);
     }
-    // The entry in the profile, and its beginning in the Shoot.
+    // The entry in the profile, and its prefix in the Shoot.
     for (entry, beginning) in [
         ("version: 1.32.", "version: \"1.3"),
         ("version: 1.0.", "          version: \"1"),
@@ -65,9 +65,8 @@ fn beginnings_mean_versions_in_full() {
     }
 }
 
-/// The server gives a version in preview only to who names it.
 #[test]
-fn nobody_gets_a_preview_unasked() {
+fn a_preview_version_is_never_a_default() {
     let profile = PROFILE.replace("clasification: supported", "classification: preview");
     let shoot = SHOOT.replace("          version: 1.0.0\n", "");
     let dir = Dir::with(&[(NAMES[0], &profile), (NAMES[1], &shoot)]);

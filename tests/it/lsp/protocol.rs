@@ -1,4 +1,4 @@
-//! What a client may do wrong, and what a server must bear.
+//! The server must tolerate protocol violations by the client.
 
 use serde_json::{Value, json};
 
@@ -11,7 +11,7 @@ fn code(answer: &Value) -> i64 {
 }
 
 #[test]
-fn requests_come_in_their_order() {
+fn the_request_lifecycle_is_enforced() {
     let dir = Dir::new();
     let mut client = Client::start(dir.path());
     let hover =
@@ -46,7 +46,7 @@ fn requests_come_in_their_order() {
 }
 
 #[test]
-fn an_end_without_shutdown_is_a_failure() {
+fn exit_without_shutdown_is_a_failure() {
     let dir = Dir::new();
     let mut client = Client::new(dir.path(), &json!({}));
     client.tell("exit", &Value::Null);
@@ -56,7 +56,7 @@ fn an_end_without_shutdown_is_a_failure() {
 }
 
 #[test]
-fn malformed_messages_are_answered_and_passed_over() {
+fn malformed_messages_get_an_error_and_are_skipped() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let mut client = Client::new(dir.path(), &json!({}));
     for body in [
@@ -88,10 +88,10 @@ fn malformed_messages_are_answered_and_passed_over() {
 }
 
 #[test]
-fn withdrawn_requests_get_no_other_answer() {
+fn cancelled_requests_get_only_one_response() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let mut client = Client::new(dir.path(), &json!({}));
-    // A text that takes its time, so that all messages are there before the first answer is.
+    // Use a slow document so that all messages arrive before the first response.
     let long: String = (0..150)
         .map(|n| PROFILE.replace("name: shop", &format!("name: shop-{n}")) + "---\n")
         .collect();
@@ -128,7 +128,7 @@ fn withdrawn_requests_get_no_other_answer() {
 }
 
 #[test]
-fn positions_beyond_the_text_mean_its_ends() {
+fn out_of_range_positions_are_clamped() {
     let text = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: \"ü😀\"}\nspec: {typ: x}\n";
     let dir = Dir::with(&[("profile.yaml", text)]);
     for (encodings, column) in [(json!(["utf-16"]), 21), (json!(["utf-8", "utf-16"]), 24)] {
@@ -184,7 +184,7 @@ fn positions_beyond_the_text_mean_its_ends() {
 }
 
 #[test]
-fn files_of_others_get_nothing() {
+fn unrelated_files_are_ignored() {
     let text = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x, name: y}\n";
     let dir = Dir::with(&[("config.yaml", text)]);
     let mut client = Client::new(dir.path(), &json!({}));
@@ -193,10 +193,9 @@ fn files_of_others_get_nothing() {
     assert_eq!(told["params"]["diagnostics"], json!([]));
 }
 
-/// A text counts as it is in its buffer, for other texts as well, and as it was saved once it is
-/// closed.
+/// Other documents also see the buffer contents. After closing, the saved file applies again.
 #[test]
-fn unsaved_texts_count() {
+fn unsaved_buffers_override_files() {
     let child = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: {name: c, namespace: garden-a}\n\
                  spec:\n  parent: {kind: CloudProfile, name: shop}\n  kubernetes:\n    versions:\n    - {version: 1.32.0, expirationDate: \"2027-05-01T00:00:00Z\"}\n";
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("child.yaml", child)]);
@@ -236,7 +235,7 @@ fn unsaved_texts_count() {
     assert_eq!(codes(&mut client), meanwhile);
 }
 
-/// A server with a text of one profile, and the name of this text.
+/// Starts a server with one open profile, and returns its URI too.
 fn with_profile(dir: &Dir) -> (Client, String) {
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);
@@ -254,9 +253,8 @@ fn framed(length: &str, body: &[u8]) -> Vec<u8> {
     [format!("Content-Length: {length}\r\n\r\n").as_bytes(), body].concat()
 }
 
-/// Whatever a header says, the next message is read.
 #[test]
-fn lengths_that_lie_cost_one_message() {
+fn the_server_recovers_from_a_wrong_content_length() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let (mut client, uri) = with_profile(&dir);
     let body =
@@ -266,7 +264,7 @@ fn lengths_that_lie_cost_one_message() {
         let size = body.len();
         for length in [0, 1, size - 1, size + 1, size + 30] {
             client.send(&framed(&length.to_string(), body.as_bytes()));
-            // A longer one takes something of this message along.
+            // An excessive length consumes part of this message.
             client.tell("$/lost", &json!({"x": "x".repeat(5000)}));
             let answer = client.reply();
             assert_eq!(
@@ -296,10 +294,9 @@ fn lengths_that_lie_cost_one_message() {
     }
 }
 
-/// Bodies that are no messages are answered, and large ones are read.
 #[test]
 #[ignore = "slow sweep"]
-fn odd_and_huge_messages_are_answered() {
+fn invalid_and_huge_messages_get_a_response() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let (mut client, uri) = with_profile(&dir);
     let deep = "[".repeat(100_000);
@@ -333,9 +330,9 @@ fn odd_and_huge_messages_are_answered() {
     assert_works(&mut client, &uri);
 }
 
-/// A start that fails can be tried again, and an end may come at any time.
+/// A failed initialization can be retried, and the input may end at any time.
 #[test]
-fn failed_starts_and_early_ends() {
+fn failed_initialization_and_early_exit() {
     let dir = Dir::new();
     let mut client = Client::start(dir.path());
     assert_eq!(code(&client.ask("shutdown", &Value::Null)), -32002);
@@ -372,9 +369,9 @@ fn failed_starts_and_early_ends() {
     }
 }
 
-/// Notifications in a wrong order, about texts that are not open, or with positions that are none.
+/// Notifications that are out of order, refer to closed documents or have invalid positions.
 #[test]
-fn edits_out_of_order_are_borne() {
+fn out_of_order_edits_are_tolerated() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let (mut client, uri) = with_profile(&dir);
     let other = format!("{uri}x");
@@ -408,7 +405,7 @@ fn edits_out_of_order_are_borne() {
             {"uri": "file:///no/such", "name": "x"},
         ]}}),
     );
-    // Opened again, a text is as it is now.
+    // Reopening a document replaces its contents.
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     assert_works(&mut client, &uri);
     for _ in 0..2 {
@@ -431,9 +428,9 @@ fn edits_out_of_order_are_borne() {
     }
 }
 
-/// The file, its directory and the whole folder may go while their texts are open.
+/// A file, its directory or the workspace folder may be deleted while the document is open.
 #[test]
-fn folders_that_vanish_leave_open_texts() {
+fn open_documents_survive_folder_deletion() {
     let dir = Dir::with(&[
         ("work/a/profile.yaml", PROFILE),
         ("work/b/x.yaml", "a: 1\n"),

@@ -1,4 +1,4 @@
-//! When the server says that a client should ask again.
+//! Refresh requests from the server.
 
 use serde_json::{Value, json};
 
@@ -12,9 +12,9 @@ const REFRESHES: [&str; 3] = [
     "workspace/codeLens/refresh",
 ];
 
-/// The names are those of the protocol: `diagnostics` is a plural.
+/// LSP spells the client capability in the plural: `diagnostics`.
 #[test]
-fn changes_elsewhere_ask_for_everything_again() {
+fn changes_in_other_files_trigger_all_refreshes() {
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", SHOOT)]);
     let can = json!({
         "textDocument": {"diagnostic": {}},
@@ -40,7 +40,7 @@ fn changes_elsewhere_ask_for_everything_again() {
         let all: Vec<String> = methods.filter(|of| of.ends_with("/refresh")).collect();
         all
     };
-    // What a client sees of its own text, it asks for itself.
+    // The client needs no refresh for the document that it just changed.
     pause();
     assert_eq!(refreshes(&mut client), Vec::<String>::new());
     let changed = json!({"changes": []});
@@ -54,7 +54,7 @@ fn changes_elsewhere_ask_for_everything_again() {
             client.asked(method);
         }
     }
-    // So they do while another text is open.
+    // Changes to a second open document also trigger refreshes.
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     for method in REFRESHES {
         client.asked(method);
@@ -71,9 +71,9 @@ fn changes_elsewhere_ask_for_everything_again() {
     }
 }
 
-/// Without an open text the list of all findings is old, too.
+/// Workspace diagnostics become stale even if no document is open.
 #[test]
-fn folders_without_open_texts_are_told() {
+fn folders_without_open_documents_are_refreshed() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let can = json!({
         "textDocument": {"diagnostic": {}},

@@ -1,11 +1,11 @@
-//! The settings of editors in `docs/guide/editors.md`: each can be read, and names the command.
+//! The editor configurations in `docs/guide/editors.md` are valid and run the right command.
 
 use serde_json::Value;
 
 use super::neovim;
 use crate::common::{Dir, root};
 
-/// The blocks of a language in the part about the language server.
+/// The code blocks of a language in the language server section.
 fn blocks(language: &str) -> Vec<String> {
     let page = std::fs::read_to_string(root().join("docs/guide/editors.md")).unwrap();
     let (part, _) = page.split_once("\n## Schemas\n").unwrap();
@@ -16,7 +16,7 @@ fn blocks(language: &str) -> Vec<String> {
 }
 
 #[test]
-fn json_and_lists_are_sound() {
+fn documented_configurations_are_valid() {
     let json = blocks("json");
     for block in &json {
         let settings: Value =
@@ -38,10 +38,10 @@ fn json_and_lists_are_sound() {
     assert_eq!((json.len(), lisp.len(), toml.len()), (3, 2, 1));
 }
 
-/// Neovim reads both blocks, and the one for its version shows findings.
+/// Neovim parses both blocks, and the one for the installed version produces diagnostics.
 #[test]
 #[ignore = "requires Neovim"]
-fn neovim_takes_the_lua_of_the_page() {
+fn neovim_accepts_the_documented_lua() {
     let blocks = blocks("lua");
     let [new, old] = &blocks[..] else {
         panic!("{blocks:?}");

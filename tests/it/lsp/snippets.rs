@@ -1,4 +1,4 @@
-//! Whole new entries, laid out as their neighbours.
+//! Snippets for new list entries, formatted like their neighbours.
 
 use std::fmt::Write as _;
 
@@ -8,7 +8,7 @@ use super::client::{Client, applied};
 use super::{ENCODINGS, PROFILE, after_in};
 use crate::common::{Dir, golden, root};
 
-/// A text with a new element behind the first place of a mark, up to its dash.
+/// Starts a new list item, up to its dash, after the first occurrence of `mark`.
 fn with_dash(text: &str, mark: &str, column: usize) -> (String, String) {
     let at = text.find(mark).unwrap_or_else(|| panic!("no {mark}")) + mark.len();
     let begun = format!("{}{:column$}- ", &text[..at], "");
@@ -26,8 +26,7 @@ fn new_entry(client: &mut Client, uri: &str, position: &Value) -> Option<Value> 
         .cloned()
 }
 
-/// A snippet with the places to fill in filled: as an editor would insert it on a line of that
-/// indentation.
+/// Expands a snippet's placeholders as an editor would at the given indentation.
 fn filled(snippet: &str, indent: usize) -> String {
     let mut out = String::new();
     let mut rest = snippet;
@@ -49,7 +48,7 @@ fn filled(snippet: &str, indent: usize) -> String {
     out.replace('\n', &format!("\n{:indent$}", ""))
 }
 
-/// Where new entries can begin, by file of `testdata`: the mark before, and the column of the dash.
+/// Insertion points: a file in `testdata`, the preceding marker and the column of the dash.
 const PLACES: [(&str, &str, usize); 13] = [
     ("examples/valid.yaml", "    versions:\n", 4),
     ("examples/valid.yaml", "  machineTypes:\n", 2),
@@ -91,7 +90,7 @@ fn new_entries_are_laid_out_as_their_neighbours() {
     let mut page = String::new();
     for (file, mark, column) in PLACES {
         let text = std::fs::read_to_string(root().join("testdata").join(file)).unwrap();
-        // Characters that count differently stand on the line of no place, but before all of them.
+        // Put multi-byte characters on a separate line before all insertion points.
         let text = format!("# ü😀\n{text}");
         let dir = Dir::with(&[("profile.yaml", &text)]);
         let schema = |text: &str| {
@@ -139,7 +138,7 @@ fn new_entries_are_laid_out_as_their_neighbours() {
             if snippets {
                 assert_eq!(schema(&whole), known, "{file}: {mark}\n{whole}");
             } else {
-                // What is to fill in is missing, and nothing else.
+                // Only the placeholder values are missing.
                 dir.write("profile.yaml", &whole);
                 let ran = dir.run(&["lint", "profile.yaml", "--select", "yaml"]);
                 assert!(
@@ -153,9 +152,8 @@ fn new_entries_are_laid_out_as_their_neighbours() {
     golden(root().join("testdata/lsp/snippets.txt"), &page);
 }
 
-/// Without neighbours the vocabulary says what a new entry has.
 #[test]
-fn first_entries_follow_the_vocabulary() {
+fn first_entries_follow_the_capability_definitions() {
     let start = PROFILE.find("  machineTypes:").unwrap();
     let end = PROFILE.find("  machineImages:").unwrap();
     let text = format!(
@@ -177,9 +175,9 @@ fn first_entries_follow_the_vocabulary() {
     );
 }
 
-/// Other lists, and elements that are written already, have none.
+/// Other lists and existing items get no snippets.
 #[test]
-fn other_places_have_no_new_entries() {
+fn other_positions_have_no_snippets() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);

@@ -1,4 +1,4 @@
-//! Completion where people write in brackets, and in the middle of words.
+//! Completion in flow-style YAML and in the middle of words.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::client::{Client, applied};
 use super::{ENCODINGS, PROFILE, SHOOT, after_in};
 use crate::common::Dir;
 
-/// A profile and a Shoot in brackets.
+/// A manifest in flow style.
 const BRACKETS: &str = "\
 apiVersion: core.gardener.cloud/v1beta1
 kind: Shoot
@@ -24,7 +24,7 @@ spec:
     - {name: \"ü😀\", machine: {type: small, image: {name: linux, version: 1.0.0}}, zones: [eu-a], minimum: 1}
 ";
 
-/// A text without the mark `|`, and the completions there.
+/// Removes the cursor marker `|`, and returns the text and the completions at that position.
 fn completed(name: &str, marked: &str) -> (String, Vec<Value>) {
     let [before, rest] = [0, 1].map(|at| marked.split('|').nth(at).unwrap());
     let text = format!("{before}{rest}");
@@ -50,14 +50,14 @@ fn labels(all: &[Value]) -> Vec<&str> {
     all.iter().map(|of| of["label"].as_str().unwrap()).collect()
 }
 
-/// A text in which `|` takes the place of something.
+/// Replaces `old` with `new`, which contains the cursor marker `|`.
 fn marked(text: &str, old: &str, new: &str) -> String {
     assert!(text.contains(old), "{old}");
     text.replacen(old, new, 1)
 }
 
 #[test]
-fn brackets_have_completions() {
+fn flow_collections_have_completions() {
     for (old, new, wanted) in [
         ("{type: small,", "{type: |,", &["small", "large"][..]),
         ("{type: small,", "{type: sm|all,", &["small", "large"]),
@@ -107,7 +107,7 @@ fn brackets_have_completions() {
     }
 }
 
-/// A text after one of its completions.
+/// Applies the completion with the given label.
 fn chosen(name: &str, marked: &str, label: &str) -> String {
     let (text, all) = completed(name, marked);
     let item = all.iter().find(|of| of["label"] == label);
@@ -116,7 +116,7 @@ fn chosen(name: &str, marked: &str, label: &str) -> String {
 }
 
 #[test]
-fn completions_take_the_place_of_whole_words() {
+fn completions_replace_whole_words() {
     for (text, old, new, label, result) in [
         (SHOOT, "type: small", "type: sm|all", "large", "type: large"),
         (SHOOT, "type: small", "type: |small", "large", "type: large"),

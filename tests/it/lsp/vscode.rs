@@ -1,4 +1,4 @@
-//! The extension for Visual Studio Code: what its package has, and that it works with the program.
+//! The Visual Studio Code extension: package contents and integration with cpcap.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 use super::{PROFILE, SHOOT};
 use crate::common::{Dir, root};
 
-/// The output of a program of npm or Node, in the directory of the extension.
+/// Runs an npm or Node program and returns its output.
 fn run(program: &str, args: &[&str], cwd: &Path) -> String {
     let bin = extension().join("node_modules/.bin");
     let path = std::env::var("PATH").unwrap_or_default();
@@ -51,7 +51,7 @@ fn package() -> &'static Path {
     &made.1
 }
 
-/// Unpacks the package; the names of its files.
+/// Unpacks the package and returns its file names.
 fn unpacked(package: &Path, to: &Dir) -> Vec<String> {
     let script = extension().join("out/unpack.js");
     let args = [script.to_str().unwrap(), package.to_str().unwrap()];
@@ -63,7 +63,7 @@ fn unpacked(package: &Path, to: &Dir) -> Vec<String> {
 
 #[test]
 #[ignore = "requires npm ci --prefix editors/vscode"]
-fn the_package_has_what_it_needs_and_nothing_else() {
+fn the_package_contains_exactly_the_required_files() {
     let package = package();
     let dir = Dir::new();
     assert_eq!(
@@ -85,7 +85,7 @@ fn the_package_has_what_it_needs_and_nothing_else() {
     assert!(told["dependencies"].is_null(), "{told}");
     let licence = std::fs::read_to_string(root().join("LICENSE")).unwrap();
     assert_eq!(read("extension/LICENSE.txt"), licence);
-    // Files of other languages start nothing.
+    // Other languages do not activate the extension.
     let manifest = read("extension.vsixmanifest");
     assert!(manifest.contains("<Categories>Linters,Programming Languages</Categories>"));
     for event in told["activationEvents"].as_array().unwrap() {
@@ -97,7 +97,7 @@ fn the_package_has_what_it_needs_and_nothing_else() {
         let mut all = told["activationEvents"].as_array().unwrap().iter();
         assert!(all.any(|of| *of == event), "{event}");
     }
-    // What the README and the texts of the extension name is there.
+    // Everything that the README and the extension's messages refer to exists.
     let names = |of: &serde_json::Value| -> Vec<String> {
         of.as_object().unwrap().keys().cloned().collect()
     };
@@ -111,7 +111,7 @@ fn the_package_has_what_it_needs_and_nothing_else() {
     }
 }
 
-/// The package runs against the program as in the editor, with a stand-in for the module `vscode`.
+/// Runs the packaged extension against cpcap with a mock `vscode` module.
 #[test]
 #[ignore = "requires npm ci --prefix editors/vscode"]
 fn the_extension_shows_fixes_completes_renames_and_restarts() {

@@ -1,5 +1,4 @@
-//! What concerns more than the open text: findings of all files, configuration files, files outside
-//! of the folder, and renames within one file.
+//! Workspace diagnostics, configuration files, context outside the folder, and renames.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +8,7 @@ use super::client::{Client, uri};
 use super::{PROFILE, SHOOT, after};
 use crate::common::Dir;
 
-/// The findings of all files, by the name of the file; and what is known now.
+/// Pulls workspace diagnostics. Returns the reports by file name, and the new result IDs.
 fn pull(client: &mut Client, dir: &Dir, known: &[Value]) -> (BTreeMap<String, Value>, Vec<Value>) {
     let params = json!({"previousResultIds": known});
     let answer = client.ask("workspace/diagnostic", &params);
@@ -35,7 +34,7 @@ fn codes(report: &Value) -> Vec<&str> {
 }
 
 #[test]
-fn findings_of_all_files_are_those_of_lint() {
+fn workspace_diagnostics_match_lint() {
     let lost = SHOOT
         .replace("name: shop", "name: lost")
         .replace("name: web", "name: lost");
@@ -72,18 +71,18 @@ fn findings_of_all_files_are_those_of_lint() {
         .collect();
     assert_eq!(found, expected);
     assert!(found.len() == 2, "{found:?}");
-    // The same again is not said again.
+    // Unchanged diagnostics are not sent again.
     let (all, known) = pull(&mut client, &dir, &known);
     assert!(all.values().all(|of| of["kind"] == "unchanged"), "{all:?}");
     assert_eq!(all.len(), 2);
-    // An edit that is not saved shows in files that nobody has open.
+    // An unsaved edit affects the diagnostics of closed files.
     let path = dir.path().join("profile.yaml");
     client.open(&path, &PROFILE.replace("name: shop", "name: lost"));
     let (all, known) = pull(&mut client, &dir, &known);
     assert_eq!(all["profile.yaml"]["version"], 1);
     assert_eq!(codes(&all["shoots/web.yaml"]), ["shoot/unknown-profile"]);
     assert_eq!(codes(&all["shoots/lost.yaml"]), [""; 0]);
-    // A file that goes has no findings any more.
+    // A deleted file's diagnostics are cleared.
     std::fs::remove_file(dir.path().join("shoots/web.yaml")).unwrap();
     client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
     let (all, known) = pull(&mut client, &dir, &known);
@@ -92,7 +91,7 @@ fn findings_of_all_files_are_those_of_lint() {
     assert!(all.values().all(|of| of["kind"] == "unchanged"), "{all:?}");
 }
 
-/// The text of a file from one place to another, with columns in UTF-16.
+/// The text in a range with UTF-16 columns.
 fn cut(text: &str, range: &Value) -> String {
     let byte = |place: &Value| {
         let line = usize::try_from(place["line"].as_u64().unwrap()).unwrap();
@@ -104,7 +103,7 @@ fn cut(text: &str, range: &Value) -> String {
     text[byte(&range["start"])..byte(&range["end"])].to_owned()
 }
 
-/// Faults of a configuration file stand at their place, in the words of `cpcap lint`.
+/// Configuration errors have the same location and message as in `cpcap lint`.
 #[test]
 fn configuration_files_have_diagnostics() {
     let joined = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -122,7 +121,7 @@ fn configuration_files_have_diagnostics() {
     ] {
         let dir = Dir::with(&[("profile.yaml", PROFILE), (".cpcap.yaml", "")]);
         let mut client = Client::new(dir.path(), &json!({}));
-        // As it stands in the buffer, and not as it was saved.
+        // The buffer is validated, not the saved file.
         let file = client.open(&dir.path().join(".cpcap.yaml"), text);
         let told = client.hear("textDocument/publishDiagnostics");
         let params = json!({"textDocument": {"uri": file}});
@@ -206,7 +205,7 @@ fn context_outside_of_the_folder_is_watched() {
         json!({"changes": [{"uri": uri(&dir.path().join("around/profile.yaml")), "type": 2}]});
     client.tell("workspace/didChangeWatchedFiles", &changed);
     assert_eq!(found(&mut client), 0);
-    // Other directories give context.
+    // The configuration switches to a different context directory.
     dir.write("here/.cpcap.yaml", "with: [../more/profile.yaml]\n");
     client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
     let gone = client.asked("client/unregisterCapability");
@@ -216,7 +215,7 @@ fn context_outside_of_the_folder_is_watched() {
     assert_eq!(found(&mut client), 0);
 }
 
-/// A rename is taken or refused alike, whether a profile and its Shoots share a file or not.
+/// A rename has the same outcome whether or not a profile and its Shoots share a file.
 #[test]
 fn renames_do_not_depend_on_files() {
     let one = format!("{PROFILE}---\n{SHOOT}");

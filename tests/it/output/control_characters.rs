@@ -486,7 +486,7 @@ fn no_hidden_character_reaches_a_terminal() {
 
 /// YAML output round-trips, and uses escapes for hidden characters.
 #[test]
-fn yaml_for_programs_hides_nothing() {
+fn yaml_output_escapes_hidden_characters() {
     let all: String = unseen().into_iter().collect();
     for text in ["a", "a: b", " - ", "two\nlines\n", "\"quoted\" \\ "] {
         for unseen in unseen() {

@@ -403,11 +403,11 @@ fn hostile_profile(name: &str) -> String {
 
 #[test]
 #[ignore = "slow sweep"]
-fn names_are_only_text() {
+fn names_are_escaped() {
     for name in hostile() {
         let dir = Dir::new();
         dir.write("profile.json", hostile_profile(&name));
-        // One name of the profile is enough with all names in it.
+        // Run all flags for only one profile name, since each profile contains every hostile name.
         let flags: &[&[&str]] = if name.starts_with("<img") {
             &[
                 &[],
@@ -432,7 +432,7 @@ fn names_are_only_text() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn names_are_only_text_in_changes_and_calendars() {
+fn names_are_escaped_in_changes_and_calendars() {
     let dir = Dir::new();
     let name = &hostile()[0];
     let profile: Value = serde_json::from_str(&hostile_profile(name)).unwrap();
@@ -889,7 +889,7 @@ fn a_report_includes_every_lint_finding() {
 
 #[test]
 #[ignore = "slow sweep"]
-fn names_are_only_text_in_a_report() {
+fn names_are_escaped_in_a_report() {
     let dir = Dir::new();
     let names = hostile();
     let (first, last) = (&names[0], &names[names.len() - 1]);

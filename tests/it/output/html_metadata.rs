@@ -28,7 +28,7 @@ fn a_calendar_ends_with_its_range_and_says_where_it_starts() {
 }
 
 #[test]
-fn a_page_of_diff_says_what_it_compares() {
+fn a_diff_page_shows_what_it_compares() {
     let line = "diff --format html testdata/diff/old.yaml testdata/diff/new.yaml";
     let page = text(&run(&format!(
         "{line} --with testdata/diff/shoot.yaml --against-now 2027-01-01"
@@ -107,7 +107,7 @@ fn a_report_shows_its_reference_time_and_output_errors() {
 }
 
 #[test]
-fn shoots_of_a_page_come_worst_first() {
+fn shoots_are_sorted_by_severity() {
     let dir = Dir::new();
     let profile = std::fs::read_to_string(root().join("testdata/maintain/profile.yaml")).unwrap();
     dir.write("profile.yaml", profile);

@@ -126,7 +126,7 @@ fn every_command_at_every_width() {
 /// A narrow output has all words of the wide one, and breaks none that would fit.
 #[test]
 #[ignore = "slow sweep"]
-fn no_word_is_broken_that_fits() {
+fn words_that_fit_are_never_broken() {
     let mut wrong = String::new();
     for (name, args) in COMMANDS {
         let wide = run(args, 160);

@@ -1,5 +1,5 @@
-//! The bit rows against a naive walk of the lists, and the properties of the algebra, on random
-//! vocabularies.
+//! Compares the bitset implementation with a naive list-based one, and checks algebraic properties
+//! on random capability definitions.
 
 use cpcap::capability::{Layout, Row, Selected, Vocabulary, choose};
 use cpcap::matching::Matcher;
@@ -16,7 +16,7 @@ const NAMES: [&str; 5] = ["architecture", "storage", "network", "boot", ""];
 const KEYS: [&str; 6] = ["architecture", "storage", "network", "boot", "", "stranger"];
 const VALUES: [&str; 6] = ["a", "b", "c", "d", "e", ""];
 
-/// A list of values: unknown ones, repeated ones, none, null.
+/// Generates a value list that may be null or empty, or contain unknown or duplicate values.
 fn values(rng: &mut Rng) -> Value {
     match rng.u8(..12) {
         0 => Value::Null,
@@ -46,7 +46,7 @@ fn flavors(rng: &mut Rng) -> Value {
 
 #[test]
 #[ignore = "slow sweep"]
-fn the_rows_agree_with_the_lists() {
+fn bitsets_agree_with_lists() {
     let mut rng = Rng::with_seed(33);
     let (mut chosen, mut undecided) = (0, 0);
     for _ in 0..10_000 {
@@ -157,7 +157,7 @@ fn the_order_of_flavors_never_matters() {
 }
 
 #[test]
-fn another_flavor_never_makes_a_version_incompatible() {
+fn adding_a_flavor_never_makes_a_version_incompatible() {
     let mut rng = Rng::with_seed(11);
     for _ in 0..2000 {
         let (vocabulary, machine, mut flavors) = (
@@ -179,7 +179,7 @@ fn another_flavor_never_makes_a_version_incompatible() {
     }
 }
 
-/// The page's example: pairwise compatible, and together not.
+/// The documented example: compatible in pairs, but not all together.
 #[test]
 fn the_joint_intersection_is_not_the_pairwise_one() {
     let vocabulary = json!([{"name": "A", "values": ["x", "y", "z"]}]);
@@ -199,9 +199,10 @@ fn the_joint_intersection_is_not_the_pairwise_one() {
     });
 }
 
-/// Breadth breaks ties before the next capability does; the operator guide describes another rule.
+/// The number of values breaks a tie before the next capability does. The operator guide describes
+/// a different rule.
 #[test]
-fn a_flavor_with_more_values_wins_against_the_guide() {
+fn a_flavor_with_more_values_wins_contrary_to_the_guide() {
     let vocabulary = json!([{"name": "storage", "values": ["NVMe", "SCSI"]}, {"name": "network", "values": ["fast", "slow"]}]);
     let flavors = json!([{"storage": ["NVMe"], "network": ["fast"]}, {"storage": ["NVMe", "SCSI"], "network": ["slow"]}]);
     with_profile(&vocabulary, &json!({}), &flavors, |profile| {
@@ -216,9 +217,8 @@ fn a_flavor_with_more_values_wins_against_the_guide() {
     });
 }
 
-/// Where other flavors tie, selection cannot choose, so no single flavor is the one that wins.
 #[test]
-fn a_flavor_loses_to_none_of_several_that_tie() {
+fn no_winner_is_named_if_the_best_flavors_tie() {
     let text = "\
 spec:
   machineCapabilities:

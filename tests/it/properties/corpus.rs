@@ -1,5 +1,5 @@
-//! The inputs in `fuzz/corpus` keep what the targets of `fuzz/targets` promise: those that reach
-//! the most, and those that once broke a promise (`fuzz/coverage/run`).
+//! Replays `fuzz/corpus` through `fuzz/targets`. The corpus has the inputs with the best coverage
+//! and regression cases (see `fuzz/coverage/run`).
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -13,11 +13,11 @@ use targets::TARGETS;
 
 use crate::common::{recorded, root};
 
-/// The largest corpus that a checkout carries.
+/// The size limit of the checked-in corpus.
 const LARGEST: usize = 2_000_000;
 
 #[test]
-fn every_input_keeps_every_promise() {
+fn every_corpus_input_satisfies_the_invariants() {
     let mut cases = Vec::new();
     for target in TARGETS {
         let corpus = engine::corpus(&root(), target.name);
@@ -35,7 +35,7 @@ fn every_input_keeps_every_promise() {
     }
     let size: usize = cases.iter().map(|(_, _, bytes)| bytes.len()).sum();
     assert!(size < LARGEST, "the corpus has {size} bytes");
-    // Inputs of one target differ in what they reach, so a part of all says something about each.
+    // Sample across all inputs so that every target is exercised.
     let step = recorded::step(4);
     let next = AtomicUsize::new(0);
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
@@ -53,9 +53,9 @@ fn every_input_keeps_every_promise() {
     });
 }
 
-/// An engine that never reached an object would find nothing.
+/// A fuzzer whose inputs never decode would find nothing.
 #[test]
-fn changed_inputs_reach_objects() {
+fn mutated_inputs_still_decode_to_objects() {
     let mut rng = fastrand::Rng::with_seed(1);
     let corpus: Vec<Vec<u8>> = engine::corpus(&root(), "decoding")
         .into_iter()
@@ -81,9 +81,9 @@ fn changed_inputs_reach_objects() {
     assert!(objects(&texts) > 5, "{} of texts", objects(&texts));
 }
 
-/// Coverage has a lock file of its own, which nothing else would keep as it must be.
+/// The coverage-guided fuzzer has a separate lock file that no other check covers.
 #[test]
-fn the_engine_of_coverage_locks_what_cpcap_depends_on() {
+fn the_fuzzer_lock_file_lists_all_cpcap_dependencies() {
     let read = |path: &str| std::fs::read_to_string(root().join(path)).unwrap();
     let manifest = read("Cargo.toml");
     let (_, rest) = manifest.split_once("\n[dependencies]\n").unwrap();

@@ -1,5 +1,4 @@
-//! Profiles without a vocabulary and their twins with one: whichever format they are written in,
-//! workers get the same artifact.
+//! Equivalent legacy and capability profiles give workers the same provider image.
 
 use cpcap::effective;
 use cpcap::landscape::{Body, Input, Landscape, read};
@@ -15,15 +14,15 @@ const REGIONS: [&str; 3] = ["north", "south", "west"];
 const IMAGES: [&str; 2] = ["gardenlinux", "suse-chost"];
 const VERSIONS: [&str; 3] = ["1.0.0", "1.1.0", "2.0.0"];
 
-/// How a provider writes artifacts.
+/// A provider's format for image references.
 struct Form {
     provider: &'static str,
-    /// One version in the legacy format: entries with all but its number.
+    /// Generates the legacy entries of one version, without the `version` field.
     old: fn(&mut Rng) -> Vec<Value>,
-    /// The flavors that say the same.
+    /// Converts them to equivalent flavors.
     flavors: fn(&[Value]) -> Vec<Value>,
     vocabulary: fn() -> Value,
-    /// Whether machines of all architectures can be asked for.
+    /// Whether arm64 machine types can be looked up.
     knows_arm64: bool,
 }
 
@@ -78,7 +77,7 @@ fn name(rng: &mut Rng) -> String {
     format!("artifact-{}", rng.u32(..))
 }
 
-/// An architecture as the legacy format says it: amd64 also by saying nothing.
+/// Sets a random legacy architecture, or omits it to imply amd64.
 fn say_architecture(rng: &mut Rng, entry: &mut Value) {
     match rng.u8(..3) {
         0 => {}
@@ -86,7 +85,7 @@ fn say_architecture(rng: &mut Rng, entry: &mut Value) {
     }
 }
 
-/// Artifacts of regions; with architectures a region may be listed twice for the same one.
+/// Generates regional images. With `architectures`, a region may be listed twice for the same one.
 fn regions(rng: &mut Rng, field: &str, architectures: bool) -> Value {
     let mut all = Vec::new();
     for region in REGIONS.into_iter().chain(["elsewhere"]) {
@@ -115,7 +114,7 @@ fn openstack(rng: &mut Rng) -> Vec<Value> {
     vec![entry]
 }
 
-/// An entry for each architecture, and sometimes one too many.
+/// One entry per architecture, sometimes with a duplicate.
 fn gcp(rng: &mut Rng) -> Vec<Value> {
     let entry = |rng: &mut Rng| {
         let mut entry = json!({"image": name(rng)});
@@ -152,8 +151,8 @@ fn architecture(of: &Value) -> &str {
     of["architecture"].as_str().unwrap_or("amd64")
 }
 
-/// A flavor for each architecture that a region has, with the global name if there is one; with
-/// that name alone one for amd64.
+/// One flavor per regional architecture, including any global image name. A global name alone
+/// yields an amd64 flavor.
 fn by_architecture(entries: &[Value]) -> Vec<Value> {
     let entry = &entries[0];
     let mappings = || entry["regions"].as_array().into_iter().flatten();
@@ -179,7 +178,7 @@ fn by_architecture(entries: &[Value]) -> Vec<Value> {
     ARCHITECTURES.iter().filter_map(flavor).collect()
 }
 
-/// An entry as a flavor; accelerated images of azure are for every kind of networking.
+/// Converts an entry to a flavor. Accelerated Azure images support all networking values.
 fn flavor(entry: &Value) -> Value {
     let mut flavor = entry.as_object().unwrap().clone();
     let networking = if entry["acceleratedNetworking"] == true {
@@ -196,8 +195,8 @@ fn flavor(entry: &Value) -> Value {
     Value::Object(flavor)
 }
 
-/// Three profiles that mean the same: without a vocabulary, with one beside the legacy format, and
-/// with one in the new format.
+/// Three equivalent profiles: legacy, capabilities with legacy provider entries, and capabilities
+/// with flavors.
 fn profiles(form: &Form, rng: &mut Rng) -> [Value; 3] {
     let (mut old, mut new, mut core) = (Vec::new(), Vec::new(), Vec::new());
     for image in IMAGES {
@@ -263,8 +262,7 @@ fn profiles(form: &Form, rng: &mut Rng) -> [Value; 3] {
     ]
 }
 
-/// The artifact of a worker, or the reason why there is none; in words that do not depend on the
-/// format.
+/// A worker's provider image, or a format-independent reason why there is none.
 fn answer(found: Result<Artifact<'_>, NoArtifact>) -> Result<String, &'static str> {
     match found {
         Ok(artifact) => Ok(format!(
@@ -277,14 +275,14 @@ fn answer(found: Result<Artifact<'_>, NoArtifact>) -> Result<String, &'static st
         } else {
             "more cannot be told apart"
         }),
-        // Whether a flavor is there that does not fit, or none at all, is a matter of the format.
+        // Whether a flavor is incompatible or absent depends on the format.
         Err(NoArtifact::Absent(_) | NoArtifact::Incompatible { .. }) => Err("none"),
         Err(other) => panic!("{other:?}"),
     }
 }
 
-/// The answers for all machine types, images, versions and regions; `pool`: the architecture of the
-/// worker pool of a machine type.
+/// Looks up all machine types, images, versions and regions. `pool` maps a machine type's
+/// architecture to the pool's.
 fn answers(
     profile: &Value,
     form: &Form,
@@ -333,7 +331,7 @@ fn answers(
 
 #[test]
 #[ignore = "slow sweep"]
-fn twins_get_the_same_artifacts() {
+fn equivalent_profiles_select_the_same_images() {
     for form in &FORMS {
         let mut rng = Rng::with_seed(33);
         let (mut with, mut without, mut undecided) = (0, 0, 0);
@@ -352,7 +350,7 @@ fn twins_get_the_same_artifacts() {
                 "{} with flavors: {new}\n{legacy}",
                 form.provider
             );
-            // A machine type with an architecture of its own does not ask for that of the pool.
+            // A machine type's own architecture overrides the pool's.
             let other = |own: &'static str| if own == "amd64" { "arm64" } else { "amd64" };
             assert_eq!(
                 answers(&new, form, other),

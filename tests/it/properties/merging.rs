@@ -16,7 +16,7 @@ fn cases() -> Vec<Value> {
     crate::common::recorded::part("namespaced")
 }
 
-/// Reads a parent and a child, and hands over both objects.
+/// Parses a parent and a child, and passes both to `act`.
 fn with_both<T>(parent: &str, child: &str, act: impl FnOnce(&Parent<'_>, &Item<'_>) -> T) -> T {
     objects::with_both(parent, child, act).unwrap()
 }
@@ -153,7 +153,7 @@ fn the_order_of_unrelated_entries_does_not_matter() {
 }
 
 #[test]
-fn rendering_what_was_rendered_is_stable() {
+fn rendering_is_idempotent() {
     let again = |spec: &Value| {
         let profile = json!({"apiVersion": "core.gardener.cloud/v1beta1", "kind": "CloudProfile", "metadata": {"name": "x"}, "spec": spec});
         with_both(&profile.to_string(), EMPTY, render)
@@ -249,7 +249,7 @@ fn an_update_that_changes_nothing_is_admitted() {
 /// A parent's list is rebuilt by name whether the child has the list or not; Kubernetes versions
 /// only where the child has `kubernetes`.
 #[test]
-fn repeated_entries_of_the_parent_are_merged_away() {
+fn merging_removes_duplicate_parent_entries() {
     let parent = "apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata: {name: x}
@@ -330,7 +330,7 @@ spec:
 
 /// The server's `spec` is a struct and never missing.
 #[test]
-fn a_parent_without_a_spec_is_one_with_an_empty_spec() {
+fn a_missing_parent_spec_equals_an_empty_one() {
     let head = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: x}\n";
     let [none, empty, null] = ["", "spec: {}\n", "spec:\n"]
         .map(|spec| with_both(&format!("{head}{spec}"), EMPTY, render));

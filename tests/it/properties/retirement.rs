@@ -1,5 +1,5 @@
-//! The plan of `cpcap retire` against `cpcap maintain` over generated landscapes: what it says of a
-//! window is what `maintain --at` says of the Shoot as the windows before it left it.
+//! Compares `cpcap retire` with `cpcap maintain --at` on generated landscapes, applying each window
+//! to the Shoots before the next.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -13,10 +13,10 @@ const NOW: &str = "2027-01-31T12:00:00Z";
 const KUBERNETES: [&str; 5] = ["1.33.2", "1.32.5", "1.32.3", "1.31.9", "1.31.7"];
 const IMAGES: [&str; 5] = ["2.0.1", "1.1.2", "1.1.0", "1.0.1", "0.9.0"];
 const TYPES: [&str; 2] = ["m", "other"];
-/// One is past.
+/// One of these dates is in the past.
 const DATES: [&str; 4] = ["2027-01-01", "2027-03-10", "2027-08-01", "2028-02-01"];
 
-/// The fields of a version after its number.
+/// Generates a version's lifecycle fields.
 fn life(rng: &mut Rng) -> String {
     let mut text = String::new();
     if rng.bool() {
@@ -137,7 +137,7 @@ impl Shoot {
         )
     }
 
-    /// The pools that use an entry; the whole Shoot counts as one without a name.
+    /// The pools that use an entry. An empty name represents the whole Shoot.
     fn uses(&self, what: &str, name: &str) -> Vec<&str> {
         let pools = ["a", "b"].into_iter().zip(&self.pools);
         let pool = |(pool, (machine, image)): (&'static str, &(&str, String))| {
@@ -157,7 +157,7 @@ impl Shoot {
         }
     }
 
-    /// Takes over what a window moves.
+    /// Applies a window's updates.
     fn apply(&mut self, window: &Value) {
         for version in window["versions"].as_array().unwrap() {
             let Some(to) = version["after"]["version"].as_str() else {
@@ -177,7 +177,7 @@ fn json(ran: &Ran) -> Value {
     serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}{}", ran.stdout, ran.stderr))
 }
 
-/// What a window does, without what depends on the time of the question.
+/// A window's actions, without the fields that depend on the reference time.
 fn does(window: &Value) -> Vec<[String; 5]> {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     window["versions"]
@@ -198,7 +198,7 @@ fn does(window: &Value) -> Vec<[String; 5]> {
 
 #[test]
 #[ignore = "slow sweep"]
-fn each_date_of_a_plan_is_what_maintenance_does_then() {
+fn the_plan_matches_maintenance_on_each_date() {
     let mut rng = Rng::with_seed(41);
     let (mut windows, mut moved, mut failed, mut of_child) = (0, 0, 0, 0);
     // Windows in which the first edit matters.
@@ -244,7 +244,7 @@ fn each_date_of_a_plan_is_what_maintenance_does_then() {
         } else if !plan["edit"].is_null() {
             continue;
         }
-        // All users are there, with their pools.
+        // The plan lists every affected Shoot with its pools.
         let name = names[names.len() - 1];
         let users: Vec<(&str, Vec<&str>)> = shoots
             .iter()

@@ -1,5 +1,5 @@
-//! The proofs of `lint` about a whole profile, against a naive walk on random profiles, and in
-//! cases that no page shows.
+//! Compares the `selection` rules with a naive implementation on random profiles, and covers cases
+//! that the rule documentation omits.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -87,7 +87,7 @@ fn has(capabilities: &Value, name: &str, value: &str) -> bool {
     })
 }
 
-/// Everything that is left at the end of the walk.
+/// The flavors that remain after naive selection.
 fn selected(machine: &Value, flavors: &[Value]) -> Vec<usize> {
     let fits = |flavor: &Value| {
         VALUES.iter().all(|(name, values)| {
@@ -116,7 +116,7 @@ fn selected(machine: &Value, flavors: &[Value]) -> Vec<usize> {
 
 #[test]
 #[ignore = "slow sweep"]
-fn a_naive_walk_agrees() {
+fn a_naive_implementation_agrees() {
     let mut rng = Rng::with_seed(7);
     for _ in 0..300 {
         let machines: Vec<Value> = (0..rng.usize(1..4))
@@ -129,7 +129,7 @@ fn a_naive_walk_agrees() {
                     .collect()
             })
             .collect();
-        // The rules, and all fields at which each may stand: equal causes are one finding.
+        // The fields at which each rule may report. Findings with the same cause are merged.
         let mut expected: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
         let mut tell = |rule, field: String| {
             expected.entry(rule).or_default().insert(field);
@@ -232,7 +232,7 @@ fn equal_causes_are_one_finding() {
         found[0].2,
         "spec.machineImages[0].versions[0].capabilityFlavors[1]"
     );
-    // A second vocabulary of machine types is a second cause.
+    // Machine types with different capabilities are a separate cause.
     let machines: Value = (0..50)
         .map(|n| {
             machine_type(
@@ -280,7 +280,7 @@ fn expired_versions_and_unusable_machine_types_do_not_count() {
             .collect::<Vec<_>>(),
         [expected]
     );
-    // While the second version lived, it was an error.
+    // It was an error before the second version expired.
     let found = lint(&profile, "selection", &["--now", "2025-12-01T00:00:00Z"]);
     assert!(
         rules(&found).contains("selection/ambiguous-flavors"),
@@ -289,7 +289,7 @@ fn expired_versions_and_unusable_machine_types_do_not_count() {
 }
 
 #[test]
-fn a_refusal_has_no_further_findings() {
+fn a_rejected_profile_has_no_follow_on_findings() {
     let wrapped = |architecture: &str| json!({"capabilities": {"architecture": [architecture]}});
     for flavors in [
         json!([wrapped("amd64"), wrapped("arm64")]),
@@ -311,7 +311,7 @@ fn a_refusal_has_no_further_findings() {
 }
 
 #[test]
-fn legacy_profiles_are_not_proved() {
+fn flavor_analysis_skips_legacy_profiles() {
     let versions = json!([{"version": "1.0.0", "architectures": ["amd64"]}]);
     let mut profile = profile(
         &json!([]),
@@ -322,7 +322,7 @@ fn legacy_profiles_are_not_proved() {
         .as_object_mut()
         .unwrap()
         .remove("machineCapabilities");
-    // A choice without a name is not a proof about flavors.
+    // The bastion and default image rules do not depend on flavors.
     let chosen = BTreeSet::from(["selection/bastion-fails", "selection/default-image-fails"]);
     assert_eq!(rules(&lint(&profile, "selection", &[])), chosen);
 }

@@ -113,7 +113,7 @@ fn pools_of_shoots_are_compared() {
         told.contains("of Shoot garden-a/t (shoots/t.yaml)"),
         "{told}"
     );
-    // The Shoot omits its image version. Maintenance and manual updates are out of scope.
+    // A pool that omits its image version is also unchanged.
     let bare = of_parent.replace(", version: 1.0.0", "");
     dir.write("shoots/s.yaml", bare);
     let (code, of, told) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);

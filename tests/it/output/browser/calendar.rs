@@ -92,7 +92,7 @@ fn dates_and_bars_match_the_json() {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn keys_zoom_and_show_moves() {
+fn keys_zoom_and_show_upgrade_paths() {
     let dir = Dir::new();
     in_tab(|tab| {
         tab.media("", &[("prefers-reduced-motion", "reduce")]);

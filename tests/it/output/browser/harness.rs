@@ -16,7 +16,7 @@ const PAGE: &str = r#"<!DOCTYPE html>
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn a_tab_shows_a_page_and_takes_keys() {
+fn a_tab_loads_a_page_and_receives_keys() {
     let dir = Dir::with(&[("page.html", PAGE)]);
     in_tab(|tab| {
         tab.open_file(&dir.path().join("page.html"));
@@ -47,7 +47,7 @@ fn a_tab_shows_a_page_and_takes_keys() {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn a_tab_prints_is_dark_and_runs_no_script() {
+fn a_tab_emulates_print_dark_mode_and_disabled_scripts() {
     let dir = Dir::with(&[("page.html", PAGE)]);
     in_tab(|tab| {
         let shown = "getComputedStyle(document.querySelector('p')).display";

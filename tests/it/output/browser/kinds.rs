@@ -18,7 +18,7 @@ const KINDS: &[&str] = &[
 /// `KINDS` must cover every command with `--format html`.
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn all_commands_with_pages_are_known() {
+fn every_command_with_html_output_is_covered() {
     use clap::CommandFactory as _;
     let cpcap = cpcap::cli::Cli::command();
     let with_pages = cpcap.get_subcommands().filter(|command| {
@@ -40,7 +40,7 @@ fn all_commands_with_pages_are_known() {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn pages_are_quiet_and_usable_by_everybody() {
+fn pages_are_accessible_and_log_no_errors() {
     let dir = Dir::new();
     in_tab(|tab| {
         for line in KINDS {
@@ -53,7 +53,7 @@ fn pages_are_quiet_and_usable_by_everybody() {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn pages_print_and_read_without_script() {
+fn pages_are_printable_and_readable_without_scripts() {
     let dir = Dir::new();
     let texts = "[...document.querySelectorAll('h1, h2, th, td, p, main li, dt, dd')].filter(e => \
                  e.checkVisibility()).map(e => e.textContent)";
@@ -96,7 +96,7 @@ fn report(out: &Dir, cwd: &std::path::Path, paths: &[&str]) -> Vec<std::path::Pa
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn pages_of_a_report_are_usable_and_the_index_leads_to_them() {
+fn report_pages_are_accessible_and_linked_from_the_index() {
     let out = Dir::new();
     let pages = report(&out, &root(), &["testdata/examples", "testdata/maintain"]);
     assert_eq!(pages.len(), 5, "{pages:?}");
@@ -124,7 +124,7 @@ fn pages_of_a_report_are_usable_and_the_index_leads_to_them() {
             tab.open(link);
             tab.eval("document.querySelector('.cal-chart .cal-word') !== null") == true
         });
-        // One profile cannot be decoded, and two have the name of the parent of another.
+        // One profile cannot be decoded, and another has an ambiguous parent.
         assert_eq!(calendars.count(), 2, "{links:?}");
     });
 }
@@ -271,7 +271,7 @@ fn touch(tab: &mut Tab<'_>) {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn names_of_others_are_only_texts() {
+fn untrusted_names_are_rendered_as_text() {
     let (dir, out) = (hostile(), Dir::new());
     in_tab(|tab| {
         for args in HOSTILE_KINDS {

@@ -315,7 +315,7 @@ fn the_keyboard_opens_cell_explanations() {
 /// Filters also work for a region name with invisible characters.
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn filters_know_names_as_they_are_shown() {
+fn filters_match_names_as_displayed() {
     let dir = Dir::new();
     let text = std::fs::read_to_string(root().join("testdata/regions/aws.yaml")).unwrap();
     assert!(text.contains("eu-central-1"), "{text}");

@@ -1,5 +1,5 @@
-//! The ends of versions that a profile alone tells: they are those of single windows, and thousands
-//! of them take no long time.
+//! Profile-wide expiration analysis agrees with individual maintenance windows, and scales to
+//! thousands of versions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -17,11 +17,10 @@ use cpcap::yaml;
 
 use super::each;
 
-/// Where a version, a machine type and a Kubernetes version stand in a profile, and whether pools are
-/// updated in place.
+/// A pool's image version index, machine type index, Kubernetes version and in-place flag.
 type Place<'t> = (usize, usize, &'t str, bool);
 
-/// All of them that pools may have. `is_asked`: which versions count.
+/// All possible pools for the versions that `is_asked` selects.
 fn all_pools<'t>(
     maintenance: &Maintenance<'_, '_, 't>,
     is_asked: impl Fn(usize) -> bool,
@@ -42,7 +41,7 @@ fn all_pools<'t>(
     all
 }
 
-/// The Kubernetes versions of a profile that are versions.
+/// The parsable Kubernetes versions of a profile.
 fn numbered<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
     let all = profile.kubernetes_versions.iter();
     all.map(|version| *version.version)
@@ -62,7 +61,7 @@ fn cluster<'t>(kubernetes: &'t str, pools: Vec<Pool<'t>>) -> Cluster<'t> {
     }
 }
 
-/// What a window brings a pool; none where there can be no such pool.
+/// The result of one window for a pool, or `None` if the pool is invalid.
 fn window<'t>(
     maintenance: &Maintenance<'_, '_, 't>,
     (version, machine, kubernetes, in_place): Place<'t>,
@@ -96,7 +95,7 @@ fn window<'t>(
     (!is_removed).then_some(step.outcome)
 }
 
-/// The answer about a profile alone is the one for a Shoot on that version.
+/// The profile-wide result matches that of a Shoot on the same version.
 #[test]
 fn a_stuck_pool_has_no_target() {
     each(|maintenance, _, now, context| {
@@ -155,10 +154,9 @@ fn a_stuck_pool_has_no_target() {
     });
 }
 
-/// What a profile alone says of the ends of its versions is what a window does to each pool that
-/// there can be, asked one by one.
+/// Simulates a window for every possible pool.
 #[test]
-fn ends_are_those_of_single_windows() {
+fn expiration_analysis_matches_individual_windows() {
     use cpcap::maintenance::{Fault, StuckOn};
     use cpcap::model::lifecycle::Classification;
     let seen = std::cell::Cell::new([0; 3]);
@@ -206,7 +204,7 @@ fn ends_are_those_of_single_windows() {
             );
         }
         let kubernetes = numbered(profile);
-        // Each fault and move of a pool: version, machine type, Kubernetes version.
+        // Failures and updates are keyed by image version, machine type and Kubernetes version.
         type Failing<'t> = BTreeSet<(usize, usize, &'t str, Fault)>;
         let mut failing: [Failing<'_>; 2] = Default::default();
         let mut possible = BTreeSet::new();
@@ -270,7 +268,7 @@ fn ends_are_those_of_single_windows() {
         let [rolling, in_place] = failing.each_ref().map(owned);
         assert_eq!(told[0], rolling, "{context}");
         assert!(told[1].is_subset(&in_place), "{context}");
-        // What fails for all pools of a machine type is not said of those in place once more.
+        // A failure for all pools of a machine type is not repeated for in-place pools.
         for (version, machine, _, fault) in &in_place {
             assert!(known.contains(&(*version, *machine, *fault)), "{context}");
         }
@@ -299,7 +297,7 @@ fn ends_are_those_of_single_windows() {
     assert!(seen.iter().all(|count| *count > 100), "{seen:?}");
 }
 
-/// Each end is looked up; asking all versions about each one would take minutes here.
+/// A quadratic implementation would take minutes here.
 #[test]
 fn thousands_of_versions_that_expire() {
     let mut text = String::from(
@@ -338,8 +336,8 @@ fn thousands_of_versions_that_expire() {
     let maintenance = Maintenance::new(&matcher);
     let now = Time::parse("2026-11-27T00:00:00Z").unwrap();
     let stuck = maintenance.stuck(now, Time::MAX);
-    // By force, `patch` leads out of all minors but the last one of a major, `minor` out of all
-    // majors but the last one. `major` forces nothing, but moves to all higher versions.
+    // With `patch`, a forced update can leave any minor but the last of its major. With `minor`, it
+    // can leave any major but the last. `major` never forces, but can update to any higher version.
     let of = |image: usize| {
         let range = matcher.range_of(image);
         let of_image = stuck.iter().filter(|of| {
@@ -357,7 +355,7 @@ fn thousands_of_versions_that_expire() {
     }
 }
 
-/// A profile in which the versions of an image are supported and deprecated by turns.
+/// A profile whose image versions alternate between supported and deprecated.
 fn by_turns(count: usize) -> String {
     let mut text = String::from(
         "spec:\n  kubernetes:\n    versions:\n    - {version: 1.31.1}\n  machineTypes:\n  - {name: x, architecture: \
@@ -376,7 +374,7 @@ fn by_turns(count: usize) -> String {
     text
 }
 
-/// Supported versions are asked together; asking all versions about each one would take minutes.
+/// A quadratic implementation would take minutes here.
 #[test]
 fn thousands_of_versions_that_are_deprecated() {
     const COUNT: usize = 4000;
@@ -394,9 +392,9 @@ fn thousands_of_versions_that_are_deprecated() {
     }
 }
 
-/// What the profile alone says of moves onto deprecated versions is what single windows do.
+/// Compares the profile-wide analysis of updates to deprecated versions with simulated windows.
 #[test]
-fn withdrawn_versions_are_those_of_single_windows() {
+fn withdrawn_versions_match_individual_windows() {
     use cpcap::model::lifecycle::Classification;
     // Pools by machine type and Kubernetes version, and whether any is not updated in place.
     #[derive(Default)]

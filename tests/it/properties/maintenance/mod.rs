@@ -1,5 +1,5 @@
-//! Properties of maintenance, on random profiles and Shoots: a plan never moves down, windows
-//! settle, and a timeline says at every time what a window at that time would do.
+//! Maintenance properties on random profiles and Shoots: plans never downgrade, repeated windows
+//! converge, and timelines agree with individual windows.
 
 mod ends;
 
@@ -30,7 +30,7 @@ fn date(rng: &mut Rng) -> String {
     )
 }
 
-/// A life cycle in either form, or none.
+/// Writes a lifecycle in either format, or none.
 fn life(rng: &mut Rng, out: &mut String) {
     match rng.u8(..4) {
         0 => {}
@@ -66,7 +66,7 @@ fn image_version(rng: &mut Rng) -> String {
     format!("{}.{}.{}{suffix}", rng.u8(1..4), rng.u8(..4), rng.u8(..4))
 }
 
-/// `spec` of a profile, and that of a Shoot.
+/// Generates a profile spec and a Shoot spec.
 fn text(rng: &mut Rng) -> (String, String) {
     let mut profile = String::from("spec:\n  kubernetes:\n    versions:\n");
     for _ in 0..rng.usize(1..8) {
@@ -122,7 +122,7 @@ fn text(rng: &mut Rng) -> (String, String) {
         auto(rng)
     );
     for pool in 0..rng.usize(1..4) {
-        // A machine type that is not there keeps all images from moving.
+        // An unknown machine type blocks all image updates.
         let kinds = if rng.u8(..4) == 0 { 5 } else { 4 };
         let machine = ["x", "x", "x", "y", "z"][rng.usize(..kinds)];
         let image = ["one", "two", "ONE"][rng.usize(..3)];
@@ -174,12 +174,12 @@ fn rises(from: &str, outcome: &Outcome<'_>) -> bool {
     let Some(to) = outcome.moves() else {
         return true;
     };
-    // A worker pool falls in with its control plane.
+    // A worker pool's version may be capped at the control plane's.
     to.how == How::Capped || Version::parse(to.to).unwrap() > Version::parse(from).unwrap()
 }
 
 #[test]
-fn maintenance_never_moves_down() {
+fn maintenance_never_downgrades() {
     each(|maintenance, cluster, now, context| {
         let plan = maintenance.plan(cluster, now);
         assert!(
@@ -223,9 +223,9 @@ fn maintenance_windows_reach_a_fixed_point() {
     });
 }
 
-/// Shoots that differ in anything but names have plans of their own.
+/// Only Shoots that differ in nothing but names share a plan.
 #[test]
-fn plans_are_shared_by_what_they_depend_on() {
+fn the_plan_cache_key_covers_all_inputs() {
     each(|maintenance, cluster, now, context| {
         let plans = Plans::new(Maintenance::new(maintenance.matcher()), now);
         let mut renamed = cluster.clone();
@@ -246,7 +246,7 @@ fn plans_are_shared_by_what_they_depend_on() {
     });
 }
 
-/// The same Shoot with one thing otherwise: each thing that a plan can depend on.
+/// Variants of a Shoot that each change one input of the plan.
 fn variants<'t>(cluster: &Cluster<'t>) -> Vec<Cluster<'t>> {
     type Change = fn(&mut Cluster<'_>);
     let changes: [Change; 9] = [
@@ -274,9 +274,9 @@ fn variants<'t>(cluster: &Cluster<'t>) -> Vec<Cluster<'t>> {
         .collect()
 }
 
-/// The timeline names dates of the profile alone; between them nothing changes.
+/// A timeline contains only dates from the profile, and nothing changes between them.
 #[test]
-fn a_timeline_says_at_every_time_what_a_window_would_do() {
+fn a_timeline_matches_a_window_at_any_time() {
     each(|maintenance, cluster, now, context| {
         let until = Time::from_unix(now.unix() + 3 * 365 * 86_400);
         let timeline = maintenance.timeline(cluster, now, until);
