@@ -1,4 +1,4 @@
-//! The rows of alicloud.
+//! Alicloud extension rules.
 
 use cpcap::provider::part::Webhook;
 
@@ -13,12 +13,12 @@ const OF_VERSION: [&str; 1] = ["FieldValueRequired spec.machineImages[0].version
 const OF_FLAVOR: [&str; 1] =
     ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[0]"];
 
-/// A part with gl@1.0.0 that has these fields.
+/// A `providerConfig` whose `gl@1.0.0` has these fields.
 fn version(fields: &str) -> String {
     format!("    machineImages: [{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}]\n")
 }
 
-/// Faults of such a version, below a vocabulary or not, with no image in the core part.
+/// The structural errors of such a version, in a profile without `spec.machineImages`.
 fn structure(core: &str, fields: &str) -> Vec<String> {
     let found = validator("alicloud", core, &version(fields));
     found
@@ -31,12 +31,12 @@ fn structure(core: &str, fields: &str) -> Vec<String> {
         .collect()
 }
 
-/// A core part with gl@1.0.0 that has these fields.
+/// A `spec.machineImages` list whose `gl@1.0.0` has these fields.
 fn core(fields: &str) -> String {
     format!("  machineImages: [{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}]\n")
 }
 
-/// The same below the vocabulary.
+/// Like [`core`], with `machineCapabilities`.
 fn capable(fields: &str) -> String {
     format!("{VOCABULARY}{}", core(fields))
 }
@@ -82,14 +82,14 @@ fn ali_2_names_of_images_and_versions() {
 
 #[test]
 fn ali_3_both_formats() {
-    // Neither is looked into (T32).
+    // The contents of neither format are checked (T32).
     let both = "regions: [{name: eu}], capabilityFlavors: [{capabilities: {bogus: [x]}}]";
     assert_eq!(structure(VOCABULARY, both), ["Forbidden .regions"]);
     assert!(structure(VOCABULARY, NEW_AMD64).is_empty());
 }
 
 #[test]
-fn ali_4_flavors_against_the_vocabulary() {
+fn ali_4_flavors_must_match_capability_definitions() {
     let flavor = |capabilities: &str| {
         structure(
             VOCABULARY,
@@ -153,7 +153,7 @@ fn ali_7_region_without_an_id() {
 }
 
 #[test]
-fn ali_8_flavors_without_a_vocabulary() {
+fn ali_8_flavors_without_capabilities() {
     assert_eq!(
         structure("", &format!("{OLD}, {NEW_AMD64}")),
         ["Forbidden .capabilityFlavors"]
@@ -166,7 +166,7 @@ fn ali_8_flavors_without_a_vocabulary() {
 }
 
 #[test]
-fn ali_9_image_not_in_provider_part() {
+fn ali_9_image_not_in_provider_config() {
     let core = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}, \
         {name: empty, versions: []}]\n";
     assert_eq!(
@@ -177,7 +177,7 @@ fn ali_9_image_not_in_provider_part() {
 }
 
 #[test]
-fn ali_10_version_not_in_provider_part() {
+fn ali_10_version_not_in_provider_config() {
     let found = |core: &str| validator("alicloud", core, &version(OLD));
     for core in [core(""), capable(AMD64)] {
         assert_eq!(found(&core.replace("1.0.0", "2.0.0")), OF_VERSION);
@@ -186,7 +186,7 @@ fn ali_10_version_not_in_provider_part() {
 }
 
 #[test]
-fn ali_11_flavor_without_an_equal_one() {
+fn ali_11_flavor_without_a_matching_provider_flavor() {
     let found = |core: &str| validator("alicloud", core, &version(NEW_AMD64));
     assert_eq!(
         found(&capable(
@@ -239,7 +239,7 @@ fn ali_13_neither_format() {
 }
 
 #[test]
-fn architectures_are_not_looked_at_without_a_vocabulary() {
+fn legacy_profiles_ignore_architectures() {
     // T18.
     assert!(validator("alicloud", &core("architectures: [arm64]"), &version(OLD)).is_empty());
     assert_eq!(
@@ -255,7 +255,7 @@ fn architectures_are_not_looked_at_without_a_vocabulary() {
 }
 
 #[test]
-fn faults_point_at_values_and_at_the_nearest_key_of_what_is_missing() {
+fn errors_point_at_the_value_or_the_nearest_key() {
     let found = pointed(
         "alicloud",
         &core(""),
@@ -293,7 +293,7 @@ fn strict_decoding() {
 }
 
 #[test]
-fn mutation_overwrites_what_the_core_part_says() {
+fn mutation_overwrites_core_flavors() {
     // T1, T18.
     let core = capable(
         "capabilityFlavors: [{architecture: [arm64], boot: [uefi]}, {architecture: [amd64]}]",
@@ -310,7 +310,7 @@ fn mutation_overwrites_what_the_core_part_says() {
         ),
         ["gl@1.0.0 {architecture: [amd64]}"]
     );
-    // Neither format: as it was.
+    // An entry in neither format leaves the flavors unchanged.
     assert_eq!(
         mutated("alicloud", &core, &version("")),
         ["gl@1.0.0 {architecture: [arm64], boot: [uefi]} {architecture: [amd64]}"]
@@ -335,7 +335,7 @@ fn the_last_entry_of_a_version_is_compared_and_the_first_is_looked_up() {
             "FieldValueRequired spec.providerConfig.machineImages[0].versions[0].regions"
         ]
     );
-    // Entries in neither format are passed over; the others are not merged.
+    // Entries in neither format are skipped. The others are not merged.
     assert_eq!(
         artifact("alicloud", &capable(AMD64), &config, "eu", "any"),
         "id a {architecture: [amd64]}"
@@ -347,7 +347,7 @@ fn the_last_entry_of_a_version_is_compared_and_the_first_is_looked_up() {
 }
 
 #[test]
-fn look_up_below_a_vocabulary() {
+fn lookup_with_capabilities() {
     let find = |fields: &str, region: &str, machine_type: &str| {
         artifact(
             "alicloud",
@@ -357,7 +357,7 @@ fn look_up_below_a_vocabulary() {
             machine_type,
         )
     };
-    // Of several mappings of a region the last counts.
+    // The last mapping of a region wins.
     assert_eq!(
         find(
             "regions: [{name: eu, id: a}, {name: eu, id: b}]",
@@ -370,7 +370,7 @@ fn look_up_below_a_vocabulary() {
         find(OLD, "eu", "arm"),
         r#"incompatible in [["architecture"]]"#
     );
-    // The version that decides has nothing there.
+    // The selected entry has no image in this region.
     assert_eq!(find(OLD, "us", "any"), "incompatible in []");
     assert_eq!(find("", "eu", "any"), "nowhere");
     assert_eq!(
@@ -380,13 +380,13 @@ fn look_up_below_a_vocabulary() {
 }
 
 #[test]
-fn machine_types_are_not_completed_by_the_pool() {
+fn machine_types_do_not_inherit_the_pool_architecture() {
     let arm64 = "{capabilities: {architecture: [arm64]}, regions: [{name: eu, id: b}]}";
     let flavors = NEW_AMD64.replace(
         "capabilityFlavors: [",
         &format!("capabilityFlavors: [{arm64}, "),
     );
-    // A type that says nothing takes the preferred architecture, whatever that of the pool.
+    // A machine type without an architecture gets the preferred one, regardless of the pool's.
     assert_eq!(
         artifact("alicloud", &capable(AMD64), &version(&flavors), "eu", "any"),
         "id a {architecture: [amd64]}"
@@ -398,22 +398,22 @@ fn machine_types_are_not_completed_by_the_pool() {
 }
 
 #[test]
-fn look_up_without_a_vocabulary_is_direct() {
+fn lookup_without_capabilities_is_direct() {
     let config = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: us, id: x}]}, \
         {version: 1.0.0, regions: [{name: eu, id: ''}, {name: eu, id: b}]}]}]\n";
     let find = |region: &str, machine_type: &str| {
         artifact("alicloud", &core(""), config, region, machine_type)
     };
-    // The first mapping of all entries, even if it names nothing; for any machine type, also one
-    // that is not there.
+    // The first mapping across all entries wins, even if it is empty. The machine type need not
+    // exist.
     assert_eq!(find("eu", "any"), "id  {}");
     assert_eq!(find("us", "arm"), "id x {}");
     assert_eq!(find("us", "nobody"), "id x {}");
     assert_eq!(find("cn", "any"), "only elsewhere");
 }
 
-/// Under a parent with gl@1.0.0: a child with gl@1.0.1 in the core part and in `providerConfig`.
+/// Validates a child that defines and maps `gl@1.0.1`, under a parent with `gl@1.0.0`.
 fn child(parent: &str, own: &str, config: &str) -> Vec<String> {
     let (own, config) = (
         core(own).replace("1.0.0", "1.0.1"),
@@ -435,7 +435,7 @@ fn child_under_a_legacy_parent_is_not_compared() {
         )
         .is_empty()
     );
-    // But its structure is.
+    // Its structure is still validated.
     let found = child(
         &core("architectures: [amd64]"),
         "architectures: [amd64]",
@@ -513,7 +513,7 @@ fn child_flavors_are_compared_both_ways_and_by_region() {
 }
 
 #[test]
-fn child_names_what_is_in_neither_parent_nor_part() {
+fn child_entries_missing_from_parent_and_provider_config() {
     let parent = core("architectures: [amd64]");
     let found =
         |own: &str, config: &str| child_validator("alicloud", &parent, &version(OLD), own, config);
@@ -524,7 +524,7 @@ fn child_names_what_is_in_neither_parent_nor_part() {
 }
 
 #[test]
-fn child_part_has_what_parent_has_or_core_lacks() {
+fn child_provider_config_maps_inherited_or_undeclared_entries() {
     let parent = core("architectures: [amd64]");
     let found =
         |own: &str, config: &str| child_validator("alicloud", &parent, &version(OLD), own, config);

@@ -1,4 +1,4 @@
-//! equinixmetal: the rules that nothing calls, and the operating system of a worker.
+//! Equinix Metal: the extension's unused validation rules, and operating system lookup for workers.
 
 use super::run::{look_up, on_profile, pointed, undecodable};
 use super::validator;
@@ -73,7 +73,7 @@ fn version_empty() {
 }
 
 #[test]
-fn id_empty_even_beside_a_script() {
+fn id_empty_even_with_a_script() {
     for nothing in ["id: ''", "id: '', ipxeScriptUrl: u", "ipxeScriptUrl: u"] {
         assert_eq!(
             validator("equinixmetal", "", &config(nothing)),
@@ -85,7 +85,7 @@ fn id_empty_even_beside_a_script() {
 }
 
 #[test]
-fn look_up_takes_the_first_entry() {
+fn lookup_uses_the_first_entry() {
     let twice = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, id: a, ipxeScriptUrl: u}, \
         {version: 1.0.0, id: b}]}]\n";

@@ -1,4 +1,4 @@
-//! hcloud: one zone a region, and which image a worker gets.
+//! hcloud: the limit of one zone per region, and image lookup.
 
 use super::run::{look_up, on_profile, pointed};
 use super::validator;
@@ -21,7 +21,7 @@ fn a_region_has_one_zone() {
 }
 
 #[test]
-fn the_webhook_names_no_field() {
+fn webhook_errors_have_no_field() {
     on_profile("hcloud", ZONES, "", |profile| {
         let faults = profile.faults().unwrap();
         assert_eq!(
@@ -49,7 +49,7 @@ fn the_provider_config_is_not_decoded() {
 }
 
 #[test]
-fn look_up_takes_the_first_of_the_global_list_or_what_the_cloud_has() {
+fn lookup_uses_the_first_global_entry_or_defers_to_the_cloud() {
     let config = "    machineImages: [{name: gl, versions: [{version: 1.0.0, imageName: a}, \
         {version: 1.0.0, imageName: b}, {version: 2.0.0}]}]\n    regions: \
         [{name: hel1, machineImages: [{name: gl, versions: [{version: 1.0.0, imageName: c}]}]}]\n";

@@ -1,11 +1,11 @@
-//! The reading of headers by the decoders of all extensions
-//! (`docs/gardener/providers/README.md#decoding`), and of headers in merged parts.
+//! How extensions decode `apiVersion` and `kind` (`docs/gardener/providers/README.md#decoding`),
+//! and how a merged `providerConfig` gets them.
 
 use cpcap::provider::part::{Undecodable, Webhook};
 
 use crate::providers::run::{merged_part, on_profile, undecodable};
 
-/// Extensions whose validating webhook decides by the header.
+/// Extensions whose validating webhook checks `apiVersion` and `kind`.
 const STRICT: &[&str] = &[
     "local",
     "aws",
@@ -37,7 +37,7 @@ fn unknown(fields: &[&str]) -> Option<Undecodable> {
 }
 
 #[test]
-fn a_value_that_is_not_text_is_a_wrong_value() {
+fn non_string_headers_are_invalid() {
     for provider in STRICT {
         let texts = [
             "[]",
@@ -65,7 +65,7 @@ fn a_value_that_is_not_text_is_a_wrong_value() {
 }
 
 #[test]
-fn keys_are_found_in_any_case_and_are_unknown_fields_then() {
+fn miscased_header_keys_are_recognised_but_reported_as_unknown() {
     for provider in STRICT {
         for webhook in [Webhook::Validator, Webhook::Mutator, Webhook::Controller] {
             let text = "{apiVersion: GROUP/v1alpha1, KIND: CloudProfileConfig}";
@@ -81,7 +81,7 @@ fn keys_are_found_in_any_case_and_are_unknown_fields_then() {
                 "{provider} {webhook:?}"
             );
         }
-        // Of several the last in order counts, and what it says decides first.
+        // The last matching key wins, and its value is checked before unknown fields.
         assert_eq!(
             why(
                 provider,
@@ -198,7 +198,7 @@ fn another_kind_has_fields_of_its_own() {
 }
 
 #[test]
-fn a_merged_part_has_the_header_of_the_parent() {
+fn a_merged_config_has_the_header_of_the_parent() {
     for provider in STRICT {
         let group = format!("{provider}.provider.extensions.gardener.cloud/v1alpha1");
         let own = "    machineImages: []\n";
@@ -230,7 +230,7 @@ fn a_merged_part_has_the_header_of_the_parent() {
 }
 
 #[test]
-fn the_last_of_a_name_is_merged_into_the_image_of_the_parent() {
+fn the_last_duplicate_image_is_merged_into_the_parent_image() {
     let image = |version: &str| format!("    - {{name: gl, versions: [{{version: {version}}}]}}\n");
     for provider in STRICT {
         let list = |versions: &[&str]| {
@@ -265,7 +265,7 @@ fn the_last_of_a_name_is_merged_into_the_image_of_the_parent() {
 }
 
 #[test]
-fn an_empty_list_of_versions_stays_one() {
+fn an_empty_version_list_is_preserved() {
     for provider in STRICT {
         let merged = |versions: &str| {
             let own = format!("    machineImages: [{{name: gl{versions}}}]\n");
@@ -286,7 +286,7 @@ fn an_empty_list_of_versions_stays_one() {
 }
 
 #[test]
-fn an_architecture_to_be_ignored_is_none() {
+fn architecture_ignore_is_treated_as_unset() {
     let regions = "regions: [{name: eu, ami: a, architecture: ignore}, {name: us, ami: b}]";
     let own = format!(
         "    machineImages: [{{name: gl, versions: [{{version: 1.0.0, {regions}}}, {{version: \

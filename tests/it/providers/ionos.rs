@@ -42,7 +42,7 @@ fn ionos_checks_no_image() {
 }
 
 #[test]
-fn the_look_up_is_unknown() {
+fn the_lookup_is_unknown() {
     assert_eq!(
         look_up("ionos", "", IMAGES, ["gl", "1.0.0", "de", "none", "amd64"]),
         "elsewhere"

@@ -1,4 +1,4 @@
-//! ironcore: its rules for CloudProfiles and NamespacedCloudProfiles, and its look-up.
+//! IronCore extension rules for CloudProfiles, NamespacedCloudProfiles and image lookup.
 
 use cpcap::provider::part::{Undecodable, Webhook};
 
@@ -25,7 +25,7 @@ fn no_provider_config() {
 }
 
 #[test]
-fn decoding_knows_no_flavors() {
+fn decoding_rejects_flavors() {
     let why = |config: &str| undecodable("ironcore", config, Webhook::Validator);
     let unknown = Undecodable::UnknownFields(vec![
         "machineImages[0].versions[0].capabilityFlavors".to_owned(),
@@ -43,7 +43,7 @@ fn decoding_knows_no_flavors() {
 }
 
 #[test]
-fn no_images_are_enough() {
+fn an_empty_image_list_is_valid() {
     assert!(validator("ironcore", "", "    machineImages: []\n").is_empty());
 }
 
@@ -119,7 +119,7 @@ fn unknown_architecture() {
 }
 
 #[test]
-fn image_not_in_provider_part() {
+fn image_not_in_provider_config() {
     let core = "  machineImages: [{name: none, versions: []}, \
         {name: other, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
@@ -130,7 +130,7 @@ fn image_not_in_provider_part() {
 }
 
 #[test]
-fn version_or_architecture_not_in_provider_part() {
+fn version_or_architecture_not_in_provider_config() {
     let core = |version: &str, list: &str| {
         format!(
             "  machineImages: [{{name: gl, versions: [{{version: {version}, architectures: \
@@ -153,7 +153,8 @@ fn version_or_architecture_not_in_provider_part() {
         (at, vec!["arm64".to_owned()])
     );
     assert!(validator("ironcore", &core("1.0.0", "[amd64]"), MAPPED).is_empty());
-    // An entry that says nothing counts as amd64 here; one entry an architecture is customary.
+    // An entry without an architecture counts as amd64 here. Profiles usually have one entry per
+    // architecture.
     assert!(validator("ironcore", IMAGE, &config("image: i")).is_empty());
     let two = "    machineImages: [{name: gl, versions: [{version: 1.0.0, image: a}, \
         {version: 1.0.0, image: b, architecture: arm64}]}]\n";
@@ -161,7 +162,7 @@ fn version_or_architecture_not_in_provider_part() {
 }
 
 #[test]
-fn under_a_vocabulary_the_architectures_count_that_the_server_fills_in() {
+fn capability_profiles_use_the_defaulted_architectures() {
     let core = format!(
         "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: 1.0.0, \
          capabilityFlavors: [{{architecture: [amd64]}}, {{architecture: [arm64]}}]}}]}}]\n"
@@ -213,7 +214,7 @@ fn second(fields: &str) -> String {
 }
 
 #[test]
-fn nc0_no_config_is_an_empty_one() {
+fn nc0_missing_config_is_treated_as_empty() {
     assert!(child("", "").is_empty());
 }
 
@@ -230,7 +231,7 @@ fn ncs_provider_images_are_validated() {
 }
 
 #[test]
-fn nc1_image_is_nowhere() {
+fn nc1_unmapped_image() {
     let core =
         "  machineImages: [{name: other, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
     assert_eq!(child(core, ""), [format!("FieldValueRequired {AT}")]);
@@ -255,7 +256,7 @@ fn version_of_the_parent_needs_no_mapping() {
 }
 
 #[test]
-fn nc5_version_of_the_parent_in_the_provider_part() {
+fn nc5_version_of_the_parent_in_the_provider_config() {
     assert_eq!(
         child(IMAGE, MAPPED),
         [format!("FieldValueForbidden {AT}[0].versions[0]")]
@@ -263,7 +264,7 @@ fn nc5_version_of_the_parent_in_the_provider_part() {
 }
 
 #[test]
-fn nc6_image_that_the_child_does_not_name() {
+fn nc6_image_not_in_the_child() {
     assert_eq!(
         child("", &format!("    {}", second("image: i"))),
         [format!("FieldValueRequired {AT}[0]")]
@@ -271,7 +272,7 @@ fn nc6_image_that_the_child_does_not_name() {
 }
 
 #[test]
-fn nc7_version_that_the_child_does_not_name_is_an_excess_too() {
+fn nc7_version_not_in_the_child_is_also_extra() {
     let config = "    machineImages: [{name: gl, versions: [{version: 2.0.0, image: i}, \
         {version: 3.0.0, image: i}]}]\n";
     let found = child(&format!("  {}", second("architectures: [amd64]")), config);
@@ -290,7 +291,7 @@ fn excess_architecture() {
     let both = "    machineImages: [{name: gl, versions: [{version: 2.0.0, image: a}, \
         {version: 2.0.0, image: b, architecture: arm64}]}]\n";
     assert_eq!(child(&core, both), [format!("FieldValueForbidden {AT}")]);
-    // T12: nothing fills in the architectures of a child.
+    // T12: a child's architectures are not defaulted.
     let silent = format!("  {}", second("cri: [{name: containerd}]"));
     assert_eq!(
         child(&silent, &format!("    {}", second("image: i"))),
@@ -311,7 +312,7 @@ fn merging_replaces_by_version() {
 }
 
 #[test]
-fn look_up_compares_the_architecture_of_the_pool() {
+fn lookup_compares_the_architecture_of_the_pool() {
     let find = |config: &str, version, architecture| {
         look_up(
             "ironcore",

@@ -1,4 +1,4 @@
-//! ironcore-metal: what differs from gcp; the rest is the same code and tested there.
+//! Differences between ironcore-metal and GCP. The GCP tests cover the shared code.
 
 use cpcap::provider::part::{Undecodable, Webhook};
 
@@ -30,7 +30,7 @@ fn core(flavors: &str) -> String {
 }
 
 #[test]
-fn its_part_has_regions_and_machine_types_that_nobody_validates() {
+fn provider_regions_and_machine_types_are_not_validated() {
     let more = "    regionConfigs: [{name: eu, server: s, certificateAuthorityData: YWJj}, \
         {}]\n    machineTypes: [{name: m, serverLabels: {a: b}}]\n";
     assert!(
@@ -83,7 +83,7 @@ fn it_validates_as_gcp_does() {
 }
 
 #[test]
-fn an_architecture_without_an_entry_is_named() {
+fn an_architecture_without_an_entry_is_reported() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     let found = validator("ironcore-metal", &two, &entries(&[OLD]));
     assert_eq!(
@@ -97,7 +97,7 @@ fn an_architecture_without_an_entry_is_named() {
 }
 
 #[test]
-fn its_children_are_judged_as_those_of_gcp() {
+fn children_are_validated_as_in_gcp() {
     let second =
         "  machineImages: [{name: gl, versions: [{version: 2.0.0, architectures: [amd64]}]}]\n";
     let at = "spec.providerConfig.machineImages";
@@ -140,8 +140,7 @@ fn mutator_concatenates_all_entries() {
 
 #[test]
 fn trap_20_several_entries_with_flavors_fail_after_the_mutator() {
-    // The entries after the mutator, judged by the validator: it compares with the first that has
-    // flavors.
+    // The validator compares the mutated flavors with only the first entry that has flavors.
     let derived = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     let mixed = entries(&[&format!("capabilityFlavors: [{FLAVOR}]"), ARM64]);
     assert_eq!(
@@ -153,7 +152,7 @@ fn trap_20_several_entries_with_flavors_fail_after_the_mutator() {
         found,
         ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[1]"]
     );
-    // Under gcp the same part goes through.
+    // GCP accepts the same `providerConfig`.
     assert_eq!(
         mutated("gcp", &core("[]"), &mixed),
         ["gl@1.0.0 {architecture: [amd64]}"]
@@ -168,14 +167,14 @@ fn trap_15_merging_keeps_one_entry_of_a_version_and_fills_in_nothing() {
         merged("ironcore-metal", [IMAGE, ""], [&entries(&[OLD]), &second]).to_string(),
         r#"[{"name":"gl","versions":[{"image":"i/amd64","version":"1.0.0"},{"architecture":"arm64","image":"i/arm64","version":"2.0.0"}]}]"#
     );
-    // Of an image of its own all stay.
+    // All entries are kept for an image that only the child defines.
     let other = second.replace("gl", "own");
     let images = merged("ironcore-metal", [IMAGE, ""], [&entries(&[OLD]), &other]);
     assert_eq!(images[1]["versions"].as_array().map(Vec::len), Some(2));
 }
 
 #[test]
-fn look_up_goes_as_for_gcp() {
+fn lookup_matches_gcp() {
     let core = format!("{IMAGE}  machineTypes: [{{name: any}}]\n");
     let find = |architecture| {
         look_up(

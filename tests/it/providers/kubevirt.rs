@@ -1,4 +1,4 @@
-//! kubevirt: images of `providerConfig` against those of the profile.
+//! KubeVirt: `providerConfig` images must match `spec.machineImages`.
 
 use super::run::{look_up, pointed, undecodable};
 use super::validator;
@@ -122,7 +122,7 @@ fn versions_of_the_profile_missing() {
 }
 
 #[test]
-fn the_look_up_is_unknown() {
+fn the_lookup_is_unknown() {
     assert_eq!(
         look_up(
             "kubevirt",

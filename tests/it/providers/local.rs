@@ -1,15 +1,15 @@
-//! local: the rows of its CloudProfile, NamespacedCloudProfile and look-up.
+//! provider-local rules for CloudProfiles, NamespacedCloudProfiles and image lookup.
 
 use cpcap::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, merged, mutated, pointed, undecodable};
 use super::{VOCABULARY, child_validator, validator};
 
-/// A profile without a vocabulary.
+/// The images of a legacy profile.
 const IMAGE: &str = "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n";
-/// The legacy format for it.
+/// The matching `providerConfig` in legacy format.
 const OLD: &str = "    machineImages: [{name: gl, versions: [{version: 1.0.0, image: 'r/gl'}]}]\n";
-/// The new format for one flavor.
+/// One provider flavor.
 const FLAVOR: &str = "{image: 'r/gl', capabilities: {architecture: [amd64]}}";
 const AT: &str = "spec.providerConfig.machineImages";
 
@@ -18,7 +18,7 @@ fn config(fields: &str) -> String {
     format!("    machineImages: [{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}]\n")
 }
 
-/// One version with these flavors in the core part, under the vocabulary.
+/// A profile with `machineCapabilities` and one image version with these flavors.
 fn core(flavors: &str) -> String {
     format!(
         "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: 1.0.0, \
@@ -103,7 +103,7 @@ fn loc_4_version_empty() {
 }
 
 #[test]
-fn loc_5_image_beside_a_vocabulary() {
+fn loc_5_image_with_capabilities() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     let found = validator(
         "local",
@@ -151,7 +151,7 @@ fn loc_6_flavor_without_image() {
 }
 
 #[test]
-fn loc_7_flavor_against_the_vocabulary() {
+fn loc_7_flavors_must_match_capability_definitions() {
     let at = format!("{AT}[0].versions[0].capabilityFlavors[0].capabilities");
     let found = |capabilities: &str| {
         validator(
@@ -205,7 +205,7 @@ fn loc_9_legacy_with_flavors() {
 }
 
 #[test]
-fn structure_stops_the_comparison() {
+fn a_structural_error_skips_the_mapping_check() {
     let two = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
         validator("local", two, &config("image: ''")),
@@ -218,7 +218,7 @@ fn structure_stops_the_comparison() {
 }
 
 #[test]
-fn loc_10_image_not_in_provider_part() {
+fn loc_10_image_not_in_provider_config() {
     let core = "  machineImages: [{name: none, versions: []}, \
         {name: gl, versions: [{version: 1.0.0}]}, {name: other, versions: [{version: 1.0.0}]}]\n";
     // The position is that of the core image.
@@ -231,7 +231,7 @@ fn loc_10_image_not_in_provider_part() {
 }
 
 #[test]
-fn loc_11_version_not_in_provider_part() {
+fn loc_11_version_not_in_provider_config() {
     let core = |version| {
         format!(
             "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: 1.0.0, \
@@ -247,7 +247,7 @@ fn loc_11_version_not_in_provider_part() {
 }
 
 #[test]
-fn loc_12_flavor_without_equal() {
+fn loc_12_flavor_without_a_matching_provider_flavor() {
     let config = config(&format!("capabilityFlavors: [{FLAVOR}]"));
     let found = validator(
         "local",
@@ -290,7 +290,7 @@ fn loc_12_a_version_with_neither_format_has_no_flavor() {
 }
 
 #[test]
-fn vector_1_nothing_overwrites_core_flavors() {
+fn nothing_overwrites_core_flavors() {
     let core = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     let config = config(&format!("capabilityFlavors: [{FLAVOR}]"));
     assert_eq!(
@@ -306,7 +306,7 @@ fn vector_1_nothing_overwrites_core_flavors() {
 }
 
 #[test]
-fn vector_3_and_trap_23_covering_is_not_enough() {
+fn trap_23_flavors_cannot_be_combined_to_map_another() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}, \
         {name: foo, values: [a, b]}]\n\x20 machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
@@ -331,18 +331,18 @@ fn vector_3_and_trap_23_covering_is_not_enough() {
         )
         .is_empty()
     );
-    // Silence is everything.
+    // An omitted capability has all values.
     assert!(validator("local", core, &config("capabilityFlavors: [{image: i}]")).is_empty());
 }
 
 #[test]
-fn vector_4_and_trap_8_legacy_versions_are_not_compared() {
+fn trap_8_legacy_versions_are_not_compared() {
     let other = "    machineImages: [{name: gl, versions: [{version: 2.0.0, image: i}]}]\n";
     assert!(validator("local", IMAGE, other).is_empty());
 }
 
 #[test]
-fn the_last_of_several_entries_counts() {
+fn the_last_duplicate_entry_wins() {
     let twice = |first: &str, second: &str| {
         let entry = |architecture: &str| {
             format!(
@@ -377,7 +377,7 @@ fn the_last_of_several_entries_counts() {
     );
 }
 
-/// The errors of a child under a parent with `gl@1.0.0`, without or with the vocabulary.
+/// Validates a child under a parent with `gl@1.0.0`, optionally with `machineCapabilities`.
 #[track_caller]
 fn child(vocabulary: bool, core: &str, config: &str) -> Vec<String> {
     let (parent, of_parent) = if vocabulary {
@@ -400,14 +400,14 @@ fn second(fields: &str) -> String {
 }
 
 #[test]
-fn nc0_no_config_is_an_empty_one() {
+fn nc0_missing_config_is_treated_as_empty() {
     assert!(child(false, "", "").is_empty());
     assert!(child(true, "", "    machineImages: []\n").is_empty());
 }
 
 #[test]
 fn trap_9_nothing_else_of_a_childs_config_is_validated() {
-    // Neither names nor images nor values nor the correspondence of flavors.
+    // Names, images, capability values and flavor mappings are all unchecked.
     for fields in [
         "image: ''",
         "capabilityFlavors: [{capabilities: {disk: [nvme]}}]",
@@ -423,7 +423,7 @@ fn trap_9_nothing_else_of_a_childs_config_is_validated() {
 }
 
 #[test]
-fn nc1_image_is_nowhere() {
+fn nc1_unmapped_image() {
     let other =
         "  machineImages: [{name: other, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
     assert_eq!(
@@ -441,7 +441,7 @@ fn nc1_image_is_nowhere() {
 }
 
 #[test]
-fn nc2_version_is_nowhere() {
+fn nc2_unmapped_version() {
     assert_eq!(
         child(false, SECOND, ""),
         [format!("FieldValueRequired {AT}")]
@@ -462,7 +462,7 @@ fn nc3_version_of_the_parent_needs_no_mapping() {
 }
 
 #[test]
-fn nc5_version_of_the_parent_in_the_provider_part() {
+fn nc5_version_of_the_parent_in_the_provider_config() {
     assert_eq!(
         child(false, IMAGE, OLD),
         [format!("FieldValueForbidden {AT}[0].versions[0]")]
@@ -470,7 +470,7 @@ fn nc5_version_of_the_parent_in_the_provider_part() {
 }
 
 #[test]
-fn nc6_image_that_the_child_does_not_name() {
+fn nc6_image_not_in_the_child() {
     assert_eq!(
         child(false, "", &second("image: i")),
         [format!("FieldValueRequired {AT}[0]")]
@@ -478,7 +478,7 @@ fn nc6_image_that_the_child_does_not_name() {
 }
 
 #[test]
-fn nc7_version_that_the_child_does_not_name() {
+fn nc7_version_not_in_the_child() {
     let config = "    machineImages: [{name: gl, versions: [{version: 2.0.0, image: i}, \
         {version: 3.0.0, image: i}]}]\n";
     assert_eq!(
@@ -499,7 +499,7 @@ fn merging_brings_the_child_into_the_format_of_its_parent() {
         .to_string(),
         r#"[{"name":"gl","versions":[{"capabilityFlavors":[{"capabilities":{"architecture":["amd64"]},"image":"r/gl"}],"version":"1.0.0"},{"capabilityFlavors":[{"image":"r/new"}],"version":"2.0.0"}]}]"#
     );
-    // Under a parent without a vocabulary the first flavor is all that remains.
+    // Under a legacy parent, only the first flavor is kept.
     let own = second(&format!("capabilityFlavors: [{FLAVOR}, {{image: lost}}]"));
     let merged = merged("local", [IMAGE, SECOND], [OLD, &own]);
     assert_eq!(merged[0]["versions"][1]["image"], "r/gl");
@@ -524,7 +524,7 @@ fn worker(machine_type: &str) -> [&str; 5] {
 }
 
 #[test]
-fn look_up_without_a_vocabulary_takes_the_first_entry_whatever_the_machine_type() {
+fn lookup_without_capabilities_uses_the_first_entry_whatever_the_machine_type() {
     let core = format!("{IMAGE}{TYPES}");
     assert_eq!(look_up("local", &core, OLD, worker("any")), "image r/gl {}");
     assert_eq!(look_up("local", &core, OLD, worker("arm")), "image r/gl {}");
@@ -555,7 +555,7 @@ fn look_up_without_a_vocabulary_takes_the_first_entry_whatever_the_machine_type(
 }
 
 #[test]
-fn look_up_with_a_vocabulary_chooses_among_the_flavors_of_the_first_entry() {
+fn lookup_with_capabilities_chooses_among_the_flavors_of_the_first_entry() {
     let core = format!("{}{TYPES}", core("[]"));
     let flavor = |image: &str, boot: &str| {
         format!("{{image: {image}, capabilities: {{architecture: [amd64], boot: [{boot}]}}}}")
@@ -581,7 +581,7 @@ fn look_up_with_a_vocabulary_chooses_among_the_flavors_of_the_first_entry() {
         look_up("local", &core, &config(&twice), worker("bios")),
         r#"incompatible in [["boot"]]"#
     );
-    // An entry without flavors decides too.
+    // The first entry is used even if it has no flavors.
     let none_first = format!("{}, {}", entry(""), entry(&both));
     assert_eq!(
         look_up("local", &core, &config(&none_first), worker("bios")),
@@ -600,7 +600,7 @@ fn trap_28_machine_types_without_an_architecture_have_all() {
         flavor("arm", "arm64"),
         flavor("amd", "amd64")
     ));
-    // The architecture of the pool does not matter, the order of the vocabulary does.
+    // The order in `machineCapabilities` decides, not the pool's architecture.
     assert_eq!(
         look_up(
             "local",

@@ -1,4 +1,4 @@
-//! metal-stack: control planes, network isolation, and what an update may not change.
+//! metal-stack: control planes, network isolation and immutable settings.
 
 use super::run::{look_up, pointed, undecodable, updated};
 use super::validator;
@@ -17,8 +17,7 @@ fn plane(fields: &str) -> String {
     format!("    metalControlPlanes: {{prod: {{{fields}}}}}\n")
 }
 
-/// A partition with network isolation of these fields; of each of the four pieces the last one
-/// counts.
+/// A partition with these `networkIsolation` fields. For duplicate fields, the last wins.
 fn isolated(fields: &[&str]) -> String {
     plane(&format!(
         "partitions: {{p1: {{networkIsolation: {{{}}}}}}}",
@@ -26,7 +25,7 @@ fn isolated(fields: &[&str]) -> String {
     ))
 }
 
-/// The findings about network isolation with this piece as given and the others sound.
+/// Validates network isolation with one field replaced and the others valid.
 #[track_caller]
 fn piece(piece: &str) -> Vec<String> {
     let name = piece.split(':').next().unwrap();
@@ -111,7 +110,7 @@ fn repeated_controller_version() {
 }
 
 #[test]
-fn partition_that_is_no_zone() {
+fn partition_must_be_a_zone() {
     let partition = |name: &str| plane(&format!("partitions: {{{name}: {{}}}}"));
     assert_eq!(
         validator("metal", REGIONS, &partition("p3")),
@@ -263,7 +262,7 @@ fn update_keeps_each_dns_server() {
 }
 
 #[test]
-fn update_looks_at_what_can_be_decoded_on_both_sides() {
+fn update_checks_need_both_revisions_to_decode() {
     let (with, without) = (isolated(&[DNS]), plane("partitions: {p1: {}}"));
     assert!(updated("metal", "", &without).is_empty());
     assert!(updated("metal", &with, "").is_empty());
@@ -271,7 +270,7 @@ fn update_looks_at_what_can_be_decoded_on_both_sides() {
 }
 
 #[test]
-fn images_stand_elsewhere() {
+fn images_are_defined_outside_the_provider_config() {
     assert_eq!(
         look_up(
             "metal",

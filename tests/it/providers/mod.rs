@@ -1,5 +1,5 @@
-//! Every row of the rules in `docs/gardener/providers/README.md` and the pages beside it has a
-//! test, in the module of its provider. Their tables name it.
+//! One module per provider, with a test for each rule in `docs/gardener/providers/README.md` and
+//! the provider pages. Their tables refer to the tests by name.
 
 mod alicloud;
 mod aws;
@@ -23,12 +23,12 @@ mod vsphere;
 
 use cpcap::provider::fault::Fault;
 
-/// The vocabulary of most tests.
+/// The `machineCapabilities` that most tests use.
 pub const VOCABULARY: &str = "  machineCapabilities: \
     [{name: architecture, values: [amd64, arm64]}, {name: boot, values: [uefi, bios]}]\n";
 
-/// The errors of the validating webhook for a CloudProfile, `type field` sorted: the core part
-/// (below `spec`), and `providerConfig` (below `providerConfig`, its header added).
+/// The validating webhook's errors for a CloudProfile, as sorted `type field` strings. `core` is
+/// the content of `spec`, and `config` that of `providerConfig` without its header.
 #[track_caller]
 pub fn validator(provider: &str, core: &str, config: &str) -> Vec<String> {
     run::on_profile(provider, core, config, |profile| {

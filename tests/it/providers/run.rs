@@ -1,5 +1,5 @@
-//! Profiles made of a core part and a `providerConfig`, and what each webhook and the look-up say of
-//! them, as short texts.
+//! Builds profiles from a spec and a `providerConfig`, and formats webhook and lookup results as
+//! short strings.
 
 use cpcap::capability::Vocabulary;
 use cpcap::effective;
@@ -35,8 +35,8 @@ pub struct Child<'t> {
     pub of_parent: Option<&'t Part<'t>>,
 }
 
-/// Hands over the CloudProfile of a core part (below `spec`) and a `providerConfig` (below
-/// `providerConfig`, its header added).
+/// Calls `judge` with a CloudProfile. `core` is the content of `spec`, and `config` that of
+/// `providerConfig` without its header.
 #[track_caller]
 pub fn on_profile<R>(
     provider: &str,
@@ -66,7 +66,7 @@ pub fn on_profile<R>(
     })
 }
 
-/// Hands over the NamespacedCloudProfile of such parts: first those of the parent, then its own.
+/// Like [`on_profile`], for a NamespacedCloudProfile. Each pair is `[parent, child]`.
 #[track_caller]
 pub fn on_child<R>(
     provider: &str,
@@ -109,7 +109,7 @@ pub fn on_child<R>(
 }
 
 impl<'t> Profile<'t> {
-    /// The faults of the validating webhook.
+    /// The validating webhook's errors.
     pub fn faults(&self) -> Result<Vec<Fault<'t>>, Undecodable> {
         let mut core = self.written.clone();
         effective::default(&mut core);
@@ -122,7 +122,7 @@ impl<'t> Profile<'t> {
 }
 
 impl<'t> Child<'t> {
-    /// The faults of the validating webhook.
+    /// The validating webhook's errors.
     pub fn faults(&self) -> Result<Vec<Fault<'t>>, Undecodable> {
         let mut core = self.written.clone();
         merge::default(&mut core);
@@ -136,7 +136,7 @@ impl<'t> Child<'t> {
     }
 }
 
-/// The bytes that the faults of a CloudProfile point at, in the order of the faults.
+/// The source text that each CloudProfile error points to, in order.
 #[track_caller]
 pub fn pointed(provider: &str, core: &str, config: &str) -> Vec<String> {
     on_profile(provider, core, config, |profile| {
@@ -144,7 +144,7 @@ pub fn pointed(provider: &str, core: &str, config: &str) -> Vec<String> {
     })
 }
 
-/// The same of a NamespacedCloudProfile.
+/// Like [`pointed`], for a NamespacedCloudProfile.
 #[track_caller]
 pub fn pointed_in_child(provider: &str, core: [&str; 2], config: [&str; 2]) -> Vec<String> {
     on_child(provider, core, config, |child| {
@@ -159,7 +159,7 @@ fn texts(text: &str, faults: &[Fault<'_>]) -> Vec<String> {
         .collect()
 }
 
-/// The errors of the validating webhook for an update: `type field bytes`, of the new text.
+/// The validating webhook's errors for an update: type, field and source text in the new manifest.
 #[track_caller]
 pub fn updated(provider: &str, old: &str, new: &str) -> Vec<String> {
     on_profile(provider, "", old, |old| {
@@ -197,7 +197,7 @@ pub fn mutated(provider: &str, core: &str, config: &str) -> Vec<String> {
     })
 }
 
-/// The same of a NamespacedCloudProfile.
+/// Like [`mutated`], for a NamespacedCloudProfile.
 #[track_caller]
 pub fn mutated_child(provider: &str, core: [&str; 2], config: [&str; 2]) -> Vec<String> {
     on_child(provider, core, config, |child| {
@@ -229,8 +229,7 @@ pub fn merged_part(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value 
     })
 }
 
-/// The artifact of a worker with gl@1.0.0 in a region, for the machine type `arm`, which is for
-/// arm64, or `any`, which says nothing.
+/// Looks up `gl@1.0.0` in a region. The machine type is `arm` (arm64) or `any` (no capabilities).
 #[track_caller]
 pub fn artifact(
     provider: &str,
@@ -256,8 +255,8 @@ pub fn artifact(
     )
 }
 
-/// The artifact of a worker: its fields and the capabilities of the flavor; or the reason why there
-/// is none. The worker: image, version, region, machine type, architecture.
+/// A worker's image reference and flavor capabilities, or the reason why there is none. `worker` is
+/// the image, version, region, machine type and architecture.
 #[track_caller]
 pub fn look_up(provider: &str, core: &str, config: &str, worker: [&str; 5]) -> String {
     on_profile(provider, core, config, |profile| {
@@ -352,7 +351,7 @@ pub fn child(provider: &str, core: &str, config: &str) -> String {
     )
 }
 
-/// A part that begins with its own `providerConfig` stays as it is.
+/// Adds the `providerConfig` key and header, unless `config` is empty or already has the key.
 fn part(provider: &str, config: &str) -> String {
     if config.is_empty() || config.starts_with("  providerConfig") {
         return config.to_owned();

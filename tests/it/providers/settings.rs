@@ -1,11 +1,10 @@
-//! The findings about settings of `providerConfig`s beside images: fields that the server
-//! misspells, and regions by name.
+//! Findings for `providerConfig` settings other than images, including misspelt error paths and
+//! region references.
 
 use crate::common::Dir;
 use serde_json::Value;
 
-/// A profile of a provider with these lines in its `providerConfig`; without images, since those are
-/// not asked about.
+/// Lints a profile with these `providerConfig` settings and no images.
 fn found(provider: &str, settings: &str) -> Vec<Value> {
     let text = format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
@@ -94,7 +93,7 @@ fn a_misspelt_keystone_is_one_finding() {
     );
     one("    keyStoneURL: u\n", "keyStoneURL", "keystoneURL");
     one("    keystoneUrl: u\n", "keystoneUrl", "keystoneURL");
-    // A field that is missing beside a misspelt one is still missing.
+    // A misspelt field does not hide a different missing one.
     let both = openstack("    keystoneURLs: [{ur: u}]\n");
     assert_eq!(
         lines(&both),
@@ -106,7 +105,7 @@ fn a_misspelt_keystone_is_one_finding() {
 }
 
 #[test]
-fn a_misspelt_region_of_a_setting_gets_its_near_name() {
+fn a_misspelt_region_gets_a_suggestion() {
     let near = |found: &[Value], field: &str| {
         assert_eq!(
             lines(found),
@@ -156,8 +155,8 @@ fn a_misspelt_region_of_a_setting_gets_its_near_name() {
         &azure("{region: northeurope, count: 5}, {region: westeuropa, count: 5}"),
         "countUpdateDomains[1]",
     );
-    // Such lists hold all regions of a cloud, and names of regions are alike: that is a note, and
-    // one for the list.
+    // These lists often cover all of a cloud's regions, whose names are similar, so there is only
+    // one note per list.
     let unused = "provider/unused-setting spec.providerConfig.countUpdateDomains[1].region";
     let lacking = "provider/region-without-setting spec.providerConfig.countUpdateDomains";
     assert_eq!(
@@ -179,7 +178,7 @@ fn a_misspelt_region_of_a_setting_gets_its_near_name() {
 }
 
 #[test]
-fn every_region_has_an_address_of_keystone() {
+fn every_region_needs_a_keystone_url() {
     let lacking = ["provider/region-without-setting spec.providerConfig.keystoneURLs"];
     let one = openstack("    keystoneURLs: [{region: westeurope, url: u}]\n");
     assert_eq!(lines(&one), lacking);
@@ -192,7 +191,7 @@ fn every_region_has_an_address_of_keystone() {
         "{}",
         one[0]["message"]
     );
-    // An address for all other regions, and an unreadable one, may be for any region.
+    // A fallback URL or an unreadable entry may cover any region.
     assert_eq!(
         lines(&openstack(
             "    keystoneURLs: [{region: westeurope, url: u}]\n    keystoneURL: v\n"
@@ -215,7 +214,7 @@ fn every_region_has_an_address_of_keystone() {
 }
 
 #[test]
-fn names_of_settings_are_those_of_the_profile() {
+fn settings_must_refer_to_profile_entries() {
     let unused = |provider: &str, settings: &str| -> Vec<String> {
         lines(&found(provider, settings))
             .into_iter()
@@ -346,7 +345,7 @@ fn unknown_fields_in_maps_name_their_object() {
 }
 
 #[test]
-fn only_known_fields_are_settings_of_the_provider() {
+fn only_known_fields_are_reported_as_misplaced_provider_settings() {
     let help = |field: &str| {
         openstack(&format!("    keystoneURL: u\n  {field}: [x]\n"))[0]["help"]
             .as_str()

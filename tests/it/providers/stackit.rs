@@ -115,7 +115,7 @@ fn strict_decoding() {
         )
         .map(|why| format!("{why:?}"))
     };
-    // Header or not.
+    // The header is optional.
     assert_eq!(why(IMAGES), None);
     assert_eq!(why(NEW), None);
     assert_eq!(

@@ -1,4 +1,4 @@
-//! vsphere: what its controllers fail on, and which template a worker gets.
+//! vSphere: controller validation and template lookup.
 
 use super::run::{look_up, on_profile, pointed, undecodable};
 use super::validator;
@@ -14,7 +14,7 @@ const HOSTS: &str = "vsphereHost: h, nsxtHost: nsx, snatIPPool: s, transportZone
     logicalTier0Router: r, edgeCluster: e";
 const ZONE: &str = "{name: z, datacenter: d, datastore: s, computeCluster: c}";
 
-/// A sound `providerConfig`, with one text in it replaced.
+/// A valid `providerConfig` with one string replaced.
 fn config(old: &str, new: &str) -> String {
     let all = format!("{SETTINGS}, {IMAGES}, regions: [{{name: eu, {HOSTS}, zones: [{ZONE}]}}]");
     assert!(all.contains(old), "{old}");
@@ -25,14 +25,14 @@ fn config(old: &str, new: &str) -> String {
     )
 }
 
-/// The findings about a `providerConfig` with one text replaced.
+/// Validates a `providerConfig` with one string replaced.
 #[track_caller]
 fn found(old: &str, new: &str) -> Vec<String> {
     validator("vsphere", CORE, &config(old, new))
 }
 
 #[test]
-fn controllers_object() {
+fn controller_errors_have_no_error_type() {
     assert!(found("", "").is_empty());
     assert!(validator("vsphere", CORE, "").is_empty());
     on_profile("vsphere", CORE, &config("path: a", "path: ''"), |profile| {
@@ -63,7 +63,7 @@ fn no_images() {
         found(IMAGES, "machineImages: []"),
         ["FieldValueRequired machineImages"]
     );
-    // A list of a region does not replace it.
+    // A regional list does not replace the global one.
     let in_region = format!("name: eu, {IMAGES},");
     let config =
         config("name: eu,", &in_region).replacen(&format!(", {IMAGES}, regions"), ", regions", 1);
@@ -284,7 +284,7 @@ fn zone_fields() {
     );
     assert!(zone("name: z, datacenter: d, datastoreCluster: s, resourcePool: p").is_empty());
     assert!(zone("name: z, datacenter: d, datastoreCluster: s, hostSystem: h").is_empty());
-    // The region may say it for its zones.
+    // Zones can inherit these fields from the region.
     let config = config(ZONE, "{name: z, computeCluster: c}").replacen(
         "name: eu,",
         "name: eu, datacenter: d, datastore: s,",
@@ -294,7 +294,7 @@ fn zone_fields() {
 }
 
 #[test]
-fn look_up_asks_the_region_first() {
+fn lookup_prefers_regional_images() {
     let config = config(
         "name: eu,",
         "name: eu, machineImages: [{name: gl, versions: [{version: 1.0.0, path: eu}]}, \

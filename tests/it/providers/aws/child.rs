@@ -1,4 +1,4 @@
-//! aws: the rows of its NamespacedCloudProfile.
+//! AWS extension rules for NamespacedCloudProfiles.
 
 use super::{FLAVOR, IMAGE};
 use crate::providers::run::{merged, mutated_child, pointed_in_child};
@@ -8,8 +8,7 @@ use crate::providers::{VOCABULARY, child_validator, validator};
 const PARENT: &str = "    machineImages: \
     [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: ami-1}]}]}]\n";
 
-/// One version of a child, `name@version` and fields, under a parent without or with the
-/// vocabulary.
+/// Validates a child. `vocabulary` selects whether the parent has `machineCapabilities`.
 #[track_caller]
 fn child(vocabulary: bool, core: &str, config: &str) -> Vec<String> {
     let parent = format!("{}{IMAGE}", if vocabulary { VOCABULARY } else { "" });
@@ -21,7 +20,7 @@ fn second(fields: &str) -> String {
     format!("  machineImages: [{{name: gl, versions: [{{version: 2.0.0, {fields}}}]}}]\n")
 }
 
-/// The same of its `providerConfig`.
+/// Like [`second`], for `providerConfig`.
 fn second_config(fields: &str) -> String {
     format!("    machineImages: [{{name: gl, versions: [{{version: 2.0.0, {fields}}}]}}]\n")
 }
@@ -29,7 +28,7 @@ fn second_config(fields: &str) -> String {
 const AT: &str = "spec.providerConfig.machineImages";
 
 #[test]
-fn nc0_no_config_is_an_empty_one() {
+fn nc0_missing_config_is_treated_as_empty() {
     assert!(child(false, "", "").is_empty());
     assert!(child(false, "", "    machineImages: []\n").is_empty());
 }
@@ -57,7 +56,7 @@ fn ncs_provider_images_are_validated() {
 }
 
 #[test]
-fn nc1_image_is_nowhere() {
+fn nc1_unmapped_image() {
     let core = |image: &str| {
         format!(
             "  machineImages: [{{name: {image}, versions: [{{version: 1.0.0, expirationDate: \
@@ -72,7 +71,7 @@ fn nc1_image_is_nowhere() {
 }
 
 #[test]
-fn nc2_version_is_nowhere() {
+fn nc2_unmapped_version() {
     let core = |version: &str| {
         format!(
             "  machineImages: [{{name: gl, versions: [{{version: {version}, architectures: \
@@ -153,7 +152,7 @@ fn nc4_legacy_region_without_an_architecture() {
 }
 
 #[test]
-fn trap_12_no_architectures_make_every_mapping_an_excess() {
+fn trap_12_omitted_architectures_make_every_mapping_extra() {
     let found = child(
         false,
         &second("cri: [{name: containerd}]"),
@@ -192,7 +191,7 @@ fn nc4_flavors_both_ways() {
 }
 
 #[test]
-fn nc4_and_vector_15_regions_are_symmetric() {
+fn nc4_regions_are_symmetric() {
     let flavor = |architecture: &str, regions: &str| {
         format!("{{capabilities: {{architecture: [{architecture}]}}, regions: [{regions}]}}")
     };
@@ -213,13 +212,13 @@ fn nc4_and_vector_15_regions_are_symmetric() {
         [format!("FieldValueRequired {AT}")]
     );
     assert!(child(true, &core, &config(both)).is_empty());
-    // A CloudProfile with the same is accepted.
+    // A CloudProfile with the same content is accepted.
     let profile = format!("{VOCABULARY}{core}");
     assert!(validator("aws", &profile, &config(eu)).is_empty());
 }
 
 #[test]
-fn nc4_legacy_format_under_a_vocabulary_compares_architectures() {
+fn nc4_legacy_format_with_capabilities_compares_architectures() {
     let core = second("capabilityFlavors: [{architecture: [amd64]}]");
     let regions = |list: &str| second_config(&format!("regions: [{list}]"));
     let (amd64, arm64) = (
@@ -244,7 +243,7 @@ fn nc4_legacy_format_under_a_vocabulary_compares_architectures() {
 }
 
 #[test]
-fn nc4_neither_format_under_a_vocabulary() {
+fn nc4_neither_format_with_capabilities() {
     let found = child(
         true,
         &second("capabilityFlavors: [{architecture: [amd64]}]"),
@@ -260,7 +259,7 @@ fn nc4_neither_format_under_a_vocabulary() {
 }
 
 #[test]
-fn nc5_and_vector_18_version_of_the_parent_in_the_provider_part() {
+fn nc5_version_of_the_parent_in_the_provider_config() {
     let core =
         "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
     assert_eq!(
@@ -274,7 +273,7 @@ fn nc5_and_vector_18_version_of_the_parent_in_the_provider_part() {
 }
 
 #[test]
-fn nc6_image_that_the_child_does_not_name() {
+fn nc6_image_not_in_the_child() {
     let config = second_config("regions: [{name: eu, ami: a}]");
     assert_eq!(
         child(false, "", &config),
@@ -284,7 +283,7 @@ fn nc6_image_that_the_child_does_not_name() {
 }
 
 #[test]
-fn nc7_version_that_the_child_does_not_name() {
+fn nc7_version_not_in_the_child() {
     let config = "    machineImages: \
         [{name: gl, versions: [{version: 2.0.0, regions: [{name: eu, ami: a}]}, \
         {version: 3.0.0, regions: [{name: eu, ami: a}]}]}]\n";
@@ -295,7 +294,7 @@ fn nc7_version_that_the_child_does_not_name() {
 }
 
 #[test]
-fn mutator_rewrites_children_of_a_parent_with_a_vocabulary() {
+fn mutator_rewrites_children_of_a_parent_with_capabilities() {
     let config = second_config(&format!("capabilityFlavors: [{FLAVOR}]"));
     let core = second("capabilityFlavors: [{architecture: [arm64]}]");
     let parent = format!("{VOCABULARY}{IMAGE}");
@@ -322,7 +321,7 @@ fn merging_collapses_entries_of_one_version() {
 }
 
 #[test]
-fn vector_17_a_new_version_without_provider_part() {
+fn a_new_version_without_provider_config() {
     assert_eq!(
         child(false, &second("architectures: [amd64]"), ""),
         [format!("FieldValueRequired {AT}")]

@@ -1,4 +1,4 @@
-//! aws: which AMI a worker gets.
+//! AWS: AMI lookup for workers.
 
 use super::{FLAVOR, IMAGE, REGION, config, core};
 use crate::providers::run::look_up;
@@ -16,7 +16,7 @@ fn worker<'a>(region: &'a str, machine_type: &'a str) -> [&'a str; 5] {
 }
 
 #[test]
-fn look_up_says_what_is_missing() {
+fn lookup_reports_what_is_missing() {
     let core = machine_types(IMAGE);
     let find = |worker| look_up("aws", &core, REGION, worker);
     assert_eq!(
@@ -34,7 +34,7 @@ fn look_up_says_what_is_missing() {
 }
 
 #[test]
-fn look_up_takes_the_last_mapping_of_a_region() {
+fn lookup_uses_the_last_mapping_of_a_region() {
     let twice = config("regions: [{name: eu, ami: a}, {name: eu, ami: b}]");
     assert_eq!(
         look_up("aws", &machine_types(IMAGE), &twice, worker("eu", "any")),
@@ -50,7 +50,7 @@ fn look_up_takes_the_last_mapping_of_a_region() {
 }
 
 #[test]
-fn look_up_merges_entries_of_one_version_and_goes_on_to_the_next_image() {
+fn lookup_merges_duplicate_versions_and_tries_the_next_image() {
     let core = machine_types(IMAGE);
     let entries = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: a}]}, \
@@ -73,7 +73,7 @@ fn look_up_merges_entries_of_one_version_and_goes_on_to_the_next_image() {
 }
 
 #[test]
-fn trap_4_a_flavor_that_says_no_architecture_is_of_no_use() {
+fn trap_4_a_flavor_without_an_architecture_is_unusable() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineTypes: \
         [{name: any}]\n\x20 machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n";
     let flavors = config("capabilityFlavors: [{regions: [{name: eu, ami: a}]}]");
@@ -90,7 +90,7 @@ fn trap_4_a_flavor_that_says_no_architecture_is_of_no_use() {
 }
 
 #[test]
-fn trap_6_equal_flavors_cannot_be_told_apart() {
+fn trap_6_equal_flavors_are_ambiguous() {
     let core = machine_types(&core("capabilityFlavors: [{architecture: [amd64]}]"));
     let twice = config(&format!("capabilityFlavors: [{FLAVOR}, {FLAVOR}]"));
     assert_eq!(
@@ -100,7 +100,7 @@ fn trap_6_equal_flavors_cannot_be_told_apart() {
 }
 
 #[test]
-fn look_up_completes_machine_types_by_the_architecture_of_the_pool() {
+fn lookup_defaults_to_the_pool_architecture() {
     let core = core("capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]");
     let core = format!("{core}  machineTypes: [{{name: uefi, capabilities: {{boot: [uefi]}}}}]\n");
     let flavor = |architecture: &str, ami: &str| {
@@ -130,7 +130,7 @@ fn look_up_completes_machine_types_by_the_architecture_of_the_pool() {
 }
 
 #[test]
-fn vector_20_a_region_may_lack_the_better_flavor() {
+fn a_region_may_lack_the_better_flavor() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}, \
         {name: boot, values: [uefi, bios]}]\n  machineTypes: [{name: any}]\n\x20 machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
@@ -150,7 +150,7 @@ fn vector_20_a_region_may_lack_the_better_flavor() {
 }
 
 #[test]
-fn vector_19_values_are_walked_capability_by_capability() {
+fn values_are_compared_one_capability_at_a_time() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}, \
         {name: c1, values: [a, b]}, {name: c2, values: [x, z]}]\n\x20 machineTypes: \
         [{name: any}]\n  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n";
@@ -166,7 +166,7 @@ fn vector_19_values_are_walked_capability_by_capability() {
 }
 
 #[test]
-fn trap_31_ignore_is_no_architecture_for_workers_either() {
+fn trap_31_lookup_treats_architecture_ignore_as_unset() {
     assert_eq!(
         look_up(
             "aws",

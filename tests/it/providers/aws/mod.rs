@@ -1,4 +1,4 @@
-//! aws: the rows of its CloudProfile and mutator.
+//! AWS extension rules for CloudProfile validation and mutation.
 
 mod child;
 mod lookup;
@@ -8,13 +8,13 @@ use cpcap::provider::part::{Undecodable, Webhook};
 use super::run::{mutated, pointed, undecodable};
 use super::{VOCABULARY, validator};
 
-/// A profile without a vocabulary.
+/// The images of a legacy profile.
 const IMAGE: &str =
     "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
-/// The legacy format for it.
+/// The matching `providerConfig` in legacy format.
 const REGION: &str = "    machineImages: \
     [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: ami-1}]}]}]\n";
-/// The new format for one flavor.
+/// One provider flavor.
 const FLAVOR: &str = "{capabilities: {architecture: [amd64]}, regions: [{name: eu, ami: ami-1}]}";
 
 /// One version with these fields in `providerConfig`.
@@ -22,15 +22,15 @@ fn config(fields: &str) -> String {
     format!("    machineImages: [{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}]\n")
 }
 
-/// One version with these fields in the core part, under the vocabulary.
+/// A profile with `machineCapabilities` and one image version with these fields.
 fn core(fields: &str) -> String {
     format!(
         "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}]\n"
     )
 }
 
-/// The errors of the validator where core and `providerConfig` have one version with these fields,
-/// under the vocabulary.
+/// Validates a capability profile with one version that has `core_fields` in `spec.machineImages`
+/// and `fields` in `providerConfig`.
 #[track_caller]
 fn both(core_fields: &str, fields: &str) -> Vec<String> {
     validator("aws", &core(core_fields), &config(fields))
@@ -145,7 +145,7 @@ fn aws_4_version_empty() {
 }
 
 #[test]
-fn aws_5_and_vector_6_both_formats() {
+fn aws_5_both_formats() {
     let amd64 = "capabilityFlavors: [{architecture: [amd64]}]";
     let fields = format!("regions: [{{name: '', ami: ''}}], capabilityFlavors: [{FLAVOR}]");
     // The contents of the formats are not checked.
@@ -158,7 +158,7 @@ fn aws_5_and_vector_6_both_formats() {
 }
 
 #[test]
-fn aws_6_flavor_against_the_vocabulary() {
+fn aws_6_flavors_must_match_capability_definitions() {
     let at = "spec.providerConfig.machineImages[0].versions[0].capabilityFlavors[0].capabilities";
     let found = |capabilities: &str| {
         let flavor = format!(
@@ -191,7 +191,7 @@ fn aws_6_flavor_against_the_vocabulary() {
 }
 
 #[test]
-fn aws_6_one_architecture_is_enough_for_silence() {
+fn aws_6_a_single_architecture_may_be_omitted() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n";
     for any in ["{}", "{architecture: []}", "{architecture: [amd64, amd64]}"] {
         let flavor = format!(
@@ -317,7 +317,7 @@ fn aws_12_unknown_architecture() {
         found(", architecture: riscv"),
         [format!("FieldValueNotSupported {at}")]
     );
-    // Written out, nothing is not amd64.
+    // An explicit empty string does not default to amd64.
     assert_eq!(
         found(", architecture: ''"),
         [format!("FieldValueNotSupported {at}")]
@@ -327,7 +327,7 @@ fn aws_12_unknown_architecture() {
 }
 
 #[test]
-fn aws_12_vocabulary_does_not_matter() {
+fn aws_12_capability_definitions_do_not_matter() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n";
     assert!(
         validator(
@@ -340,7 +340,7 @@ fn aws_12_vocabulary_does_not_matter() {
 }
 
 #[test]
-fn aws_13_flavors_without_a_vocabulary() {
+fn aws_13_flavors_without_capabilities() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     let at = "spec.providerConfig.machineImages[0].versions[0]";
     let found = validator("aws", "", &config(&flavors));
@@ -364,7 +364,7 @@ fn aws_13_flavors_without_a_vocabulary() {
 }
 
 #[test]
-fn aws_14_image_not_in_provider_part() {
+fn aws_14_image_not_in_provider_config() {
     let core = |image: &str| {
         format!(
             "{VOCABULARY}  machineImages: [{{name: {image}, versions: [{{version: 1.0.0, \
@@ -394,7 +394,7 @@ fn aws_14_images_without_versions_need_no_mapping() {
 }
 
 #[test]
-fn aws_15_version_not_in_provider_part() {
+fn aws_15_version_not_in_provider_config() {
     let core = |version: &str| {
         format!(
             "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: {version}, \
@@ -413,7 +413,7 @@ fn aws_15_version_not_in_provider_part() {
 }
 
 #[test]
-fn aws_16_flavor_without_equal() {
+fn aws_16_flavor_without_a_matching_provider_flavor() {
     let two = "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]";
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     assert_eq!(
@@ -421,7 +421,7 @@ fn aws_16_flavor_without_equal() {
         ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[1]"]
     );
     assert!(both("capabilityFlavors: [{architecture: [amd64]}]", &flavors).is_empty());
-    // Results are equal when they hold the same, in any order.
+    // Flavors are equal if they have the same values in any order.
     assert!(
         both(
             "capabilityFlavors: [{architecture: [amd64], boot: [bios, uefi]}]",
@@ -440,7 +440,7 @@ fn aws_16_flavor_without_equal() {
 }
 
 #[test]
-fn aws_16_no_flavors_are_one_with_everything() {
+fn aws_16_omitted_flavors_imply_one_with_all_values() {
     let found = both(
         "cri: [{name: containerd}]",
         &format!("capabilityFlavors: [{FLAVOR}]"),
@@ -452,7 +452,7 @@ fn aws_16_no_flavors_are_one_with_everything() {
 }
 
 #[test]
-fn aws_16_flavors_count_beside_regions() {
+fn aws_16_flavors_are_compared_even_if_regions_are_set() {
     let fields = format!(
         "regions: [{{name: eu, ami: a, architecture: arm64}}], capabilityFlavors: [{FLAVOR}]"
     );
@@ -516,7 +516,7 @@ fn aws_18_neither_format() {
 }
 
 #[test]
-fn aws_19a_and_vector_4_legacy_version_not_in_provider_part() {
+fn aws_19a_legacy_version_not_in_provider_config() {
     let other = "    machineImages: \
         [{name: gl, versions: [{version: 2.0.0, regions: [{name: eu, ami: ami-1}]}]}]\n";
     assert_eq!(
@@ -573,7 +573,7 @@ fn aws_19c_legacy_architecture_without_region() {
 }
 
 #[test]
-fn the_last_of_several_entries_counts() {
+fn the_last_duplicate_entry_wins() {
     let twice = |first: &str, second: &str| {
         format!(
             "    machineImages: [{{name: gl, versions: [{{version: 1.0.0, regions: [{first}]}}, \
@@ -603,7 +603,7 @@ fn the_last_of_several_entries_counts() {
 }
 
 #[test]
-fn faults_point_at_the_value_or_at_the_nearest_key() {
+fn errors_point_at_the_value_or_at_the_nearest_key() {
     let at = |fields: &str| pointed("aws", "", &config(fields));
     assert_eq!(
         at("regions: [{name: eu, ami: a, architecture: riscv}]"),
@@ -620,7 +620,7 @@ fn faults_point_at_the_value_or_at_the_nearest_key() {
 }
 
 #[test]
-fn trap_1_and_vector_2_the_mutator_overwrites_flavors() {
+fn trap_1_the_mutator_overwrites_flavors() {
     let two = core("capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
         mutated(
@@ -630,7 +630,7 @@ fn trap_1_and_vector_2_the_mutator_overwrites_flavors() {
         ),
         ["gl@1.0.0 {architecture: [amd64]}"]
     );
-    // Not without a vocabulary.
+    // Legacy profiles are not mutated.
     let legacy = "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
         mutated(
@@ -643,7 +643,7 @@ fn trap_1_and_vector_2_the_mutator_overwrites_flavors() {
 }
 
 #[test]
-fn trap_2_what_only_the_provider_part_has_is_accepted() {
+fn trap_2_unused_provider_entries_are_accepted() {
     let extra = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: a}, \
         {name: eu, ami: b, architecture: arm64}]}, \
@@ -698,7 +698,7 @@ fn trap_22_an_empty_list_equals_only_an_empty_list() {
 }
 
 #[test]
-fn trap_27_each_part_has_its_own_shape_of_flavors() {
+fn trap_27_core_and_provider_flavors_have_different_syntax() {
     let bare = config("capabilityFlavors: [{architecture: [amd64]}]");
     let why = undecodable("aws", &bare, Webhook::Validator);
     assert_eq!(
@@ -710,7 +710,7 @@ fn trap_27_each_part_has_its_own_shape_of_flavors() {
 }
 
 #[test]
-fn trap_31_ignore_is_no_architecture() {
+fn trap_31_architecture_ignore_is_treated_as_unset() {
     assert!(
         validator(
             "aws",
@@ -725,7 +725,7 @@ fn trap_31_ignore_is_no_architecture() {
 }
 
 #[test]
-fn mutator_takes_new_flavors_as_they_stand() {
+fn mutator_copies_flavors_unchanged() {
     let flavors =
         "capabilityFlavors: [{capabilities: {boot: [grub, grub]}, regions: []}, {regions: []}]";
     assert_eq!(
@@ -735,7 +735,7 @@ fn mutator_takes_new_flavors_as_they_stand() {
 }
 
 #[test]
-fn mutator_makes_one_flavor_an_architecture() {
+fn mutator_creates_one_flavor_per_architecture() {
     let regions = "regions: [{name: eu, ami: a, architecture: arm64}, {name: eu, ami: b}, \
         {name: us, ami: c, architecture: arm64}]";
     let found = mutated("aws", &core("capabilityFlavors: []"), &config(regions));
@@ -746,7 +746,7 @@ fn mutator_makes_one_flavor_an_architecture() {
 }
 
 #[test]
-fn mutator_prefers_flavors_and_skips_what_has_no_format() {
+fn mutator_prefers_flavors_and_skips_entries_in_neither_format() {
     let written = core("capabilityFlavors: [{boot: [uefi]}]");
     let fields = format!(
         "regions: [{{name: eu, ami: a, architecture: arm64}}], capabilityFlavors: [{FLAVOR}]"
@@ -779,7 +779,7 @@ fn mutator_lets_the_last_of_several_entries_win_and_rewrites_the_first_core_vers
 }
 
 #[test]
-fn vector_5_a_flavor_without_capabilities() {
+fn a_flavor_without_capabilities() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     assert!(
@@ -793,7 +793,7 @@ fn vector_5_a_flavor_without_capabilities() {
 }
 
 #[test]
-fn vector_7_legacy_format_makes_the_flavors() {
+fn flavors_are_derived_from_the_legacy_format() {
     let regions = config("regions: [{name: eu, ami: a}, {name: eu, ami: b, architecture: arm64}]");
     assert_eq!(
         mutated("aws", &core("capabilityFlavors: []"), &regions),
@@ -804,7 +804,7 @@ fn vector_7_legacy_format_makes_the_flavors() {
 }
 
 #[test]
-fn vector_8_a_flavor_without_an_architecture() {
+fn a_flavor_without_an_architecture() {
     let flavors = config("capabilityFlavors: [{regions: [{name: eu, ami: a}]}]");
     let found = validator("aws", &core("capabilityFlavors: [{}]"), &flavors);
     assert_eq!(

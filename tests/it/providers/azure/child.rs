@@ -1,4 +1,4 @@
-//! azure: the rows of its NamespacedCloudProfile, and merging.
+//! Azure extension rules for validating and merging NamespacedCloudProfiles.
 
 use serde_json::Value;
 
@@ -11,8 +11,8 @@ const PARENT: &str = "  machineImages: \
     [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n  machineTypes: \
     [{name: small}]\n";
 
-/// The parent's core and `providerConfig`, without or with the vocabulary: it has `gl@1.0.0` and the
-/// machine type `small`.
+/// The spec and `providerConfig` of a parent with `gl@1.0.0` and the machine type `small`,
+/// optionally with `machineCapabilities`.
 fn parent(vocabulary: bool) -> (String, String) {
     (
         format!("{}{PARENT}", if vocabulary { VOCABULARY } else { "" }),
@@ -27,12 +27,12 @@ fn child(vocabulary: bool, core: &str, config: &str) -> Vec<String> {
     child_validator("azure", &parent_core, &parent_config, core, config)
 }
 
-/// A version of `gl` or another image in the core part.
+/// An image with one version in `spec.machineImages`.
 fn own(image: &str, fields: &str) -> String {
     format!("  machineImages: [{{name: {image}, versions: [{{version: 2.0.0, {fields}}}]}}]\n")
 }
 
-/// The same in `providerConfig`, maybe several times.
+/// The `providerConfig` entries for that version.
 fn own_config(image: &str, entries: &[&str]) -> String {
     let entries: Vec<String> = entries
         .iter()
@@ -48,13 +48,13 @@ const AMD64: &str = "architectures: [amd64]";
 const ARM64_ENTRY: &str = "id: x, architecture: arm64";
 
 #[test]
-fn nc0_no_config_is_an_empty_one() {
+fn nc0_missing_config_is_treated_as_empty() {
     assert!(child(false, "", "").is_empty());
     assert!(child(true, "", "    machineImages: []\n").is_empty());
 }
 
 #[test]
-fn cloud_configuration_is_for_parents() {
+fn cloud_configuration_is_forbidden() {
     for value in ["{}", "{name: AzureChina}"] {
         let found = child(false, "", &format!("    cloudConfiguration: {value}\n"));
         assert_eq!(
@@ -66,7 +66,7 @@ fn cloud_configuration_is_for_parents() {
 }
 
 #[test]
-fn update_domains_are_for_parents() {
+fn update_domains_are_forbidden() {
     let found = child(
         false,
         "",
@@ -80,7 +80,7 @@ fn update_domains_are_for_parents() {
 }
 
 #[test]
-fn fault_domains_are_for_parents() {
+fn fault_domains_are_forbidden() {
     let config = "    countFaultDomains: [{region: eu, count: -1}]\n";
     assert_eq!(
         child(false, "", config),
@@ -111,7 +111,7 @@ const ARM64_FLAVORS: &str =
     "capabilityFlavors: [{urn: 'a:b:c:d', capabilities: {architecture: [arm64]}}]";
 
 #[test]
-fn nc1_image_is_nowhere() {
+fn nc1_unmapped_image() {
     assert_eq!(
         child(false, &own("other", AMD64), ""),
         [format!("FieldValueRequired {AT}")]
@@ -137,7 +137,7 @@ fn legacy_missing_architecture() {
 }
 
 #[test]
-fn trap_11_and_vector_17_legacy_a_new_version_of_an_image_of_the_parent_is_not_checked() {
+fn trap_11_a_new_version_of_a_legacy_parent_image_is_not_checked() {
     assert!(child(false, &own("gl", AMD64), "").is_empty());
     assert!(
         child(
@@ -150,7 +150,7 @@ fn trap_11_and_vector_17_legacy_a_new_version_of_an_image_of_the_parent_is_not_c
 }
 
 #[test]
-fn nc2_version_is_nowhere() {
+fn nc2_unmapped_version() {
     assert_eq!(
         child(true, &own("gl", AMD64), ""),
         [format!("FieldValueRequired {AT}")]
@@ -258,7 +258,7 @@ fn legacy_excess_architecture() {
 }
 
 #[test]
-fn trap_12_legacy_without_architectures_every_entry_is_one_too_many() {
+fn trap_12_omitted_legacy_architectures_make_every_entry_extra() {
     assert_eq!(
         child(
             false,
@@ -280,7 +280,7 @@ fn excess_flavor_of_the_last_entry() {
         ),
         [format!("FieldValueForbidden {AT}")]
     );
-    // While the first with flavors counts for what is missing.
+    // The check for missing flavors uses the first entry with flavors instead.
     assert_eq!(
         child(
             true,
@@ -307,7 +307,7 @@ fn excess_architecture_of_the_legacy_format() {
         [format!("FieldValueForbidden {AT}")]
     );
     assert!(child(true, &core, &own_config("gl", &[OLD])).is_empty());
-    // An entry without an id is not checked, but it has none.
+    // An entry without an ID is not compared, but the missing ID is reported.
     let found = child(
         true,
         &core,
@@ -327,7 +327,7 @@ fn machine_type_of_the_parent() {
         child(false, "  machineTypes: [{name: small}]\n", config),
         [format!("FieldValueForbidden {at}")]
     );
-    // Both may be wrong of one.
+    // One entry can have both errors.
     assert_eq!(
         child(false, "", config),
         [
@@ -366,7 +366,7 @@ fn mutator_writes_the_flavors_of_a_child() {
 }
 
 #[test]
-fn trap_15_merging_appends_versions_of_one_string() {
+fn trap_15_merging_appends_duplicate_versions() {
     let (core, parent) = parent(false);
     let again = format!(
         "    machineImages: [{{name: gl, versions: [{{version: 1.0.0, id: x}}, {{version: 1.0.0, \
@@ -402,7 +402,7 @@ fn merging_fills_in_the_architecture_of_the_legacy_format_only() {
 }
 
 #[test]
-fn merging_adds_the_machine_types_that_the_parent_does_not_name() {
+fn merging_adds_machine_types_that_the_parent_lacks() {
     let (core, parent) = parent(false);
     let part = |parent: &str, child: &str| {
         on_child("azure", [&core, ""], [parent, child], |child| {
@@ -427,7 +427,7 @@ fn merging_adds_the_machine_types_that_the_parent_does_not_name() {
         merged["machineTypes"].to_string(),
         r#"[{"acceleratedNetworking":true,"name":"a"},{"acceleratedNetworking":false,"name":"b"},{"name":"c"}]"#
     );
-    // All else is the parent's.
+    // All other fields come from the parent.
     assert_eq!(
         merged["countFaultDomains"].to_string(),
         r#"[{"count":2,"region":"eu"}]"#

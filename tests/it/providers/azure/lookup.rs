@@ -1,4 +1,4 @@
-//! azure: which image a worker gets, and whether its network is accelerated.
+//! Azure: image lookup and accelerated networking for workers.
 
 use cpcap::effective;
 use cpcap::provider::azure::PROVIDER;
@@ -9,7 +9,7 @@ use crate::providers::run::{look_up, on_profile};
 
 const TYPES: &str =
     "  machineTypes: [{name: any}, {name: basic, capabilities: {azure-networking: [basic]}}]\n";
-/// A vocabulary that knows of networking, and an image of it.
+/// Capability definitions that include `azure-networking`, and a matching image.
 const NETWORKING: &str = "  machineCapabilities: [{name: architecture, values: [amd64, arm64]}, \
     {name: azure-networking, values: [accelerated, basic]}]\n\x20 machineImages: \
     [{name: gl, versions: [{version: 1.0.0, capabilityFlavors: [{architecture: [amd64]}]}]}]\n";
@@ -26,7 +26,7 @@ fn find(core: &str, config: &str, machine_type: &str) -> String {
 }
 
 #[test]
-fn look_up_says_what_is_missing() {
+fn lookup_reports_what_is_missing() {
     let core = format!("{IMAGE}{TYPES}");
     let find = |worker| look_up("azure", &core, &config(OLD), worker);
     assert_eq!(find(["other", "1.0.0", "eu", "any", "amd64"]), "no image");
@@ -42,12 +42,12 @@ fn look_up_says_what_is_missing() {
 }
 
 #[test]
-fn look_up_prefers_accelerated_networking() {
+fn lookup_prefers_accelerated_networking() {
     let both = entries(&[OLD, ACCELERATED]);
     let fast = "id fast {architecture: [amd64], azure-networking: [basic, accelerated]}";
     assert_eq!(find(IMAGE, &both, "any"), fast);
     assert_eq!(find(NETWORKING, &both, "any"), fast);
-    // A superset wins even for a machine that knows only the rest.
+    // The superset wins even for a machine type that supports only basic networking.
     assert_eq!(find(NETWORKING, &both, "basic"), fast);
     assert_eq!(
         find(NETWORKING, &config(OLD), "any"),
@@ -56,7 +56,7 @@ fn look_up_prefers_accelerated_networking() {
 }
 
 #[test]
-fn look_up_cannot_tell_networking_apart_where_the_vocabulary_does_not_know_it() {
+fn lookup_is_ambiguous_without_the_networking_capability() {
     let both = entries(&[OLD, ACCELERATED]);
     assert_eq!(
         find(&core("[{architecture: [amd64]}]"), &both, "any"),
@@ -65,7 +65,7 @@ fn look_up_cannot_tell_networking_apart_where_the_vocabulary_does_not_know_it() 
 }
 
 #[test]
-fn look_up_merges_entries_of_both_formats() {
+fn lookup_merges_entries_of_both_formats() {
     let core = core("[{architecture: [amd64]}]");
     let entries = entries(&[
         "id: old, architecture: arm64",
@@ -84,7 +84,7 @@ fn look_up_merges_entries_of_both_formats() {
 }
 
 #[test]
-fn look_up_goes_on_to_the_next_image_of_the_name() {
+fn lookup_tries_the_next_image_with_the_same_name() {
     let images = format!(
         "{DOMAINS}    machineImages: [{{name: gl, versions: [{{version: 2.0.0, {OLD}}}]}}, \
          {{name: gl, versions: [{{version: 1.0.0, id: x}}]}}]\n"
@@ -96,7 +96,7 @@ fn look_up_goes_on_to_the_next_image_of_the_name() {
 }
 
 #[test]
-fn trap_6_equal_flavors_cannot_be_told_apart() {
+fn trap_6_equal_flavors_are_ambiguous() {
     assert_eq!(
         find(
             &core("[]"),
@@ -127,11 +127,11 @@ fn accelerated(core: &str, config: &str, machine_type: &str) -> bool {
 }
 
 #[test]
-fn networking_is_accelerated_where_image_and_machine_type_can() {
+fn networking_is_accelerated_if_image_and_machine_type_support_it() {
     assert!(accelerated(NETWORKING, &config(ACCELERATED), "any"));
     assert!(!accelerated(NETWORKING, &config(ACCELERATED), "basic"));
     assert!(!accelerated(NETWORKING, &config(OLD), "any"));
-    // A flavor that does not say supports all.
+    // A flavor that omits the capability supports all values.
     assert!(accelerated(
         NETWORKING,
         &config(&format!("capabilityFlavors: [{FLAVOR}]")),
@@ -140,7 +140,7 @@ fn networking_is_accelerated_where_image_and_machine_type_can() {
 }
 
 #[test]
-fn networking_is_accelerated_without_a_vocabulary_for_marked_machine_types() {
+fn networking_is_accelerated_without_capabilities_for_marked_machine_types() {
     let marked = |of: &str, fields: &str| {
         format!(
             "{}    machineTypes: [{{name: {of}, acceleratedNetworking: true}}]\n",
@@ -154,7 +154,7 @@ fn networking_is_accelerated_without_a_vocabulary_for_marked_machine_types() {
 }
 
 #[test]
-fn trap_10_networking_is_never_accelerated_where_the_vocabulary_does_not_know_it() {
+fn trap_10_networking_is_never_accelerated_if_the_capability_is_undefined() {
     let config = format!(
         "{}    machineTypes: [{{name: any, acceleratedNetworking: true}}]\n",
         config(ACCELERATED)
@@ -164,7 +164,7 @@ fn trap_10_networking_is_never_accelerated_where_the_vocabulary_does_not_know_it
         &config,
         "any"
     ));
-    // Nor do marks count where it does.
+    // A machine type's `acceleratedNetworking` is also ignored if the capability is defined.
     assert!(!accelerated(
         NETWORKING,
         &config.replace("name: any", "name: basic"),

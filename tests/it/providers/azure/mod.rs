@@ -1,4 +1,4 @@
-//! azure: the rows of its CloudProfile and mutator.
+//! Azure extension rules for CloudProfile validation and mutation.
 
 mod child;
 mod lookup;
@@ -11,19 +11,19 @@ use super::{VOCABULARY, validator};
 /// The fields that every `providerConfig` must have.
 const DOMAINS: &str = "    countFaultDomains: [{region: eu, count: 2}]\n    countUpdateDomains: \
     [{region: eu, count: 5}]\n";
-/// A profile without a vocabulary.
+/// The images of a legacy profile.
 const IMAGE: &str =
     "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
 /// The legacy format.
 const OLD: &str = "urn: 'a:b:c:d'";
-/// The new format for one flavor.
+/// One provider flavor.
 const FLAVOR: &str = "{urn: 'a:b:c:d', capabilities: {architecture: [amd64]}}";
-/// The version of `providerConfig`.
+/// The path of the version in `providerConfig`.
 const AT: &str = "spec.providerConfig.machineImages[0].versions[0]";
-/// The version of the core part.
+/// The path of the version in `spec.machineImages`.
 const CORE: &str = "spec.machineImages[0].versions[0]";
 
-/// These entries of one version in `providerConfig`.
+/// A `providerConfig` with these entries for one version.
 fn entries(entries: &[&str]) -> String {
     let entries: Vec<String> = entries
         .iter()
@@ -40,7 +40,7 @@ fn config(fields: &str) -> String {
     entries(&[fields])
 }
 
-/// One version with these flavors in the core part, under the vocabulary.
+/// A profile with `machineCapabilities` and one image version with these flavors.
 fn core(flavors: &str) -> String {
     format!(
         "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: 1.0.0, \
@@ -48,7 +48,7 @@ fn core(flavors: &str) -> String {
     )
 }
 
-/// One version with these architectures, without a vocabulary.
+/// A legacy profile with one image version for these architectures.
 fn legacy(architectures: &str) -> String {
     format!(
         "  machineImages: [{{name: gl, versions: [{{version: 1.0.0, architectures: \
@@ -56,7 +56,7 @@ fn legacy(architectures: &str) -> String {
     )
 }
 
-/// The errors of this entry, under the vocabulary; the core part asks for nothing.
+/// Validates this entry in a profile with `machineCapabilities` and no `spec.machineImages`.
 #[track_caller]
 fn entry(fields: &str) -> Vec<String> {
     validator("azure", VOCABULARY, &config(fields))
@@ -222,7 +222,7 @@ fn azure_6_names_and_versions() {
 }
 
 #[test]
-fn azure_7_id_beside_flavors() {
+fn azure_7_id_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     for id in [
         OLD,
@@ -244,7 +244,7 @@ fn azure_7_id_beside_flavors() {
 }
 
 #[test]
-fn azure_8_architecture_beside_flavors() {
+fn azure_8_architecture_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     for architecture in ["amd64", "''"] {
         assert_eq!(
@@ -256,7 +256,7 @@ fn azure_8_architecture_beside_flavors() {
 }
 
 #[test]
-fn azure_9_accelerated_networking_beside_flavors() {
+fn azure_9_accelerated_networking_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     for value in ["true", "false"] {
         let found = entry(&format!("acceleratedNetworking: {value}, {flavors}"));
@@ -265,7 +265,7 @@ fn azure_9_accelerated_networking_beside_flavors() {
             [format!("FieldValueForbidden {AT}.acceleratedNetworking")]
         );
     }
-    // Which is allowed in both formats.
+    // `skipMarketplaceAgreement` is allowed in both formats.
     assert!(entry(&format!("skipMarketplaceAgreement: true, {flavors}")).is_empty());
     assert!(
         entry(&format!(
@@ -276,7 +276,7 @@ fn azure_9_accelerated_networking_beside_flavors() {
 }
 
 #[test]
-fn azure_10_flavors_against_the_vocabulary() {
+fn azure_10_flavors_must_match_capability_definitions() {
     let flavors = |capabilities: &str| {
         entry(&format!(
             "capabilityFlavors: [{{urn: 'a:b:c:d', capabilities: {capabilities}}}]"
@@ -296,7 +296,7 @@ fn azure_10_flavors_against_the_vocabulary() {
         [format!("FieldValueInvalid {at}.architecture")]
     );
     assert!(flavors("{architecture: [amd64], boot: [uefi]}").is_empty());
-    // Which name an image of their own.
+    // Each flavor needs its own image reference.
     let found = entry(
         "capabilityFlavors: [{capabilities: {architecture: [amd64]}}, \
          {urn: x, capabilities: {architecture: [arm64]}}]",
@@ -487,7 +487,7 @@ fn azure_14i_shared_gallery_image_of_another_kind() {
 }
 
 #[test]
-fn azure_15_flavors_without_a_vocabulary() {
+fn azure_15_flavors_without_capabilities() {
     let found = validator(
         "azure",
         IMAGE,
@@ -508,7 +508,7 @@ fn azure_15_flavors_without_a_vocabulary() {
 }
 
 #[test]
-fn azure_16_legacy_format_without_a_vocabulary() {
+fn azure_16_legacy_format_without_capabilities() {
     let found = |fields: &str| validator("azure", "", &config(fields));
     assert_eq!(
         found("architecture: amd64"),
@@ -528,7 +528,7 @@ fn azure_16_legacy_format_without_a_vocabulary() {
 }
 
 #[test]
-fn a_fault_of_structure_hides_the_mapping() {
+fn a_structural_error_skips_the_mapping_check() {
     let core = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
         validator("azure", core, &config(OLD)),
@@ -541,7 +541,7 @@ fn a_fault_of_structure_hides_the_mapping() {
 }
 
 #[test]
-fn azure_17_image_not_in_provider_part() {
+fn azure_17_image_not_in_provider_config() {
     let core = |name: &str| {
         format!("  machineImages: [{{name: {name}, versions: [{{version: 1.0.0}}]}}]\n")
     };
@@ -554,7 +554,7 @@ fn azure_17_image_not_in_provider_part() {
 }
 
 #[test]
-fn azure_18_version_not_in_provider_part() {
+fn azure_18_version_not_in_provider_config() {
     let core = |version: &str| {
         format!(
             "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: {version}, \
@@ -588,7 +588,7 @@ fn azure_19_flavor_not_in_the_first_entry_with_flavors() {
         )
         .is_empty()
     );
-    // Old entries do not count beside new ones, nor do later new ones.
+    // Only the first entry with flavors is used. Legacy and later entries are ignored.
     let old = format!("{OLD}, architecture: arm64");
     let found = validator("azure", &two, &entries(&[&old, &new(amd64), &new(arm64)]));
     assert_eq!(
@@ -613,7 +613,7 @@ fn azure_20_architecture_without_an_entry_in_the_legacy_format() {
         )
         .is_empty()
     );
-    // Every architecture of a flavor is.
+    // Every architecture of a flavor is compared.
     assert_eq!(
         validator("azure", &core("[]"), &config(OLD)),
         [format!("FieldValueRequired {CORE}.capabilityFlavors[0]")]
@@ -651,7 +651,7 @@ fn azure_21b_legacy_architecture_without_an_entry() {
         )
         .is_empty()
     );
-    // Of a version that is not there at all, the version is pointed at, once.
+    // A missing version is reported once, at the version.
     let core = "  machineImages: \
         [{name: gl, versions: [{version: 2.0.0, architectures: [amd64, arm64]}]}]\n";
     assert_eq!(
@@ -662,7 +662,7 @@ fn azure_21b_legacy_architecture_without_an_entry() {
 }
 
 #[test]
-fn the_last_of_several_images_counts() {
+fn the_last_duplicate_image_wins() {
     let image = |fields: &str| format!("{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}");
     let images = |first: &str, second: &str| {
         format!(
@@ -680,7 +680,7 @@ fn the_last_of_several_images_counts() {
 }
 
 #[test]
-fn faults_point_at_the_value_or_at_the_nearest_key() {
+fn errors_point_at_the_value_or_at_the_nearest_key() {
     let at = |fields: &str| pointed("azure", VOCABULARY, &config(fields));
     assert_eq!(at(&format!("{OLD}, architecture: riscv")), ["riscv"]);
     assert_eq!(at("urn: ''"), ["''"]);
@@ -701,7 +701,7 @@ fn faults_point_at_the_value_or_at_the_nearest_key() {
 }
 
 #[test]
-fn mutator_takes_the_first_entry_with_flavors() {
+fn mutator_uses_the_first_entry_with_flavors() {
     let new = |capabilities: &str| {
         format!("capabilityFlavors: [{{urn: x, capabilities: {capabilities}}}]")
     };
@@ -713,7 +713,7 @@ fn mutator_takes_the_first_entry_with_flavors() {
 }
 
 #[test]
-fn mutator_makes_one_flavor_an_architecture_and_kind_of_networking() {
+fn mutator_creates_one_flavor_per_architecture_and_networking_type() {
     let accelerated = format!("{OLD}, acceleratedNetworking: true");
     let config = entries(&[
         &accelerated,
@@ -737,7 +737,7 @@ fn mutator_makes_one_flavor_an_architecture_and_kind_of_networking() {
 }
 
 #[test]
-fn mutator_empties_what_has_no_format() {
+fn mutator_clears_flavors_for_entries_in_neither_format() {
     assert_eq!(
         mutated(
             "azure",
@@ -750,12 +750,12 @@ fn mutator_empties_what_has_no_format() {
         mutated("azure", &core("[{boot: [uefi]}]"), ""),
         ["gl@1.0.0 {boot: [uefi]}"]
     );
-    // Nothing without a vocabulary.
+    // Legacy profiles are not mutated.
     assert_eq!(mutated("azure", IMAGE, &config(OLD)), ["gl@1.0.0 "]);
 }
 
 #[test]
-fn trap_1_and_vector_2_the_mutator_overwrites_flavors() {
+fn trap_1_the_mutator_overwrites_flavors() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
         mutated(
@@ -768,7 +768,7 @@ fn trap_1_and_vector_2_the_mutator_overwrites_flavors() {
 }
 
 #[test]
-fn trap_2_what_only_the_provider_part_has_is_accepted() {
+fn trap_2_unused_provider_entries_are_accepted() {
     let extra = format!(
         "{DOMAINS}    machineTypes: [{{name: unknown}}]\n    machineImages: [{{name: gl, \
          versions: [{{version: 1.0.0, {OLD}}}, {{version: 2.0.0, {OLD}}}]}}, {{name: other, \
@@ -790,7 +790,7 @@ fn trap_6_equal_flavors_are_accepted() {
 }
 
 #[test]
-fn trap_10_and_vector_9_old_entries_bring_a_capability_that_nobody_registered() {
+fn trap_10_legacy_entries_add_an_undefined_capability() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
@@ -805,7 +805,7 @@ fn trap_10_and_vector_9_old_entries_bring_a_capability_that_nobody_registered() 
 }
 
 #[test]
-fn trap_13_and_vector_10_update_domains_are_required_and_hide_the_mapping() {
+fn trap_13_missing_update_domains_skip_the_mapping_check() {
     let without = config(OLD).replace("    countUpdateDomains: [{region: eu, count: 5}]\n", "");
     let core = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
@@ -833,7 +833,7 @@ fn trap_22_an_empty_list_equals_only_an_empty_list() {
 }
 
 #[test]
-fn trap_25_only_the_kinds_of_galleries_are_compared_without_case() {
+fn trap_25_only_gallery_types_are_case_insensitive() {
     let core = |name: &str, version: &str| {
         format!("  machineImages: [{{name: {name}, versions: [{{version: {version}}}]}}]\n")
     };
@@ -849,7 +849,7 @@ fn trap_25_only_the_kinds_of_galleries_are_compared_without_case() {
 }
 
 #[test]
-fn trap_27_each_part_has_its_own_shape_of_flavors() {
+fn trap_27_core_and_provider_flavors_have_different_syntax() {
     let why = undecodable(
         "azure",
         &config("capabilityFlavors: [{architecture: [amd64]}]"),
@@ -884,7 +884,7 @@ fn trap_29_images_without_versions_are_compared_too() {
 }
 
 #[test]
-fn trap_30_old_architectures_are_not_compared_with_the_vocabulary() {
+fn trap_30_legacy_architectures_are_not_compared_with_capability_definitions() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     let config = entries(&[
@@ -900,7 +900,7 @@ fn trap_30_old_architectures_are_not_compared_with_the_vocabulary() {
 }
 
 #[test]
-fn trap_32_both_formats_hide_what_is_wrong_in_them() {
+fn trap_32_using_both_formats_skips_their_validation() {
     let found = entry(
         "urn: x, architecture: riscv, capabilityFlavors: [{urn: z, capabilities: {net: [x]}}]",
     );

@@ -1,4 +1,4 @@
-//! gcp: the rows of its NamespacedCloudProfile, and merging.
+//! GCP extension rules for validating and merging NamespacedCloudProfiles.
 
 use serde_json::Value;
 
@@ -8,7 +8,8 @@ use crate::providers::{VOCABULARY, child_validator};
 
 const AT: &str = "spec.providerConfig.machineImages";
 
-/// The parent's core and `providerConfig`, without or with the vocabulary: it has `gl@1.0.0`.
+/// The spec and `providerConfig` of a parent with `gl@1.0.0`, optionally with
+/// `machineCapabilities`.
 fn parent(vocabulary: bool) -> (String, String) {
     (
         format!("{}{IMAGE}", if vocabulary { VOCABULARY } else { "" }),
@@ -23,12 +24,12 @@ fn child(vocabulary: bool, core: &str, config: &str) -> Vec<String> {
     child_validator("gcp", &parent_core, &parent_config, core, config)
 }
 
-/// A version of `gl` or another image in the core part.
+/// An image with one version in `spec.machineImages`.
 fn own(image: &str, fields: &str) -> String {
     format!("  machineImages: [{{name: {image}, versions: [{{version: 2.0.0, {fields}}}]}}]\n")
 }
 
-/// The same in `providerConfig`, maybe several times.
+/// The `providerConfig` entries for that version.
 fn own_config(image: &str, entries: &[&str]) -> String {
     let entries: Vec<String> = entries
         .iter()
@@ -40,7 +41,7 @@ fn own_config(image: &str, entries: &[&str]) -> String {
     )
 }
 
-/// The version that the parent has too.
+/// Replaces the child's version with the parent's.
 fn again(text: &str) -> String {
     text.replace("2.0.0", "1.0.0")
 }
@@ -52,7 +53,7 @@ const ARM64_FLAVORS: &str =
     "capabilityFlavors: [{image: x, capabilities: {architecture: [arm64]}}]";
 
 #[test]
-fn nc0_no_config_is_an_empty_one() {
+fn nc0_missing_config_is_treated_as_empty() {
     assert!(child(false, "", "").is_empty());
     assert!(child(true, "", "    machineImages: []\n").is_empty());
 }
@@ -64,7 +65,7 @@ fn ncs_provider_images_are_validated() {
         found,
         [format!("FieldValueRequired {AT}[0].versions[0].image")]
     );
-    // By the vocabulary of the parent.
+    // Validation uses the parent's capability definitions.
     let found = child(
         true,
         &own("gl", LISTED),
@@ -74,7 +75,7 @@ fn ncs_provider_images_are_validated() {
 }
 
 #[test]
-fn nc1_image_is_nowhere() {
+fn nc1_unmapped_image() {
     assert_eq!(
         child(false, &own("other", LISTED), ""),
         [format!("FieldValueRequired {AT}")]
@@ -83,7 +84,7 @@ fn nc1_image_is_nowhere() {
 }
 
 #[test]
-fn nc2_version_is_nowhere() {
+fn nc2_unmapped_version() {
     assert_eq!(
         child(true, &own("gl", LISTED), ""),
         [format!("FieldValueRequired {AT}")]
@@ -94,7 +95,7 @@ fn nc2_version_is_nowhere() {
 #[test]
 fn nc3_version_of_the_parent_is_not_compared() {
     assert!(child(true, &again(&own("gl", LISTED)), "").is_empty());
-    // Not even with its entry; that the entry is there is another matter.
+    // It is not compared even if it has an entry, although that entry is forbidden.
     let found = child(
         true,
         &again(&own("gl", LISTED)),
@@ -104,7 +105,7 @@ fn nc3_version_of_the_parent_is_not_compared() {
 }
 
 #[test]
-fn legacy_missing_architecture_and_vector_17() {
+fn legacy_missing_architecture() {
     assert_eq!(
         child(false, &own("gl", LISTED), ""),
         [format!("FieldValueRequired {AT}")]
@@ -202,7 +203,7 @@ fn missing_architecture_of_the_legacy_format() {
 }
 
 #[test]
-fn nc5_and_vector_18_version_is_in_the_parent() {
+fn nc5_version_is_in_the_parent() {
     let found = child(
         false,
         &again(&own("gl", LISTED)),
@@ -225,7 +226,7 @@ fn nc6_image_not_in_the_child() {
 fn nc7_version_not_in_the_child() {
     let core = "  machineImages: [{name: other, versions: []}]\n";
     let invalid = format!("FieldValueInvalid {AT}[0].versions[0]");
-    // Without a vocabulary it is one too many as well.
+    // Under a legacy parent, it is also reported as an extra entry.
     assert_eq!(
         child(false, core, &own_config("other", &[OLD])),
         [format!("FieldValueForbidden {AT}"), invalid.clone()]
@@ -244,7 +245,7 @@ fn legacy_excess_architecture() {
 }
 
 #[test]
-fn trap_12_and_vector_16_legacy_without_architectures_every_entry_is_one_too_many() {
+fn trap_12_omitted_legacy_architectures_make_every_entry_extra() {
     let found = child(
         false,
         &own("gl", "architectures: []"),
@@ -271,7 +272,7 @@ fn mutator_writes_the_flavors_of_a_child() {
 }
 
 #[test]
-fn trap_15_merging_appends_versions_of_one_string() {
+fn trap_15_merging_appends_duplicate_versions() {
     let (core, config) = parent(false);
     let images = merged(
         "gcp",

@@ -1,4 +1,4 @@
-//! gcp: the rows of its CloudProfile and mutator, and which image a worker gets.
+//! GCP extension rules for CloudProfile validation, mutation and image lookup.
 
 mod child;
 
@@ -7,21 +7,21 @@ use cpcap::provider::part::{Undecodable, Webhook};
 use super::run::{look_up, mutated, pointed, undecodable};
 use super::{VOCABULARY, validator};
 
-/// A profile without a vocabulary.
+/// The images of a legacy profile.
 const IMAGE: &str =
     "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
 /// The legacy format.
 const OLD: &str = "image: i/amd64";
 /// The legacy format for another architecture.
 const ARM64: &str = "image: i/arm64, architecture: arm64";
-/// The new format for one flavor.
+/// One provider flavor.
 const FLAVOR: &str = "{image: i/new, capabilities: {architecture: [amd64]}}";
-/// The version of `providerConfig`.
+/// The path of the version in `providerConfig`.
 const AT: &str = "spec.providerConfig.machineImages[0].versions[0]";
-/// The version of the core part.
+/// The path of the version in `spec.machineImages`.
 const CORE: &str = "spec.machineImages[0].versions[0]";
 
-/// These entries of one version in `providerConfig`.
+/// A `providerConfig` with these entries for one version.
 fn entries(entries: &[&str]) -> String {
     let entries: Vec<String> = entries
         .iter()
@@ -38,7 +38,7 @@ fn config(fields: &str) -> String {
     entries(&[fields])
 }
 
-/// One version with these flavors in the core part, under the vocabulary.
+/// A profile with `machineCapabilities` and one image version with these flavors.
 fn core(flavors: &str) -> String {
     format!(
         "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: 1.0.0, \
@@ -46,7 +46,7 @@ fn core(flavors: &str) -> String {
     )
 }
 
-/// One version with these architectures, without a vocabulary.
+/// A legacy profile with one image version for these architectures.
 fn legacy(architectures: &str) -> String {
     format!(
         "  machineImages: [{{name: gl, versions: [{{version: 1.0.0, architectures: \
@@ -54,7 +54,7 @@ fn legacy(architectures: &str) -> String {
     )
 }
 
-/// The errors of this entry, under the vocabulary; the core part asks for nothing.
+/// Validates this entry in a profile with `machineCapabilities` and no `spec.machineImages`.
 #[track_caller]
 fn entry(fields: &str) -> Vec<String> {
     validator("gcp", VOCABULARY, &config(fields))
@@ -121,7 +121,7 @@ fn gcp_2_names_and_versions() {
 }
 
 #[test]
-fn gcp_3_image_beside_flavors() {
+fn gcp_3_image_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     assert_eq!(
         entry(&format!("{OLD}, {flavors}")),
@@ -135,7 +135,7 @@ fn gcp_3_image_beside_flavors() {
 }
 
 #[test]
-fn gcp_4_flavors_against_the_vocabulary() {
+fn gcp_4_flavors_must_match_capability_definitions() {
     let flavors = |capabilities: &str| {
         entry(&format!(
             "capabilityFlavors: [{{image: x, capabilities: {capabilities}}}]"
@@ -175,7 +175,7 @@ fn gcp_5_flavor_without_an_image() {
 }
 
 #[test]
-fn gcp_6_architecture_beside_flavors() {
+fn gcp_6_architecture_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     assert_eq!(
         entry(&format!("architecture: amd64, {flavors}")),
@@ -213,7 +213,7 @@ fn gcp_8_neither_format() {
 }
 
 #[test]
-fn gcp_9_flavors_without_a_vocabulary() {
+fn gcp_9_flavors_without_capabilities() {
     let found = validator(
         "gcp",
         IMAGE,
@@ -234,7 +234,7 @@ fn gcp_9_flavors_without_a_vocabulary() {
 }
 
 #[test]
-fn gcp_10_no_image_without_a_vocabulary() {
+fn gcp_10_no_image_without_capabilities() {
     assert_eq!(
         validator("gcp", "", &config("architecture: amd64")),
         [format!("FieldValueRequired {AT}.image")]
@@ -247,7 +247,7 @@ fn gcp_10_no_image_without_a_vocabulary() {
 }
 
 #[test]
-fn gcp_11_architecture_without_a_vocabulary() {
+fn gcp_11_architecture_without_capabilities() {
     for architecture in ["riscv", "''"] {
         let found = validator(
             "gcp",
@@ -264,7 +264,7 @@ fn gcp_11_architecture_without_a_vocabulary() {
 }
 
 #[test]
-fn a_fault_of_structure_does_not_hide_the_mapping() {
+fn a_structural_error_does_not_skip_the_mapping_check() {
     let core = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}]\n";
     let found = validator("gcp", core, &config("image: ''"));
     assert_eq!(
@@ -277,7 +277,7 @@ fn a_fault_of_structure_does_not_hide_the_mapping() {
 }
 
 #[test]
-fn gcp_12_image_not_in_provider_part() {
+fn gcp_12_image_not_in_provider_config() {
     let core = |name: &str| {
         format!("  machineImages: [{{name: {name}, versions: [{{version: 1.0.0}}]}}]\n")
     };
@@ -299,7 +299,7 @@ fn gcp_12_image_not_in_provider_part() {
 }
 
 #[test]
-fn gcp_13_version_not_in_provider_part() {
+fn gcp_13_version_not_in_provider_config() {
     let other = core("[{architecture: [amd64]}]").replace("1.0.0", "2.0.0");
     assert_eq!(
         validator("gcp", &other, &config(OLD)),
@@ -320,7 +320,7 @@ fn gcp_14_flavor_not_in_the_first_entry_with_flavors() {
         missing
     );
     assert!(validator("gcp", &two, &config(&new(&format!("{arm64}, {FLAVOR}")))).is_empty());
-    // Which counts even where it has both formats.
+    // That entry is used even if it has both formats.
     let found = validator("gcp", &two, &config(&format!("{OLD}, {}", new(FLAVOR))));
     assert_eq!(
         found,
@@ -376,7 +376,7 @@ fn gcp_16b_legacy_architecture_without_an_entry() {
         ["arm64"]
     );
     assert!(validator("gcp", &legacy("[amd64, arm64]"), &entries(&[OLD, ARM64])).is_empty());
-    // Of a version that is not there at all, the version is pointed at, once.
+    // A missing version is reported once, at the version.
     let other = legacy("[amd64, arm64]").replace("1.0.0", "2.0.0");
     assert_eq!(
         validator("gcp", &other, &config(OLD)),
@@ -386,7 +386,7 @@ fn gcp_16b_legacy_architecture_without_an_entry() {
 }
 
 #[test]
-fn the_last_of_several_images_counts() {
+fn the_last_duplicate_image_wins() {
     let images = |first: &str, second: &str| {
         let image =
             |fields: &str| format!("{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}");
@@ -400,7 +400,7 @@ fn the_last_of_several_images_counts() {
 }
 
 #[test]
-fn mutator_takes_the_first_entry_with_flavors() {
+fn mutator_uses_the_first_entry_with_flavors() {
     let new = |capabilities: &str| {
         format!("capabilityFlavors: [{{image: x, capabilities: {capabilities}}}]")
     };
@@ -412,7 +412,7 @@ fn mutator_takes_the_first_entry_with_flavors() {
 }
 
 #[test]
-fn mutator_makes_one_flavor_an_architecture() {
+fn mutator_creates_one_flavor_per_architecture() {
     let config = entries(&[ARM64, OLD, "image: other", "architecture: riscv"]);
     assert_eq!(
         mutated("gcp", &core("[]"), &config),
@@ -421,7 +421,7 @@ fn mutator_makes_one_flavor_an_architecture() {
 }
 
 #[test]
-fn mutator_empties_what_has_no_format() {
+fn mutator_clears_flavors_for_entries_in_neither_format() {
     assert_eq!(
         mutated(
             "gcp",
@@ -434,12 +434,12 @@ fn mutator_empties_what_has_no_format() {
         mutated("gcp", &core("[{boot: [uefi]}]"), ""),
         ["gl@1.0.0 {boot: [uefi]}"]
     );
-    // Nothing without a vocabulary.
+    // Legacy profiles are not mutated.
     assert_eq!(mutated("gcp", IMAGE, &config(OLD)), ["gl@1.0.0 "]);
 }
 
 #[test]
-fn trap_1_and_vector_2_the_mutator_overwrites_flavors() {
+fn trap_1_the_mutator_overwrites_flavors() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
         mutated(
@@ -452,7 +452,7 @@ fn trap_1_and_vector_2_the_mutator_overwrites_flavors() {
 }
 
 #[test]
-fn trap_2_what_only_the_provider_part_has_is_accepted() {
+fn trap_2_unused_provider_entries_are_accepted() {
     let extra = format!(
         "    machineImages: [{{name: gl, versions: [{{version: 1.0.0, {OLD}}}, {{version: 1.0.0, \
          {ARM64}}}, {{version: 2.0.0, {OLD}}}]}}, {{name: other, versions: [{{version: 1.0.0, \
@@ -473,7 +473,7 @@ fn trap_22_an_empty_list_equals_only_an_empty_list() {
 }
 
 #[test]
-fn trap_23_covering_is_not_enough() {
+fn trap_23_flavors_cannot_be_combined_to_map_another() {
     let flavor = |boot: &str| {
         format!("{{image: x, capabilities: {{architecture: [amd64], boot: [{boot}]}}}}")
     };
@@ -491,13 +491,13 @@ fn trap_23_covering_is_not_enough() {
         found,
         [format!("FieldValueRequired {CORE}.capabilityFlavors[0]")]
     );
-    // Their order does not matter, and what is left out is all.
+    // Value order does not matter, and an omitted capability has all values.
     let all = config(&format!("capabilityFlavors: [{}]", flavor("bios, uefi")));
     assert!(validator("gcp", &core("[{architecture: [amd64]}]"), &all).is_empty());
 }
 
 #[test]
-fn trap_25_everything_is_compared_byte_by_byte() {
+fn trap_25_names_are_case_sensitive() {
     assert_eq!(
         validator("gcp", &IMAGE.replace("gl", "GL"), &config(OLD)),
         ["FieldValueRequired spec.machineImages[0]"]
@@ -509,7 +509,7 @@ fn trap_25_everything_is_compared_byte_by_byte() {
 }
 
 #[test]
-fn trap_27_each_part_has_its_own_shape_of_flavors() {
+fn trap_27_core_and_provider_flavors_have_different_syntax() {
     let why = undecodable(
         "gcp",
         &config("capabilityFlavors: [{architecture: [amd64]}]"),
@@ -524,7 +524,7 @@ fn trap_27_each_part_has_its_own_shape_of_flavors() {
 }
 
 #[test]
-fn trap_30_old_architectures_are_not_compared_with_the_vocabulary() {
+fn trap_30_legacy_architectures_are_not_compared_with_capability_definitions() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     assert!(validator("gcp", core, &entries(&[OLD, ARM64])).is_empty());
@@ -535,7 +535,7 @@ fn trap_30_old_architectures_are_not_compared_with_the_vocabulary() {
 }
 
 #[test]
-fn trap_32_both_formats_hide_what_is_wrong_in_them_but_not_the_mapping() {
+fn trap_32_using_both_formats_skips_their_validation_but_not_the_mapping_check() {
     let both =
         format!("{OLD}, architecture: riscv, capabilityFlavors: [{{capabilities: {{net: [x]}}}}]");
     assert_eq!(entry(&both), [format!("FieldValueForbidden {AT}.image")]);
@@ -562,7 +562,7 @@ fn find(core: &str, config: &str, machine_type: &str, architecture: &str) -> Str
 }
 
 #[test]
-fn look_up_says_what_is_missing() {
+fn lookup_reports_what_is_missing() {
     let core = format!("{IMAGE}{TYPES}");
     let find = |worker| look_up("gcp", &core, &config(OLD), worker);
     assert_eq!(
@@ -582,7 +582,7 @@ fn look_up_says_what_is_missing() {
 }
 
 #[test]
-fn look_up_merges_entries_of_both_formats_and_skips_those_without_an_image() {
+fn lookup_merges_entries_of_both_formats_and_skips_those_without_an_image() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     let entries = entries(&[
         "architecture: amd64",
@@ -604,7 +604,7 @@ fn look_up_merges_entries_of_both_formats_and_skips_those_without_an_image() {
 }
 
 #[test]
-fn look_up_goes_on_to_the_next_image_of_the_name() {
+fn lookup_tries_the_next_image_with_the_same_name() {
     let images = format!(
         "    machineImages: [{{name: gl, versions: [{{version: 1.0.0}}]}}, {{name: gl, versions: \
          [{{version: 1.0.0, {OLD}}}]}}]\n"
@@ -616,7 +616,7 @@ fn look_up_goes_on_to_the_next_image_of_the_name() {
 }
 
 #[test]
-fn trap_6_and_vector_11_equal_flavors_are_accepted_and_cannot_be_told_apart() {
+fn trap_6_equal_flavors_are_accepted_but_ambiguous() {
     let core = core("[{architecture: [amd64]}]");
     let twice = config(&format!("capabilityFlavors: [{FLAVOR}, {FLAVOR}]"));
     assert!(validator("gcp", &core, &twice).is_empty());

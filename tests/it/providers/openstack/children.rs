@@ -1,20 +1,20 @@
-//! NamespacedCloudProfiles of openstack.
+//! OpenStack extension rules for NamespacedCloudProfiles.
 
 use super::{AMD64, CONSTRAINTS, KEYSTONE, NEW_AMD64, all, capable, core, version};
 use crate::providers::child_validator;
 use crate::providers::run::merged_part;
 
-/// Under a parent with gl@1.0.0: a child with these images and this part.
+/// Validates a child with these images and `providerConfig`, under a parent with `gl@1.0.0`.
 fn child(parent: &str, core: &str, config: &str) -> Vec<String> {
     child_validator("openstack", parent, &version("image: a"), core, config)
 }
 
-/// A child's part with gl@1.0.1 that has these fields.
+/// A child's `providerConfig` whose `gl@1.0.1` has these fields.
 fn own(fields: &str) -> String {
     format!("    machineImages: [{{name: gl, versions: [{{version: 1.0.1, {fields}}}]}}]\n")
 }
 
-/// A child's core part with gl@1.0.1 that has these fields.
+/// A child's `spec.machineImages` whose `gl@1.0.1` has these fields.
 fn own_core(fields: &str) -> String {
     core(fields).replace("1.0.0", "1.0.1")
 }
@@ -22,7 +22,7 @@ fn own_core(fields: &str) -> String {
 const PARENT_IMAGES: &str =
     "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
 
-/// The parents without and with a vocabulary.
+/// A legacy parent and a parent with `machineCapabilities`.
 fn parents() -> (&'static str, String) {
     (PARENT_IMAGES, capable(AMD64))
 }
@@ -87,7 +87,7 @@ fn child_under_a_legacy_parent_is_compared_by_region() {
 
 #[test]
 fn child_without_architectures_has_only_excess_ones() {
-    // T12: they are not filled in.
+    // T12: a child's architectures are not defaulted.
     let (legacy, _) = parents();
     assert_eq!(
         child(
@@ -157,7 +157,7 @@ fn child_in_the_legacy_format_is_compared_by_first_architecture() {
     let found = |core: &str, fields: &str| child(&parent, &own_core(core), &own(fields));
     let amd64 = "regions: [{name: eu, id: a}]";
     assert!(found(AMD64, amd64).is_empty());
-    // T17: further architectures do not matter, for what is missing and for what is too many.
+    // T17: both the missing and the extra entry checks ignore further architectures.
     assert!(found("capabilityFlavors: [{architecture: [amd64, arm64]}]", amd64).is_empty());
     let arm64_too = "regions: [{name: eu, id: a}, {name: eu, id: b, architecture: arm64}]";
     assert_eq!(
@@ -191,7 +191,7 @@ fn child_structure_is_checked_as_in_a_profile() {
 }
 
 #[test]
-fn child_names_what_is_in_neither_parent_nor_part() {
+fn child_entries_missing_from_parent_and_provider_config() {
     let (legacy, _) = parents();
     let image = own_core("architectures: [amd64]");
     assert_eq!(
@@ -205,7 +205,7 @@ fn child_names_what_is_in_neither_parent_nor_part() {
 }
 
 #[test]
-fn child_part_has_what_parent_has_or_core_lacks() {
+fn child_provider_config_maps_inherited_or_undeclared_entries() {
     let (legacy, _) = parents();
     let entry = own("regions: [{name: eu, id: a}]");
     let image = own_core("architectures: [amd64]");
@@ -233,7 +233,7 @@ fn merge_replaces_versions_and_keeps_the_rest_of_the_parent() {
     let child = "    machineImages: [{name: gl, versions: [{version: 1.0.0, image: a}, \
         {version: 1.0.1, image: b}, {version: 1.0.1, image: c}]}]\n";
     let merged = merged_part("openstack", [PARENT_IMAGES, ""], [&parent, child]);
-    // T15: of several entries of one version the last stays.
+    // T15: the last duplicate of a version is kept.
     let versions =
         serde_json::json!([{"version": "1.0.0", "image": "a"}, {"version": "1.0.1", "image": "c"}]);
     assert_eq!(merged["machineImages"][0]["versions"], versions);

@@ -1,10 +1,10 @@
-//! OS-1 to OS-10: floating pools, load balancer classes and load balancer providers.
+//! Rules `os_1` to `os_10`: floating pools, load balancer classes and load balancer providers.
 
 use super::{IMAGES, KEYSTONE, all, validator};
 
 const UUID: &str = "5f3a1c9e-7b2d-4e6f-8a10-3c5d7e9f1b24";
 
-/// A part with these constraints.
+/// Validates a `providerConfig` with these constraints.
 fn constraints(text: &str) -> Vec<String> {
     validator(
         "openstack",
@@ -25,7 +25,7 @@ fn providers(providers: &str) -> Vec<String> {
     ))
 }
 
-/// A pool with these classes; paths within its list of classes.
+/// Validates a pool with these classes. Error paths are relative to the class list.
 fn classes(classes: &str) -> Vec<String> {
     let found = pools(&format!("{{name: fp, loadBalancerClasses: [{classes}]}}"));
     let list = "spec.providerConfig.constraints.floatingPools[0].loadBalancerClasses";
@@ -82,12 +82,12 @@ fn os_5_pool_twice() {
     assert!(
         pools("{name: fp, region: eu}, {name: fp, region: us}, {name: fp, domain: eu}").is_empty()
     );
-    // Only pools with a region or domain take part.
+    // Only pools with a region or domain are checked for duplicates.
     assert!(pools("{name: fp}, {name: fp}").is_empty());
 }
 
 #[test]
-fn twins_by_one_anchor_are_twins() {
+fn aliased_entries_are_duplicates() {
     assert_eq!(
         pools("&pool {name: fp, region: eu}, *pool"),
         all(["Duplicate constraints.floatingPools[1].name"])
@@ -160,7 +160,7 @@ fn os_6_empty_subnet_name_or_tags() {
 }
 
 #[test]
-fn os_6_texts_of_a_class() {
+fn os_6_class_string_fields() {
     for wrong in ["a{b", "a}b", "a[b", "a]b", "a\\nb"] {
         assert_eq!(
             classes(&format!("{{name: \"{wrong}\"}}")),
@@ -180,7 +180,7 @@ fn os_6_texts_of_a_class() {
 }
 
 #[test]
-fn os_6_length_of_texts_of_a_class() {
+fn os_6_class_string_field_lengths() {
     // Characters count, not bytes.
     let text = |length: usize| "ü".repeat(length);
     assert_eq!(

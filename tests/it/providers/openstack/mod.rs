@@ -1,4 +1,4 @@
-//! The rows of openstack: images here, the rest below.
+//! OpenStack extension rules for images. The submodules cover the other rules.
 
 mod children;
 mod constraints;
@@ -15,7 +15,7 @@ const KEYSTONE: &str = "    keystoneURL: https://keystone.example\n";
 const IMAGES: &str =
     "    machineImages: [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, id: a}]}]}]\n";
 
-/// `Required x` stands for the whole type, and for a path in `providerConfig`.
+/// Expands `Required x` to the full error type and `providerConfig` path.
 fn at(kind_and_path: &str) -> String {
     let (kind, path) = kind_and_path.split_once(' ').unwrap();
     format!("FieldValue{kind} spec.providerConfig.{path}")
@@ -25,7 +25,7 @@ fn all<const N: usize>(faults: [&str; N]) -> Vec<String> {
     faults.map(at).to_vec()
 }
 
-/// A sound part and these fields.
+/// Validates an otherwise valid `providerConfig` with these additional fields.
 fn with(fields: &str) -> Vec<String> {
     validator(
         "openstack",
@@ -34,19 +34,19 @@ fn with(fields: &str) -> Vec<String> {
     )
 }
 
-/// The images of a part that is sound beside them.
+/// An otherwise valid `providerConfig` with these images.
 fn part(images: &str) -> String {
     format!("{KEYSTONE}{CONSTRAINTS}    machineImages: [{images}]\n")
 }
 
-/// A part with gl@1.0.0 that has these fields.
+/// A `providerConfig` whose `gl@1.0.0` has these fields.
 fn version(fields: &str) -> String {
     part(&format!(
         "{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}"
     ))
 }
 
-/// Faults of such a version, below a vocabulary or not, with no image in the core part.
+/// The structural errors of such a version, in a profile without `spec.machineImages`.
 fn structure(core: &str, fields: &str) -> Vec<String> {
     let found = validator("openstack", core, &version(fields));
     found
@@ -59,12 +59,12 @@ fn structure(core: &str, fields: &str) -> Vec<String> {
         .collect()
 }
 
-/// A core part with gl@1.0.0 that has these fields.
+/// A `spec.machineImages` list whose `gl@1.0.0` has these fields.
 fn core(fields: &str) -> String {
     format!("  machineImages: [{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}]\n")
 }
 
-/// The same below the vocabulary.
+/// Like [`core`], with `machineCapabilities`.
 fn capable(fields: &str) -> String {
     format!("{VOCABULARY}{}", core(fields))
 }
@@ -77,7 +77,7 @@ const OF_FLAVOR: [&str; 1] =
     ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[0]"];
 
 #[test]
-fn os_no_provider_part() {
+fn os_no_provider_config() {
     assert_eq!(
         validator("openstack", "", ""),
         ["FieldValueRequired spec.providerConfig"]
@@ -115,7 +115,7 @@ fn os_12_names_of_images_and_versions() {
 #[test]
 fn os_13_both_formats() {
     let both = "regions: [{name: eu}], capabilityFlavors: [{capabilities: {bogus: [x]}}]";
-    // The fault is at the version, and neither format is looked into (T32).
+    // The error is reported at the version, and the contents of neither format are checked (T32).
     assert_eq!(structure(VOCABULARY, both), ["Forbidden "]);
     assert!(structure(VOCABULARY, NEW_AMD64).is_empty());
     assert!(
@@ -125,7 +125,7 @@ fn os_13_both_formats() {
         )
         .is_empty()
     );
-    // The comparison goes on, with the flavors.
+    // The mapping check still runs, using the flavors.
     let both = format!(
         "regions: [{{name: eu, id: a}}], {}",
         NEW_AMD64.replace("amd64", "arm64")
@@ -141,7 +141,7 @@ fn os_13_both_formats() {
 }
 
 #[test]
-fn os_14_flavors_against_the_vocabulary() {
+fn os_14_flavors_must_match_capability_definitions() {
     let flavor = |capabilities: &str| {
         structure(
             VOCABULARY,
@@ -219,8 +219,8 @@ fn os_17_unknown_architecture_of_a_region() {
 }
 
 #[test]
-fn os_17_architectures_are_not_compared_with_the_vocabulary() {
-    // T30: only the mutated core part shows it.
+fn os_17_architectures_are_not_compared_with_capability_definitions() {
+    // T30: the problem appears only in the mutated `spec.machineImages`.
     let vocabulary = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n";
     let config = version("regions: [{name: eu, id: a, architecture: arm64}]");
     assert!(validator("openstack", vocabulary, &config).is_empty());
@@ -245,7 +245,7 @@ fn os_18_architecture_of_a_region_in_a_flavor() {
 }
 
 #[test]
-fn os_19_flavors_without_a_vocabulary() {
+fn os_19_flavors_without_capabilities() {
     assert_eq!(structure("", NEW_AMD64), ["Forbidden .capabilityFlavors"]);
     assert_eq!(
         structure("", &format!("regions: [{{name: eu}}], {NEW_AMD64}")),
@@ -255,7 +255,7 @@ fn os_19_flavors_without_a_vocabulary() {
 }
 
 #[test]
-fn os_21_image_not_in_provider_part() {
+fn os_21_image_not_in_provider_config() {
     let core = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}, \
         {name: empty, versions: []}]\n";
     assert_eq!(
@@ -273,17 +273,17 @@ fn os_21_image_not_in_provider_part() {
 }
 
 #[test]
-fn os_22_version_not_in_provider_part() {
+fn os_22_version_not_in_provider_config() {
     let found = |core: &str| validator("openstack", core, &version(NEW_AMD64));
     assert_eq!(found(&capable(AMD64).replace("1.0.0", "2.0.0")), OF_VERSION);
     assert!(found(&capable(AMD64)).is_empty());
 }
 
 #[test]
-fn os_23a_flavor_without_an_equal_one() {
+fn os_23a_flavor_without_a_matching_provider_flavor() {
     let found = |core: &str| validator("openstack", core, &version(NEW_AMD64));
     assert_eq!(found(&capable(&AMD64.replace("amd64", "arm64"))), OF_FLAVOR);
-    // All values are as good as none; fewer are not.
+    // Listing all values equals omitting the capability. Listing a subset does not.
     assert!(
         found(&capable(
             "capabilityFlavors: [{architecture: [amd64], boot: [bios, uefi]}]"
@@ -299,7 +299,7 @@ fn os_23a_flavor_without_an_equal_one() {
 }
 
 #[test]
-fn os_23a_covering_is_not_enough() {
+fn os_23a_flavors_cannot_be_combined_to_map_another() {
     // T23: without flavors one with all values is expected.
     let flavors = "capabilityFlavors: [{capabilities: {architecture: [amd64]}}, \
         {capabilities: {architecture: [arm64]}}]";
@@ -368,7 +368,7 @@ fn os_24a_unknown_architecture() {
 }
 
 #[test]
-fn os_24b_version_not_in_provider_part() {
+fn os_24b_version_not_in_provider_config() {
     let core = core("architectures: [amd64, riscv]").replace("1.0.0", "2.0.0");
     let found = validator("openstack", &core, &version("image: a"));
     assert_eq!(
@@ -406,7 +406,7 @@ fn os_24c_architecture_without_a_region() {
 }
 
 #[test]
-fn faults_point_at_values_and_at_the_nearest_key_of_what_is_missing() {
+fn errors_point_at_the_value_or_the_nearest_key() {
     let config = "    constraints:\n      floatingPools:\n      - \
         {name: fp, loadBalancerClasses: [{name: c, purpose: 'public'}, {name: c}]}\n    \
         dnsServers: [10.0.0.0/8]\n    keystoneCACert: nonsense\n    machineImages: []\n";
@@ -453,8 +453,8 @@ fn strict_decoding() {
 }
 
 #[test]
-fn mutation_overwrites_what_the_core_part_says() {
-    // T1, T18: flavors that only the core part has are lost.
+fn mutation_overwrites_core_flavors() {
+    // T1, T18: flavors that only `spec.machineImages` has are lost.
     let core = capable(
         "capabilityFlavors: [{architecture: [arm64], boot: [uefi]}, {architecture: [amd64]}]",
     );
@@ -468,7 +468,7 @@ fn mutation_overwrites_what_the_core_part_says() {
         mutated("openstack", &core, &version(regions)),
         ["gl@1.0.0 {architecture: [amd64]} {architecture: [arm64]}"]
     );
-    // Neither format, also with a global image: emptied.
+    // An entry in neither format clears the flavors, even if it has a global image.
     assert_eq!(
         mutated("openstack", &core, &version("image: a")),
         ["gl@1.0.0 "]
@@ -484,7 +484,7 @@ fn mutation_overwrites_what_the_core_part_says() {
 }
 
 #[test]
-fn mutation_takes_the_last_entry_even_if_it_is_empty() {
+fn mutation_uses_the_last_entry_even_if_it_is_empty() {
     let config = |last: &str| {
         part(&format!(
             "{{name: gl, versions: [{{version: 1.0.0, {NEW_AMD64}}}, {{version: 1.0.0, {last}}}]}}"
@@ -505,7 +505,7 @@ fn mutation_takes_the_last_entry_even_if_it_is_empty() {
 }
 
 #[test]
-fn extras_of_the_provider_part_are_accepted() {
+fn unused_provider_entries_are_accepted() {
     // T2.
     let flavors = "capabilityFlavors: [{capabilities: {architecture: [amd64]}}, \
         {capabilities: {architecture: [arm64]}}]";
@@ -570,7 +570,7 @@ fn an_empty_list_equals_only_an_empty_list() {
 }
 
 #[test]
-fn names_are_compared_to_the_letter() {
+fn names_are_case_sensitive() {
     // T25.
     let found = |from: &str, to: &str| {
         validator(
@@ -622,7 +622,7 @@ fn the_last_entry_of_a_version_is_compared_and_all_are_looked_up() {
 }
 
 #[test]
-fn look_up_falls_back_to_the_global_image() {
+fn lookup_falls_back_to_the_global_image() {
     let find = |fields: &str, region: &str, machine_type: &str| {
         artifact(
             "openstack",
@@ -634,7 +634,7 @@ fn look_up_falls_back_to_the_global_image() {
     };
     let both = "image: any, regions: [{name: eu, id: a}, {name: eu, id: b}, \
         {name: us, id: c, architecture: arm64}]";
-    // Of several mappings of a region the last counts.
+    // The last mapping of a region wins.
     assert_eq!(find(both, "eu", "any"), "id b {architecture: [amd64]}");
     assert_eq!(find(both, "us", "arm"), "id c {architecture: [arm64]}");
     // One name for all architectures of the version.
@@ -686,7 +686,7 @@ fn a_flavor_with_only_the_global_image_can_win() {
 }
 
 #[test]
-fn the_first_image_that_has_something_for_the_region_decides() {
+fn the_first_image_with_a_match_in_the_region_wins() {
     let config = part(
         "{name: gl, versions: [{version: 1.0.0, regions: [{name: us, id: a}]}]}, \
          {name: gl, versions: [{version: 1.0.0, regions: [{name: eu, id: b}]}]}",

@@ -1,4 +1,4 @@
-//! OS-25 to OS-32: Keystone, DNS and server groups.
+//! Rules `os_25` to `os_32`: Keystone, DNS and server groups.
 
 use super::{CONSTRAINTS, IMAGES, KEYSTONE, all, validator, with};
 
@@ -58,12 +58,12 @@ fn os_28_certificate_of_a_keystone() {
 }
 
 #[test]
-fn os_29_keystones_of_one_region() {
+fn os_29_duplicate_keystone_region() {
     assert_eq!(
         with("    keystoneURLs: [{region: r, url: u}, {region: r, url: v}]\n"),
         all(["Duplicate keyStoneURLs[1].region"])
     );
-    // Also of none.
+    // Missing regions also count as duplicates.
     assert_eq!(
         with("    keystoneURLs: [{url: u}, {url: v}]\n"),
         all([

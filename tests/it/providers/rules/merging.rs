@@ -1,5 +1,5 @@
-//! The losses of merging the `providerConfig`s of a parent and its child, and the parts that the
-//! extension for local does not check.
+//! Entries lost when merging a child's `providerConfig` into its parent's, and child settings that
+//! provider-local does not check.
 
 use cpcap::config::Operation;
 use cpcap::finding::Finding;
@@ -119,7 +119,7 @@ const MERGED_BY_VERSION: [&str; 7] = [
 ];
 
 #[test]
-fn one_entry_of_a_version_stays_where_both_have_the_image() {
+fn a_shared_image_keeps_one_entry_per_version() {
     for of_type in MERGED_BY_VERSION {
         for vocabulary in [false, true] {
             let of = Family {
@@ -153,7 +153,7 @@ fn one_entry_of_a_version_stays_where_both_have_the_image() {
 }
 
 #[test]
-fn nothing_is_lost_of_an_image_that_only_one_has_or_where_all_entries_stay() {
+fn unshared_images_and_appending_providers_lose_nothing() {
     for of_type in MERGED_BY_VERSION {
         for vocabulary in [false, true] {
             let of = Family {
@@ -188,7 +188,7 @@ fn nothing_is_lost_of_an_image_that_only_one_has_or_where_all_entries_stay() {
 
 /// One finding covers all entries of a version: it names each version and each architecture once.
 #[test]
-fn all_that_is_lost_is_named_once() {
+fn each_lost_entry_is_reported_once() {
     for (architectures, names) in [
         (["arm64", "amd64", "amd64"], "`amd64` and `arm64`"),
         (["amd64", "amd64", "arm64"], "`amd64`"),
@@ -235,7 +235,7 @@ fn all_that_is_lost_is_named_once() {
 }
 
 #[test]
-fn an_image_that_stands_twice_loses_the_first_with_all_providers() {
+fn every_provider_drops_the_first_duplicate_image() {
     for of_type in MERGED_BY_VERSION.into_iter().chain(["azure", "gcp"]) {
         let of = Family {
             of_type,
@@ -288,7 +288,7 @@ fn an_equal_entry_is_not_a_loss() {
 }
 
 #[test]
-fn local_children_are_told_what_their_extension_does_not_check() {
+fn errors_that_provider_local_misses_in_children_are_reported() {
     let said = |vocabulary: bool, versions: &str| {
         let of = Family {
             of_type: "local",

@@ -1,5 +1,5 @@
-//! The findings about `providerConfig`s: each refusal of a webhook once, with its type and path;
-//! and the hints beside them.
+//! Lint rules for `providerConfig`: each webhook error is reported once with its type and path,
+//! along with related advice.
 
 mod merging;
 mod recorded;
@@ -23,7 +23,7 @@ fn settings(operation: Operation) -> Settings {
     }
 }
 
-/// The findings about an object, without notes on the core part.
+/// The findings for an object, excluding notes about core fields.
 fn said(text: &str) -> (Vec<String>, Vec<Finding>) {
     let mut sources = Sources::default();
     let inputs = [Input {
@@ -47,8 +47,8 @@ fn said(text: &str) -> (Vec<String>, Vec<Finding>) {
 const HEADER: &str = "    apiVersion: local.provider.extensions.gardener.cloud/v1alpha1\n    \
     kind: CloudProfileConfig\n";
 
-/// A profile of one version with these flavors in the core part, of this type and with this
-/// `providerConfig`.
+/// A profile with the given provider type and `providerConfig`, and one image version with these
+/// flavors.
 fn profile(of_type: &str, flavors: &str, part: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \

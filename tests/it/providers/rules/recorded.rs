@@ -1,5 +1,5 @@
-//! Recorded answers of webhooks: rules say each refusal once, with its type and path, and nothing
-//! else with a type.
+//! The rules report each recorded webhook error once, with its type and path, and no other typed
+//! errors.
 
 use std::collections::BTreeSet;
 
@@ -49,8 +49,8 @@ fn typed(view: &ProvidedView<'_>, among: Option<Among<'_>>) -> Vec<Finding> {
     found
 }
 
-/// Compares findings with their faults. Findings of core rules at the same bytes do not repeat
-/// them.
+/// Compares findings with webhook errors. Errors that a core rule reports at the same span are not
+/// repeated.
 fn same(id: &str, view: &ProvidedView<'_>, found: &[Finding]) {
     let pair = |fault: &Fault<'_>| format!("{} {}", fault.what.error().as_str(), fault.field);
     let core = view
@@ -104,7 +104,7 @@ fn same(id: &str, view: &ProvidedView<'_>, found: &[Finding]) {
 
 #[test]
 #[ignore = "slow sweep"]
-fn every_refusal_of_a_cloud_profile_is_said_once() {
+fn every_cloud_profile_error_is_reported_once() {
     let settings = settings(Operation::Create);
     for case in cases(&["provider-cloudprofile", "provider-validator"]) {
         with_profile(&case, |item, written| {
@@ -146,7 +146,7 @@ fn every_refusal_of_a_cloud_profile_is_said_once() {
 }
 
 #[test]
-fn every_refusal_of_a_namespaced_cloud_profile_is_said_once() {
+fn every_namespaced_cloud_profile_error_is_reported_once() {
     let settings = settings(Operation::Create);
     for case in cases(&["provider-namespaced", "provider-namespaced-validator"]) {
         with_child(&case, &ProviderRules::ByType, |item, child, parent| {
@@ -198,11 +198,11 @@ fn every_refusal_of_a_namespaced_cloud_profile_is_said_once() {
     }
 }
 
-/// With everything else that `lint` does: it reports nothing that the webhooks do not, and accepts
-/// no object that they refuse.
+/// A full `lint` run reports no additional webhook errors, and accepts no object that the webhooks
+/// reject.
 #[test]
 #[ignore = "slow sweep"]
-fn lint_says_what_the_webhooks_say() {
+fn lint_agrees_with_the_webhooks() {
     let settings = settings(Operation::Create);
     for case in cases(&["provider-cloudprofile", "provider-namespaced"]) {
         let id = case["id"].as_str().unwrap();

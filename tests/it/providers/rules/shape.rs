@@ -1,5 +1,5 @@
-//! Provider parts that do not have the shape that is expected: one mistake is one finding, with a
-//! fix where it is certain.
+//! Malformed `providerConfig`: each mistake produces one finding, with a fix if the intent is
+//! clear.
 
 use cpcap::finding::Severity;
 
@@ -22,7 +22,7 @@ fn fixed(text: &str, rule: &str) -> String {
 }
 
 #[test]
-fn bare_flavors_are_said_once_each_and_wrapped() {
+fn bare_flavors_are_reported_once_and_wrapped() {
     let of = |flavors: &str| {
         profile(
             "local",
@@ -56,7 +56,7 @@ fn bare_flavors_are_said_once_each_and_wrapped() {
         "        - {{image: f, capabilites: {{architecture: [amd64], disk: [fast]}}}}\n{slow}"
     )));
     assert_eq!(rules, ["schema/unknown-field"]);
-    // Apart from each other nothing moves.
+    // There is no fix if the capability keys are not adjacent.
     let (rules, findings) = said(&of(&format!(
         "        - {{architecture: [amd64], image: f, disk: [fast]}}\n{slow}"
     )));
@@ -80,10 +80,10 @@ fn a_missing_header_is_added() {
 }
 
 #[test]
-fn one_mistake_has_no_consequences() {
+fn one_mistake_has_no_follow_on_findings() {
     let part = format!("{HEADER}{MAPPED}");
     assert!(said(&profile("local", BOTH, &part)).0.is_empty());
-    // The flavors of the version are not what they would be.
+    // Malformed flavors decode differently than intended.
     for flavors in [
         "{architecture: amd64, disk: [fast]}",
         "{capabilities: {architecture: [amd64], disk: [fast]}}",
@@ -132,7 +132,7 @@ fn one_mistake_has_no_consequences() {
 }
 
 #[test]
-fn an_empty_provider_part_is_pointed_at() {
+fn an_empty_provider_config_is_highlighted() {
     let text = profile("local", BOTH, "").replace("  type: local", "  type: aws");
     let (_, findings) = said(&text);
     let finding = findings
@@ -144,7 +144,7 @@ fn an_empty_provider_part_is_pointed_at() {
 }
 
 #[test]
-fn a_part_of_a_known_extension_under_another_type_is_a_warning() {
+fn a_known_provider_config_under_another_type_is_a_warning() {
     let severity = |of_type: &str, part: &str| {
         said(&profile(of_type, BOTH, part))
             .1
@@ -177,7 +177,7 @@ fn another_kind_is_one_finding() {
 }
 
 #[test]
-fn drafts_of_flavors_are_renamed() {
+fn draft_flavor_fields_are_renamed() {
     let draft = profile(
         "local",
         BOTH,
@@ -198,7 +198,7 @@ fn drafts_of_flavors_are_renamed() {
 }
 
 #[test]
-fn faults_copied_into_the_core_part_are_reported_once() {
+fn errors_copied_into_core_flavors_are_reported_once() {
     let flavors =
         "[{capabilities: {architecture: [amd64], disk: [fats]}, regions: [{name: eu, ami: a}]}]";
     let part = format!(
@@ -216,7 +216,7 @@ fn faults_copied_into_the_core_part_are_reported_once() {
 }
 
 #[test]
-fn findings_name_the_entry_that_counts() {
+fn findings_name_the_effective_entry() {
     let images = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: a}]}]}, \
         {name: gl, versions: [{version: 2.0.0, regions: [{name: eu, ami: b}]}]}]\n";

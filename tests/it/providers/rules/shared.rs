@@ -1,13 +1,12 @@
-//! One artifact for machines of two architectures: told where an artifact is an image of one
-//! architecture, in each format, and nowhere else.
+//! An image reference shared by two architectures is reported in both formats, but only for
+//! providers with single-architecture images.
 
 use crate::providers::rules::{profile, said};
 
 const RULE: &str = "provider/shared-artifact";
 const CORE: &str = "{architecture: [amd64]}, {architecture: [arm64]}";
 
-/// The findings about a `providerConfig` with these versions: the artifact, and the line that it
-/// stands on.
+/// The image reference and line of each finding for a `providerConfig` with these versions.
 fn shared(of_type: &str, versions: &str) -> Vec<(String, u32)> {
     let part = format!(
         "    apiVersion: {of_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
@@ -29,7 +28,7 @@ fn shared(of_type: &str, versions: &str) -> Vec<(String, u32)> {
         .collect()
 }
 
-/// Artifacts of both architectures, as each format of a provider writes them.
+/// Image references for both architectures, in each of the provider's formats.
 fn written(of_type: &str, [amd64, arm64]: [&str; 2]) -> Vec<String> {
     let flavors = |amd64: &str, arm64: &str| {
         format!(
@@ -71,7 +70,7 @@ fn written(of_type: &str, [amd64, arm64]: [&str; 2]) -> Vec<String> {
 }
 
 #[test]
-fn the_second_architecture_of_an_artifact_is_told() {
+fn an_image_shared_by_two_architectures_is_reported() {
     for of_type in ["aws", "openstack", "stackit", "alicloud", "gcp", "azure"] {
         for text in written(of_type, ["a:b:c:1", "a:b:c:1"]) {
             let told = shared(of_type, &text);
@@ -81,7 +80,7 @@ fn the_second_architecture_of_an_artifact_is_told() {
         for text in written(of_type, ["a:b:c:1", "a:b:c:2"]) {
             assert_eq!(shared(of_type, &text), [], "{of_type}: {text}");
         }
-        // What is missing is one fault, and not an artifact that two share.
+        // Empty references are missing, not shared.
         for text in written(of_type, ["''", "''"]) {
             assert_eq!(shared(of_type, &text), [], "{of_type}: {text}");
         }
@@ -89,13 +88,14 @@ fn the_second_architecture_of_an_artifact_is_told() {
 }
 
 #[test]
-fn what_may_have_several_architectures_is_not() {
+fn multi_architecture_images_are_not_reported() {
     for of_type in ["local", "ironcore-metal"] {
         for text in written(of_type, ["registry/gl:1", "registry/gl:1"]) {
             assert_eq!(shared(of_type, &text), [], "{of_type}: {text}");
         }
     }
-    // A flavor of both architectures is the server's to refuse, and a name of openstack is no image.
+    // The API server already rejects a flavor with two architectures, and an OpenStack image name
+    // does not identify a single image.
     let both = "      - version: 1.0.0\n        capabilityFlavors:\n        - {capabilities: \
                 {architecture: [amd64, arm64]}, regions: [{name: eu, ami: x}]}\n        - \
                 {capabilities: {architecture: [arm64]}, regions: [{name: eu, ami: x}]}\n";

@@ -1,5 +1,5 @@
-//! The refusals of webhooks for Shoots by the profile: of openstack by its constraints, of
-//! metal-stack of pools.
+//! Provider webhook checks of Shoots against their profile: OpenStack constraints and metal-stack
+//! pool settings.
 
 use cpcap::config::{Operation, ProviderRules, Settings};
 use cpcap::landscape::Input;
@@ -118,7 +118,7 @@ const POOL: &str =
     "disallowed-in-shoot FieldValueNotSupported infrastructureConfig.floatingPoolName";
 
 #[test]
-fn a_floating_pool_is_one_of_the_region() {
+fn the_floating_pool_must_be_available_in_the_region() {
     for (pools, name, fine) in [
         ("{name: fp}", "fp", true),
         ("{name: fp}", "other", false),
@@ -126,7 +126,7 @@ fn a_floating_pool_is_one_of_the_region() {
         ("{name: fp, region: eu}", "fp", true),
         ("{name: fp, region: us}, {name: x}", "fp", false),
         ("{name: fp, region: us}, {name: fp}", "fp", true),
-        // Any domain may be that of the credentials.
+        // The domain of the credentials is unknown, so any domain may match.
         ("{name: fp, domain: d}", "fp", true),
         ("{name: fp, region: us, domain: d}", "fp", false),
         ("{name: fp, region: us, nonConstraining: true}", "fp", true),
@@ -135,7 +135,7 @@ fn a_floating_pool_is_one_of_the_region() {
             "fp",
             false,
         ),
-        // Patterns may match whatever there is.
+        // Patterns are assumed to match.
         ("{name: 'f*'}", "other", true),
         ("{name: '~^f.*$'}", "other", true),
         ("{name: 'f*', region: us}", "fp", false),
@@ -162,7 +162,7 @@ fn a_floating_pool_is_one_of_the_region() {
 }
 
 #[test]
-fn a_load_balancer_provider_is_one_of_the_region() {
+fn the_load_balancer_provider_must_be_available_in_the_region() {
     for (providers, name, fine) in [
         ("{name: lb}", "lb", true),
         ("{name: lb}", "other", false),
@@ -193,7 +193,7 @@ fn a_load_balancer_provider_is_one_of_the_region() {
 }
 
 #[test]
-fn a_load_balancer_class_is_one_of_a_pool_by_name_or_by_settings() {
+fn load_balancer_classes_match_by_name_or_settings() {
     let id = "floatingSubnetID: 5f3a1c9e-7b2d-4e6f-8a10-3c5d7e9f1b24";
     for (pools, class, fine) in [
         (
@@ -255,7 +255,7 @@ fn a_load_balancer_class_is_one_of_a_pool_by_name_or_by_settings() {
 }
 
 #[test]
-fn a_server_group_has_a_policy_of_the_profile_and_affinity_one_zone() {
+fn server_groups_need_an_allowed_policy_and_affinity_needs_one_zone() {
     let at = "workers[0].providerConfig.serverGroup.policy";
     for (fields, zones, expected) in [
         ("serverGroup: {policy: affinity}", "a", String::new()),
@@ -285,7 +285,7 @@ fn a_server_group_has_a_policy_of_the_profile_and_affinity_one_zone() {
             format!("disallowed-in-shoot FieldValueInvalid {at}"),
         ),
         ("serverGroup: null", "a", String::new()),
-        // The extension refuses an undecodable value for that.
+        // The extension reports a decoding error instead.
         ("serverGroup: text", "a", String::new()),
         ("serverGroup: {policy: [x]}", "a", String::new()),
         ("machineLabels: []", "a, b", String::new()),
@@ -297,7 +297,7 @@ fn a_server_group_has_a_policy_of_the_profile_and_affinity_one_zone() {
 }
 
 #[test]
-fn an_update_of_openstack_judges_only_changes() {
+fn openstack_updates_validate_only_changes() {
     let profile = openstack("{name: fp}", "{name: lb}");
     let of = |pool: &str, provider: &str, policy: &str, label: &str| {
         let parts = infrastructure(&format!("floatingPoolName: {pool}"))
@@ -336,7 +336,7 @@ fn an_update_of_openstack_judges_only_changes() {
 }
 
 #[test]
-fn metal_knows_neither_volumes_nor_zones() {
+fn metal_supports_neither_volumes_nor_zones() {
     let metal = profile("metal", "    metalControlPlanes: {}\n");
     let of = |fields: &str| said(&shoot("metal", "eu", "", fields), &metal, None);
     assert_eq!(of(""), [""; 0]);
@@ -351,9 +351,9 @@ fn metal_knows_neither_volumes_nor_zones() {
     assert_eq!(of(", zones: [], volume: null"), [""; 0]);
 }
 
-/// The server lets a pool keep what the profile does not have any more.
+/// The API server lets an existing pool keep an image that was removed from the profile.
 #[test]
-fn metal_wants_the_images_of_the_profile_also_where_they_are_kept() {
+fn metal_requires_even_unchanged_images_to_be_in_the_profile() {
     let metal = profile("metal", "    metalControlPlanes: {}\n");
     let old = shoot("metal", "eu", "", "");
     let lost = metal.replace("[{version: 1.0.0}, {version: 2.0.0}]", "[{version: 2.0.0}]");
@@ -363,12 +363,12 @@ fn metal_wants_the_images_of_the_profile_also_where_they_are_kept() {
         refused
     );
     assert_eq!(said(&old, &metal, Some(&old)), [""; 0]);
-    // On create the server itself refuses it, and no webhook sees it.
+    // On create, the API server rejects it before the webhook runs.
     assert_eq!(said(&old, &lost, None), [""; 0]);
 }
 
 #[test]
-fn the_webhook_is_not_asked_where_it_cannot_judge() {
+fn webhook_checks_are_skipped_when_not_applicable() {
     let wrong = infrastructure("floatingPoolName: other");
     let bad = shoot(
         "openstack",
@@ -454,9 +454,9 @@ fn the_webhook_is_not_asked_where_it_cannot_judge() {
     }
 }
 
-/// Of a NamespacedCloudProfile only images are its own.
+/// A NamespacedCloudProfile can only add images to `providerConfig`.
 #[test]
-fn constraints_are_those_of_the_parent() {
+fn constraints_come_from_the_parent() {
     let known = openstack("{name: fp}", "{name: lb}");
     let child = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
         {name: child, namespace: garden-p}\nspec:\n  parent: {kind: CloudProfile, name: p}\n  \

@@ -1,4 +1,4 @@
-//! When webhooks look, and at what: on create, on update, in deletion, and at children.
+//! What webhooks validate on create, on update, during deletion and for children.
 
 use cpcap::config::Operation;
 use cpcap::landscape::Input;
@@ -74,7 +74,7 @@ fn in_deletion_a_child_is_accepted() {
 }
 
 #[test]
-fn webhooks_look_at_an_unchanged_child_too() {
+fn webhooks_validate_an_unchanged_child() {
     let parent = profile("local", BOTH, &format!("{HEADER}{MAPPED}"));
     let text = child("", OWN);
     let refused = ["provider/unmapped-image FieldValueRequired spec.providerConfig.machineImages"];
@@ -83,7 +83,7 @@ fn webhooks_look_at_an_unchanged_child_too() {
 }
 
 #[test]
-fn nothing_follows_from_a_part_that_is_no_map() {
+fn a_non_map_provider_config_has_no_follow_on_findings() {
     for of_type in ["aws", "openstack", "local", "ironcore", "azure"] {
         for part in ["text", "[a]", "1"] {
             let text = profile(of_type, BOTH, "")

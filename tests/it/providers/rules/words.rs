@@ -1,4 +1,4 @@
-//! Findings by provider, and the entry that they blame when several could be.
+//! Provider-specific messages, and which entry a finding points to.
 
 use cpcap::config::Operation;
 use cpcap::landscape::Input;
@@ -39,7 +39,7 @@ fn the_extension_refuses_an_undecodable_provider_config() {
 }
 
 #[test]
-fn a_version_that_names_nothing_is_not_elsewhere() {
+fn a_version_without_images_does_not_mention_other_regions() {
     let legacy: String = versions("openstack", "", "{version: 1.0.0}")
         .replace(", capabilityFlavors: []", "")
         .replace(", capabilities: {architecture: [amd64], disk: [fast]}", "")
@@ -57,7 +57,7 @@ fn a_version_that_names_nothing_is_not_elsewhere() {
                     && !message.contains("other regions")),
         "{found:?}"
     );
-    // A refusal of the extension is not repeated, and the Shoot does not count as admitted.
+    // An error that the extension reports is not repeated.
     let found = messages(
         &versions("aws", BOTH, "{version: 1.0.0, regions: []}"),
         "provider/no-artifact",
@@ -66,7 +66,7 @@ fn a_version_that_names_nothing_is_not_elsewhere() {
 }
 
 #[test]
-fn artifacts_alike_are_one_finding_a_version() {
+fn ambiguous_images_are_one_finding_per_version() {
     let flavor =
         "{regions: [{name: eu, ami: a}], capabilities: {architecture: [amd64], disk: [fast]}}";
     let other = flavor.replace("fast", "slow");
@@ -102,7 +102,7 @@ fn artifacts_alike_are_one_finding_a_version() {
 }
 
 #[test]
-fn repeated_entries_say_who_looks_at_which() {
+fn duplicate_entry_messages_say_which_one_is_used() {
     let twice = "{version: 1.0.0, image: i}, {version: 1.0.0, image: j}";
     let found = messages(&versions("gcp", BOTH, twice), "provider/repeated-entry");
     assert!(
@@ -131,7 +131,7 @@ fn repeated_entries_say_who_looks_at_which() {
 }
 
 #[test]
-fn both_formats_blame_what_is_there() {
+fn both_formats_message_names_the_fields_present() {
     let flavors = "capabilityFlavors: [{regions: [{name: eu, id: a}], capabilities: \
         {architecture: [amd64]}}]";
     let found = messages(
@@ -159,7 +159,7 @@ fn both_formats_blame_what_is_there() {
 }
 
 #[test]
-fn flavors_that_the_webhook_takes_away_are_said_to_be_gone() {
+fn flavors_removed_by_the_webhook_are_reported_as_removed() {
     let text = versions("openstack", BOTH, "{version: 1.0.0, image: i}");
     let found = messages(&text, "provider/overwritten-flavors");
     assert!(
@@ -210,7 +210,7 @@ fn flavors_of_a_child_are_explained_too() {
 }
 
 #[test]
-fn texts_fit_the_provider() {
+fn messages_are_provider_specific() {
     let metal = profile("metal", BOTH, "").replace("  providerConfig:\n", "");
     let found = messages(&metal, "provider/missing-config");
     assert!(
@@ -225,8 +225,8 @@ fn texts_fit_the_provider() {
     assert!(found[0].ends_with("| leave the field out"), "{found:?}");
 }
 
-/// A legacy profile of a version, whose only machine type has this architecture; `config`: the
-/// entry of the version in `providerConfig`.
+/// A legacy profile with one version and one machine type of this architecture. `config` is the
+/// version's `providerConfig` entry.
 fn legacy(of_type: &str, architecture: &str, config: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
@@ -240,7 +240,7 @@ fn legacy(of_type: &str, architecture: &str, config: &str) -> String {
 }
 
 #[test]
-fn an_entry_of_ironcore_without_an_architecture_is_for_no_pool() {
+fn an_ironcore_entry_without_an_architecture_matches_no_pool() {
     let (rules, findings) = said(&legacy("ironcore", "amd64", "{version: 1.0.0, image: i}"));
     assert_eq!(rules, ["provider/no-artifact"], "{findings:#?}");
     assert!(
@@ -260,7 +260,7 @@ fn an_entry_of_ironcore_without_an_architecture_is_for_no_pool() {
 }
 
 #[test]
-fn artifacts_of_alicloud_are_for_amd64_alone_without_a_vocabulary() {
+fn legacy_alicloud_images_are_amd64_only() {
     let config = "{version: 1.0.0, regions: [{name: eu, id: i}]}";
     let (rules, findings) = said(&legacy("alicloud", "arm64", config));
     assert_eq!(rules, ["provider/ignored-architecture"], "{findings:#?}");
@@ -271,9 +271,9 @@ fn artifacts_of_alicloud_are_for_amd64_alone_without_a_vocabulary() {
     assert!(said(&legacy("alicloud", "amd64", config)).0.is_empty());
 }
 
-/// On aws such a Shoot never becomes a cluster that hangs.
+/// AWS rejects such a Shoot, so it never gets stuck creating machines.
 #[test]
-fn a_pool_without_machines_needs_an_extension_without_webhook_for_shoots() {
+fn machine_creation_fails_only_for_providers_without_a_shoot_webhook() {
     let aws = include_str!("../../../../testdata/artifacts/profile.yaml");
     let openstack = aws
         .replace("type: aws", "type: openstack")
