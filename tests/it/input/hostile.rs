@@ -3,7 +3,7 @@
 
 use crate::common::Dir;
 
-/// The findings of cpcap about a text, as `rule line` pairs, the most relevant first.
+/// The rule of each finding for a file, in output order.
 fn rules_of(text: &[u8]) -> Vec<String> {
     let dir = Dir::new();
     dir.write("hostile.yaml", text);

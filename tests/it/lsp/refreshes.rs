@@ -54,7 +54,7 @@ fn changes_in_other_files_trigger_all_refreshes() {
             client.asked(method);
         }
     }
-    // Changes to a second open document also trigger refreshes.
+    // With a second document open, opening and editing also trigger refreshes.
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     for method in REFRESHES {
         client.asked(method);

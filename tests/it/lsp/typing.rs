@@ -6,7 +6,7 @@ use super::client::{Client, applied};
 use super::{ENCODINGS, PROFILE, SHOOT, after_in};
 use crate::common::Dir;
 
-/// A manifest in flow style.
+/// A Shoot in flow style.
 const BRACKETS: &str = "\
 apiVersion: core.gardener.cloud/v1beta1
 kind: Shoot

@@ -1,4 +1,4 @@
-//! One mistake has one finding: consequences are dropped, or stand after it.
+//! Each mistake produces one finding. Follow-on findings are dropped or listed after their cause.
 
 use crate::common::{Dir, formats_but};
 use serde_json::Value;
@@ -60,7 +60,7 @@ fn values_under_a_repeated_key_are_not_reported_missing() {
             "{key}"
         );
     }
-    // A field that both lack is missing.
+    // A field that neither duplicate has is reported as missing.
     let without = LEGACY.replace("  regions: [{name: europe}]\n", "");
     assert_eq!(
         rules(&format!("{without}spec: {{}}\n")),
@@ -148,8 +148,8 @@ fn consequences_are_dropped_or_come_last() {
     assert_eq!(rules(&by_name), ["shoot/retired-profile-name"]);
 }
 
-/// One misspelt image hides nothing else, and the mark shows the findings that the server reports
-/// later.
+/// A misspelt image hides no other findings. Those that the API server would report later are
+/// marked.
 #[test]
 fn a_shoot_with_many_mistakes_reports_all() {
     let pools = "    - {name: two, minimum: 2, maximum: 1, machine: {type: smal}}\n    - \
@@ -209,7 +209,7 @@ fn a_shoot_with_many_mistakes_reports_all() {
     }
 }
 
-/// Where a webhook overwrites flavors, what differs is shown at its bytes with what may be meant.
+/// The finding highlights the differing value and suggests a correction.
 #[test]
 fn overwritten_flavors_show_where_they_differ() {
     let page = std::fs::read_to_string(
@@ -263,7 +263,7 @@ fn overwritten_flavors_show_where_they_differ() {
     }
 }
 
-/// A consequence that the server reports stands after its cause.
+/// A follow-on API server error is listed after its cause.
 #[test]
 fn a_consequence_names_its_cause() {
     let text = LEGACY.replace("{versions: [{version: 1.34.1}, {version: 1.33.1}]}", "{}");

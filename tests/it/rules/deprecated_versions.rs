@@ -1,5 +1,4 @@
-//! Deprecated versions above supported ones: what `lint` says of a profile is what maintenance does
-//! to the Shoots of it.
+//! `lint` findings about deprecated versions above supported ones agree with simulated maintenance.
 
 use crate::common::Dir;
 use serde_json::Value;
@@ -50,8 +49,7 @@ spec:
     )
 }
 
-/// The message about the profile, and whether maintenance moves the Shoot onto a deprecated
-/// version.
+/// The finding's message, and whether maintenance updates the Shoot to a deprecated version.
 fn told(profile: &str, shoot: &str) -> (Option<String>, bool) {
     let dir = Dir::with(&[("profile.yaml", profile), ("shoot.yaml", shoot)]);
     let args = [
@@ -74,7 +72,7 @@ fn told(profile: &str, shoot: &str) -> (Option<String>, bool) {
 }
 
 #[test]
-fn a_version_that_pools_cannot_have_counts_neither_as_better_nor_as_worse() {
+fn incompatible_versions_are_ignored() {
     let updates = "inPlaceUpdates: {supported: true, minVersionForUpdate: 0.1.0}";
     for (vocabulary, all, excludes) in [
         (false, "architectures: [amd64]", "architectures: [arm64]"),
@@ -130,7 +128,7 @@ fn a_version_that_pools_cannot_have_counts_neither_as_better_nor_as_worse() {
 }
 
 #[test]
-fn pools_that_alone_move_are_named() {
+fn the_affected_subset_of_pools_is_named() {
     let updates = "inPlaceUpdates: {supported: true, minVersionForUpdate: 0.1.0}";
     let versions = format!(
         "{{version: 1.0.0, classification: supported, {updates}}}, {{version: 1.5.0, \
@@ -169,9 +167,9 @@ fn pools_that_alone_move_are_named() {
     );
 }
 
-/// The report's statement about a version holds for all pools that it names.
+/// Each statement about a version must be true for all pools that it lists.
 #[test]
-fn versions_of_which_other_pools_move_are_told_apart() {
+fn versions_that_affect_different_pools_are_reported_separately() {
     let (both, one) = ("architectures: [amd64, arm64]", "architectures: [amd64]");
     let version = |number: &str, state: &str, fit: &str| {
         format!("{{version: {number}, classification: {state}, {fit}}}")
@@ -179,7 +177,7 @@ fn versions_of_which_other_pools_move_are_told_apart() {
     let arm =
         "machineTypes: [{name: arm, cpu: \"2\", gpu: \"0\", memory: 8Gi, architecture: arm64}, ";
     for (second, groups) in [
-        // arm moves from the first, and small from the second.
+        // `arm` pools are updated from the first version, and `small` pools from the second.
         (
             one,
             vec![
@@ -237,7 +235,7 @@ fn versions_of_which_other_pools_move_are_told_apart() {
 }
 
 #[test]
-fn the_strategy_of_the_image_bounds_what_is_told() {
+fn the_update_strategy_limits_what_is_reported() {
     for (strategy, reached) in [
         ("patch", [true, false, false]),
         ("minor", [true, true, false]),
@@ -262,10 +260,10 @@ fn the_strategy_of_the_image_bounds_what_is_told() {
     }
 }
 
-/// The server refuses an image that is listed twice; maintenance finds only one of the two, in
-/// whichever order they stand.
+/// The API server rejects a duplicate image, and maintenance finds only one of the two. Both orders
+/// are tested.
 #[test]
-fn an_image_that_is_listed_twice_is_judged_without_a_panic() {
+fn a_duplicate_image_causes_no_panic() {
     let moved =
         "{version: 1.0.0, classification: supported}, {version: 1.1.0, classification: deprecated}";
     let other = "{version: 1.0.0, classification: supported}";

@@ -1,5 +1,5 @@
-//! What the human form says of findings that it shows as one holds for each of them: the helps that
-//! it names are those of the findings, as JSON lists them.
+//! When text output groups findings, its help messages must match those of the individual findings
+//! in JSON.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -7,12 +7,12 @@ use std::fmt::Write as _;
 use crate::common::{Dir, files_below, run_at};
 use serde_json::Value;
 
-/// The number of copies of each example; more findings than are ever shown one by one.
+/// The number of copies of each example, enough to trigger grouping.
 const COPIES: usize = 8;
-/// Maximum number of helps that a group names.
+/// The maximum number of help messages that a group shows.
 const NAMED: usize = 4;
 
-/// The blocks of the bad example of a page, by file name, and the words of its command.
+/// The files and command-line arguments of a rule page's bad example.
 type Example = (Vec<(String, String)>, Vec<String>);
 
 fn example(page: &str) -> Option<Example> {
@@ -41,8 +41,7 @@ fn example(page: &str) -> Option<Example> {
     None
 }
 
-/// The text of a copy: other values where there are two that mean the same to a rule, and other
-/// names.
+/// Copies an example with different names, swapping values that rules treat alike.
 fn copy(text: &str, n: usize) -> String {
     let text = if n % 2 == 1 {
         text.replace("amd64", "\0")
@@ -59,10 +58,10 @@ fn copy(text: &str, n: usize) -> String {
     text.replace("1877.2.0", &format!("1877.{}.0", n + 2))
 }
 
-/// A rule and a help, and how many findings have them.
+/// The number of findings for each rule and help message.
 type Helps = BTreeMap<(String, String), usize>;
 
-/// The helps in JSON: each finding once for people, who read equal ones once.
+/// Counts the help messages in JSON output. Identical findings count once, as in text output.
 fn of_json(text: &str) -> Helps {
     let report: Value = serde_json::from_str(text).unwrap();
     let mut helps = Helps::new();
@@ -82,8 +81,8 @@ fn squeezed(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// The helps in the human form: of all findings whose help it names; and how many findings of
-/// a rule it names none, since they stand behind their cause or have one of many other helps.
+/// Counts the help messages in text output. Also counts, per rule, the findings whose help is
+/// omitted because they follow their cause or the group has too many messages.
 fn of_human(text: &str) -> (Helps, BTreeMap<String, usize>) {
     let (mut helps, mut unnamed) = (Helps::new(), BTreeMap::new());
     let (mut rule, mut help) = (String::new(), String::new());
@@ -144,7 +143,7 @@ fn of_human(text: &str) -> (Helps, BTreeMap<String, usize>) {
 
 #[test]
 #[ignore = "slow sweep"]
-fn what_a_group_says_holds_for_each_finding() {
+fn group_help_applies_to_each_finding() {
     let (mut faults, mut groups, mut several) = (String::new(), 0, 0);
     for path in files_below("docs/rules") {
         let page = std::fs::read_to_string(&path).unwrap();
@@ -155,7 +154,7 @@ fn what_a_group_says_holds_for_each_finding() {
         let mut args = vec!["lint".to_owned()];
         let mut names = flags.iter();
         while let Some(flag) = names.next() {
-            // The copies of files and of what stands beside them take the place of paths.
+            // Replace each path argument with the paths of its copies.
             match flag.as_str() {
                 "--with" | "--old" => {
                     let name = names.next().unwrap();

@@ -64,12 +64,12 @@ fn the_nearest_parent_wins() {
     );
     let used = &found[0]["related"][0];
     assert_eq!(used["file"], "b/parent.yaml");
-    // A judged file is not also context.
+    // An input file is not also loaded as context.
     assert!(findings(&dir, &["--with", "b", "b"]).is_empty());
 }
 
 #[test]
-fn a_missing_parent_is_said_once() {
+fn a_missing_parent_is_reported_once() {
     let dir = Dir::with(&[("child.yaml", CHILD)]);
     assert_eq!(
         lines(&findings(&dir, &["child.yaml"])),
@@ -77,7 +77,7 @@ fn a_missing_parent_is_said_once() {
     );
 }
 
-/// A document without `apiVersion` may be the parent, whether it stands alone or in a list.
+/// A document or list item without `apiVersion` may be the parent.
 #[test]
 fn a_parent_that_cannot_be_read_is_not_missing() {
     let parent = r#"{"kind": "CloudProfile", "metadata": {"name": "example"}, "spec": {}}"#;
@@ -94,7 +94,7 @@ fn a_parent_that_cannot_be_read_is_not_missing() {
 }
 
 #[test]
-fn a_parent_that_is_nearly_there_is_named_and_shown() {
+fn a_similarly_named_parent_is_suggested() {
     let dir = Dir::with(&[
         ("parent.yaml", PARENT),
         (
@@ -123,7 +123,7 @@ fn a_parent_that_is_nearly_there_is_named_and_shown() {
 }
 
 #[test]
-fn faults_of_the_parent_are_shown_there() {
+fn inherited_errors_point_to_the_parent() {
     let parent = PARENT.replace(
         "{version: 1.33.1}, ",
         "{version: 1.33.1, expirationDate: \"2027-01-01T00:00:00Z\"}, ",
@@ -149,7 +149,7 @@ fn faults_of_the_parent_are_shown_there() {
 }
 
 #[test]
-fn faults_that_the_child_has_a_part_in_are_shown_there() {
+fn errors_involving_the_child_point_to_the_child() {
     let child = format!(
         "{CHILD}  kubernetes:\n    versions:\n    - {{version: 1.33.1, expirationDate: \
          \"2027-01-01T00:00:00Z\"}}\n"
@@ -188,7 +188,7 @@ fn a_decoding_error_has_no_consequences() {
 }
 
 #[test]
-fn a_text_that_breaks_off_is_judged_by_itself_only() {
+fn a_truncated_child_is_validated_without_its_parent() {
     let child = format!(
         "{CHILD}  machineImages:\n  - name: linux\n    versions:\n    - {{version: 1.0.0, \
          classification: x"
@@ -200,9 +200,9 @@ fn a_text_that_breaks_off_is_judged_by_itself_only() {
         "{found:?}"
     );
 }
-/// Proofs use the merged profile, and the child reports only what it adds.
+/// Selection rules use the merged profile, but report only the child's own entries.
 #[test]
-fn proofs_about_the_child() {
+fn selection_rules_apply_to_the_child() {
     let parent = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: \
         {name: example}\nspec:\n  type: example\n  kubernetes: {versions: [{version: 1.33.1}]}\n  \
         machineCapabilities:\n  - {name: architecture, values: [amd64, arm64]}\n  \
@@ -233,7 +233,7 @@ fn proofs_about_the_child() {
     assert!(lines[0].starts_with(wanted), "{}", lines[0]);
 }
 
-/// Who leaves out what the server fills in loses nothing.
+/// Omitting a defaulted field is not a difference.
 #[test]
 fn entries_are_compared_as_the_server_stores_them() {
     let child =
@@ -271,8 +271,7 @@ fn entries_are_compared_as_the_server_stores_them() {
     );
 }
 
-/// The server's errors for an update from one text to another, or for one text without a stored
-/// object.
+/// The API server errors for a child, as an update of `old` if given.
 fn refusals(parent: &str, old: Option<&str>, child: &str, operation: &[&str]) -> Vec<String> {
     let dir = Dir::with(&[
         ("parent.yaml", parent),
@@ -362,10 +361,10 @@ fn an_update_cannot_begin_a_deletion() {
     }
 }
 
-/// An update that changes nothing is admitted whatever the parent has become, and equal values
-/// count as a change where the server's memory of them differs.
+/// A no-op update is admitted even if the parent has changed. Equal values count as a change if
+/// their in-memory representation differs.
 #[test]
-fn equal_values_in_other_words_are_a_change() {
+fn equal_values_in_a_different_notation_are_a_change() {
     let child = |types: &str| {
         format!(
             "{CHILD}  kubernetes: {{versions: [{{version: 1.33.1, expirationDate: \
@@ -481,10 +480,10 @@ fn an_image_without_content_is_dropped() {
     }
 }
 
-/// The server drops versions that are not active, but for those that the stored object has. Without
-/// a known stored object, their refusals are not errors.
+/// The API server drops inactive versions unless the stored object has them. If the stored object
+/// is unknown, problems in these versions are not errors.
 #[test]
-fn a_version_that_a_create_drops_is_an_error_only_where_it_is_stored() {
+fn an_inactive_version_is_an_error_only_if_already_stored() {
     let past = "expirationDate: \"2020-01-01T00:00:00Z\"";
     let kubernetes = |version: &str| {
         format!("{CHILD}  kubernetes: {{versions: [{{version: {version}, {past}}}]}}\n")
@@ -534,7 +533,7 @@ fn a_version_that_a_create_drops_is_an_error_only_where_it_is_stored() {
             "{rule}: {stored:?}"
         );
     }
-    // Findings after a version that may be dropped are certain all the same.
+    // Findings that follow a possibly dropped version are still definite.
     let both = format!(
         "{}  machineTypes: [{{name: own, cpu: 1, gpu: 0, memory: 1Gi}}]\n  machineImages: \
          [{{name: linux, versions: [{{version: 1.0.0}}]}}]\n",
@@ -554,7 +553,7 @@ fn said(parent: &str, child: &str, rule: &str) -> usize {
 }
 
 #[test]
-fn a_bundle_that_runs_into_the_one_of_the_parent_is_found() {
+fn ca_bundles_joined_without_a_newline_are_reported() {
     let bundle = |text: &str| format!("  caBundle: {}\n", serde_json::to_string(text).unwrap());
     let (begin, end) = ("-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----");
     let certificate = format!("{begin}\nMIIB\n{end}");
@@ -629,7 +628,7 @@ fn images_that_differ_by_case_only_are_found() {
             "{names:?}"
         );
     }
-    // Both of the parent's are meant where both are there.
+    // There is no finding if the parent has both spellings.
     assert_eq!(
         said(
             &profile(&["linux", "Linux"]),
@@ -685,7 +684,7 @@ fn types_that_are_available_nowhere_are_found() {
     }
     let hidden = profile(&one(machine)).replace("memory: 8Gi}", "memory: 8Gi, usable: false}");
     assert_eq!(said(&hidden, CHILD, "design/type-available-nowhere"), 0);
-    // The child, and nobody else, reports what it adds.
+    // Entries that the child adds are reported only for the child.
     let own = format!(
         "{CHILD}  machineTypes: [{{name: other, cpu: 1, gpu: 0, memory: 1Gi}}]\n  volumeTypes: \
          [{{name: hdd, class: a}}, {{name: nvme, class: a}}]\n"
@@ -717,7 +716,7 @@ fn types_that_are_available_nowhere_are_found() {
 }
 
 #[test]
-fn legacy_architectures_that_name_only_part_are_found() {
+fn incomplete_legacy_architectures_are_reported() {
     let profile = |architectures: &str, flavors: &str| {
         let image = format!(
             "machineCapabilities: [{{name: architecture, values: [amd64, arm64]}}]\n  \
@@ -748,7 +747,7 @@ fn legacy_architectures_that_name_only_part_are_found() {
             count,
             "{architectures} {flavors}"
         );
-        // The same of a version that a child adds, of an image of its own and of one of the parent.
+        // The same applies to versions that a child adds to its own or an inherited image.
         for image in ["own", "linux"] {
             let child = format!(
                 "{CHILD}  machineImages: [{{name: {image}, updateStrategy: major, versions: \
@@ -768,9 +767,9 @@ fn legacy_architectures_that_name_only_part_are_found() {
     }
 }
 
-/// No advice is to keep one of two entries when one is the parent's.
+/// The help must not suggest removing an entry that belongs to the parent.
 #[test]
-fn a_child_is_told_what_it_can_do_about_a_lifecycle_of_the_parent() {
+fn help_for_an_inherited_lifecycle_is_actionable_in_the_child() {
     let lifecycle = "lifecycle: [{classification: supported}, \
         {classification: expired, startTime: \"2091-01-01T00:00:00Z\"}]";
     let parent = PARENT.replace(
@@ -803,10 +802,9 @@ fn a_child_is_told_what_it_can_do_about_a_lifecycle_of_the_parent() {
     );
 }
 
-/// Something missing is told at the first key of its entry, and hides nothing that is told of that
-/// key.
+/// A missing field is reported at the first key of its entry.
 #[test]
-fn what_is_missing_hides_no_fault_of_the_key_that_it_is_told_at() {
+fn a_missing_field_does_not_hide_errors_at_the_same_key() {
     let parent = r#"{"apiVersion": "core.gardener.cloud/v1beta1", "kind": "CloudProfile", "metadata": {"name": "p"},
         "spec": {"type": "x", "kubernetes": {"versions": [{"version": "1.33.1"}]}, "regions": [{"name": "eu"}],
         "machineCapabilities": [{"name": "architecture", "values": ["amd64", "arm64"]}],

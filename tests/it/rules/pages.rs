@@ -1,22 +1,20 @@
-//! Every rule has a page, and what the page shows is what cpcap prints: each console block is run
-//! on the blocks of YAML or JSON before it. With `CPCAP_UPDATE=1` the printed output is written
-//! into the pages instead.
+//! Every rule has a page with accurate examples. Each console block runs on the YAML or JSON blocks
+//! before it. `CPCAP_UPDATE=1` writes the actual output to the pages.
 
 use std::fmt::Write as _;
 
 use crate::common::{Dir, golden};
 
-/// The examples of a page by file name, and the page with its console blocks filled in anew.
+/// A page with regenerated console blocks, and the results of its examples.
 struct Played {
     text: String,
     bad: Vec<String>,
     good: Vec<String>,
 }
 
-/// Runs a page. A fence ```` ```yaml FILE ```` gives a file (without a name: `bad.yaml` or
-/// `good.yaml`, after the heading above it). Options may follow: `latin-1` writes its bytes in that
-/// encoding; with `repeat=N` every line that holds `{n}` stands N times in the file, numbered from
-/// 1, for what only large files show.
+/// Runs a page. A ```` ```yaml FILE ```` fence creates a file, named `bad.yaml` or `good.yaml`
+/// after the preceding heading by default. The `latin-1` option sets its encoding. To build large
+/// files, `repeat=N` repeats each line containing `{n}` N times, numbered from 1.
 fn play(page: &str) -> Played {
     let dir = Dir::new();
     let mut played = Played {
@@ -87,7 +85,7 @@ fn play(page: &str) -> Played {
     played
 }
 
-/// The lines of a file; those with `{n}` as often as asked.
+/// Joins lines, repeating those that contain `{n}`.
 fn repeated(lines: &[&str], times: usize) -> String {
     let mut text = String::new();
     for line in lines {
@@ -100,7 +98,7 @@ fn repeated(lines: &[&str], times: usize) -> String {
 }
 
 #[test]
-fn every_page_shows_what_is_printed() {
+fn every_page_matches_the_actual_output() {
     for rule in cpcap::rules::all() {
         let path = crate::common::root().join(format!("docs/rules/{}.md", rule.name));
         let played = play(&std::fs::read_to_string(&path).unwrap());
@@ -154,7 +152,7 @@ fn every_page_belongs_to_a_rule() {
 }
 
 #[test]
-fn rules_are_named_and_told_apart() {
+fn rule_names_are_valid_and_unique() {
     let mut names: Vec<&str> = cpcap::rules::all().map(|rule| rule.name).collect();
     let count = names.len();
     names.sort_unstable();

@@ -1,5 +1,5 @@
-//! Updates of Shoots on the command line: what the server refuses because of the stored object, and
-//! what it does not. A test stands for a kind and goes through its variants.
+//! Validation of Shoot updates against the stored object. Each test covers the variants of one kind
+//! of change.
 
 use crate::common::Dir;
 use serde_json::Value;
@@ -8,7 +8,7 @@ const CHILD: &str = "apiVersion: core.gardener.cloud/v1beta1\nkind: \
     NamespacedCloudProfile\nmetadata: {name: own, namespace: garden-p}\nspec: \
     {parent: {kind: CloudProfile, name: example}}\n";
 
-/// A profile without a vocabulary.
+/// A legacy profile.
 const LEGACY: &str = r#"apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata: {name: example}
@@ -26,7 +26,7 @@ spec:
   regions: [{name: europe, accessRestrictions: [{name: eu}]}, {name: asia}]
 "#;
 
-/// The same with a vocabulary.
+/// The same profile with `machineCapabilities`.
 fn with_vocabulary() -> String {
     LEGACY.replace(
         "  machineImages:",
@@ -34,8 +34,7 @@ fn with_vocabulary() -> String {
     )
 }
 
-/// A Shoot. `profile`: kind and name; `pools`: the list in flow form; `more`: more fields of the
-/// spec.
+/// A Shoot with the given profile reference, flow-style pool list and additional spec fields.
 fn shoot(profile: &str, pools: &str, more: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1
@@ -63,7 +62,7 @@ fn pool(name: &str, machine_type: &str, image: &str) -> String {
 const PROFILE: &str = "kind: CloudProfile, name: example";
 const OWN: &str = "kind: NamespacedCloudProfile, name: own";
 
-/// Lints an object. `old`: the stored one; `profiles`: what it may refer to.
+/// Lints an object with `profiles` as context, as an update of `old` if given.
 fn lint(profiles: &[&str], old: Option<&str>, object: &str, more: &[&str]) -> Vec<Value> {
     let names: Vec<String> = (0..profiles.len())
         .map(|at| format!("profile{at}.yaml"))
@@ -120,7 +119,7 @@ fn messages(findings: &[Value], rule: &str) -> Vec<String> {
         .collect()
 }
 
-/// The profile in both formats, for Shoots that refer to it or to a child of it.
+/// Calls `judge` for both profile formats, with references to the profile and to its child.
 fn each_profile(mut judge: impl FnMut(&[&str], &str)) {
     for profile in [LEGACY.to_owned(), with_vocabulary()] {
         judge(&[&profile, CHILD], PROFILE);
@@ -181,7 +180,7 @@ fn existing_pools_may_move_to_an_expired_image_version_but_not_to_an_unavailable
 }
 
 #[test]
-fn a_shoot_moves_only_within_a_family_also_where_files_are_not_given() {
+fn profile_switches_are_checked_even_with_missing_profiles() {
     let pools = pool("a", "small", "2.0.0");
     let other = LEGACY.replace("name: example}", "name: other}");
     let elsewhere = CHILD
@@ -204,25 +203,25 @@ fn a_shoot_moves_only_within_a_family_also_where_files_are_not_given() {
         "name: gone",
     );
     for (profiles, from, to, refused) in [
-        // Everything is at hand.
+        // All profiles are in the input.
         (&[LEGACY, &other, CHILD][..], PROFILE, OWN, false),
         (&[LEGACY, &other, CHILD], OWN, PROFILE, false),
         (&[LEGACY, &other, CHILD], other_profile, OWN, true),
-        // The old profile is not.
+        // The old profile is missing.
         (&[LEGACY, CHILD], gone, PROFILE, true),
         (&[LEGACY, CHILD], gone, OWN, true),
         (&[LEGACY, CHILD], theirs, PROFILE, true),
         (&[LEGACY, CHILD], theirs, OWN, true),
-        // The parent of the old one is not, but its file says which it is.
+        // The old profile's parent is missing, but its name is known.
         (&[LEGACY, &elsewhere], theirs, PROFILE, true),
-        // The new profile is not, nor both.
+        // The new profile is missing, or both are.
         (&[LEGACY, CHILD], PROFILE, gone, true),
         (&[LEGACY, CHILD], OWN, gone, true),
         (&[], PROFILE, gone, true),
         (&[CHILD], PROFILE, OWN, false),
         (&[], PROFILE, OWN, false),
         (&[], OWN, PROFILE, false),
-        // The same profile in other words.
+        // An equivalent reference to the same profile.
         (&[LEGACY], "name: example", PROFILE, false),
     ] {
         assert_eq!(
@@ -235,7 +234,7 @@ fn a_shoot_moves_only_within_a_family_also_where_files_are_not_given() {
 }
 
 #[test]
-fn a_removed_machine_type_refuses_every_update_where_capabilities_are_compared() {
+fn a_removed_machine_type_blocks_updates_in_capability_profiles() {
     for (profile, fails) in [(LEGACY.to_owned(), false), (with_vocabulary(), true)] {
         for reference in [PROFILE, OWN] {
             let profiles = [profile.as_str(), CHILD];
@@ -274,7 +273,7 @@ fn a_removed_machine_type_refuses_every_update_where_capabilities_are_compared()
 }
 
 #[test]
-fn a_region_that_goes_or_is_unknown_is_judged_as_changed() {
+fn a_removed_or_unknown_region_counts_as_changed() {
     let pools = pool("a", "small", "2.0.0");
     let restricted = "  accessRestrictions: [{name: eu}]\n";
     let update = |old: &str, new: &str| errors(&lint(&[LEGACY], Some(old), new, &[]));
@@ -321,7 +320,7 @@ fn a_region_that_goes_or_is_unknown_is_judged_as_changed() {
 }
 
 #[test]
-fn parts_of_an_internal_version_are_refused_whatever_else_is_wrong() {
+fn internal_api_versions_are_rejected_regardless_of_other_errors() {
     let part = "providerConfig: {apiVersion: example.gardener.cloud/__internal, kind: Part}";
     let pools = format!(
         "{{name: a, minimum: 1, maximum: 3, {part}, machine: {{type: small, architecture: amd64, \
@@ -387,7 +386,7 @@ fn parts_of_an_internal_version_are_refused_whatever_else_is_wrong() {
 }
 
 #[test]
-fn versions_that_cannot_be_completed_belong_to_their_own_fields() {
+fn unresolvable_versions_are_reported_at_their_own_fields() {
     let with = |control_plane: &str, pools: [&str; 3]| {
         let pool = |(at, version): (usize, &&str)| {
             let kubernetes = if version.is_empty() {
@@ -481,7 +480,7 @@ fn object_metadata_times_come_from_the_server() {
 }
 
 #[test]
-fn a_shoot_in_deletion_is_stored_and_nothing_of_it_is_new() {
+fn a_shoot_being_deleted_is_treated_as_already_stored() {
     each_profile(|profiles, reference| {
         let text = shoot(reference, &pool("a", "small", "1.0.0"), "")
             .replace("version: 1.33.1", "version: 1.31.9");

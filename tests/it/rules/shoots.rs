@@ -1,5 +1,4 @@
-//! Shoots on the command line: what goes wrong in the field, a test for each kind of mistake, and
-//! how the stages of the server, updates and absent profiles show.
+//! Linting Shoots: common mistakes, validation stages, updates and missing profiles.
 
 use crate::common::Dir;
 use serde_json::Value;
@@ -129,7 +128,7 @@ impl Run {
 }
 
 #[test]
-fn arm64_machine_type_no_architecture_given_is_inferred_from_the_type() {
+fn an_omitted_architecture_is_inferred_from_the_machine_type() {
     let run = Run::of(&shoot("1.33.1", "type: arm", ""));
     assert_eq!(run.rules(), ["shoot/inferred-architecture"]);
     let text = run.text("shoot/inferred-architecture");
@@ -151,8 +150,8 @@ fn arm64_machine_type_no_architecture_given_is_inferred_from_the_type() {
 }
 
 #[test]
-fn default_image_preview_only_by_explicit_choice_newest_non_deprecated() {
-    // The newest that is not in preview is 1592.9.0: it has no finding.
+fn the_default_image_version_is_never_a_preview() {
+    // The newest non-preview version is 1592.9.0, which is valid.
     assert!(
         Run::of(&shoot("1.33.1", "type: small", ""))
             .rules()
@@ -181,7 +180,7 @@ fn default_image_preview_only_by_explicit_choice_newest_non_deprecated() {
 }
 
 #[test]
-fn default_image_a_deprecated_one_only_if_nothing_else() {
+fn a_deprecated_default_image_is_a_last_resort() {
     let profile = PROFILE.replace(
         "{version: 1592.9.0, architectures: [amd64, arm64]}",
         "{version: 1592.9.0, classification: deprecated}",
@@ -205,7 +204,7 @@ fn default_image_a_deprecated_one_only_if_nothing_else() {
 }
 
 #[test]
-fn default_image_an_expired_one_can_be_chosen_and_is_refused_afterwards() {
+fn an_expired_default_image_is_selected_and_then_rejected() {
     let run = Run::of(&shoot(
         "1.33.1",
         "type: small, image: {name: linux, version: v7}",
@@ -222,7 +221,7 @@ fn default_image_an_expired_one_can_be_chosen_and_is_refused_afterwards() {
 }
 
 #[test]
-fn version_prefixes_and_a_real_version_that_wins_over_one() {
+fn an_exact_version_wins_over_a_prefix_match() {
     for prefix in ["1592", "1592.9", "v1592", ""] {
         let run = Run::of(&shoot(
             "1.33.1",
@@ -231,8 +230,8 @@ fn version_prefixes_and_a_real_version_that_wins_over_one() {
         ));
         assert!(run.rules().is_empty(), "{prefix}: {:?}", run.rules());
     }
-    // The profile has `12.0`, so it is not the beginning of 12.0.5; a kubelet constraint would
-    // separate the two.
+    // The profile defines `12.0`, so it is not a prefix of 12.0.5. A kubelet constraint reveals
+    // which one is selected.
     let profile = PROFILE.replace(
         "{version: 12.0.5}",
         "{version: 12.0.5, kubeletVersionConstraint: \"< 1\"}",
@@ -257,7 +256,7 @@ fn version_prefixes_and_a_real_version_that_wins_over_one() {
 }
 
 #[test]
-fn a_pool_on_an_image_whose_kubelet_constraint_excludes_the_kubernetes_version() {
+fn an_unsatisfied_kubelet_constraint_is_reported() {
     let machine = "type: small, image: {name: linux, version: 1443.3.0}";
     assert_eq!(
         Run::of(&shoot("1.32.5", machine, "")).rules(),
@@ -275,7 +274,7 @@ fn a_pool_on_an_image_whose_kubelet_constraint_excludes_the_kubernetes_version()
 }
 
 #[test]
-fn kubelet_constraint_also_when_only_kubernetes_was_raised() {
+fn a_kubernetes_upgrade_rechecks_the_kubelet_constraint() {
     let machine = "type: small, image: {name: linux, version: 1443.3.0}";
     let run = Run::update(&shoot("1.32.5", machine, ""), &shoot("1.33.1", machine, ""));
     assert_eq!(run.rules(), ["shoot/unmet-kubelet-constraint"]);
@@ -286,7 +285,7 @@ fn kubelet_constraint_also_when_only_kubernetes_was_raised() {
 }
 
 #[test]
-fn machine_type_missing_in_any_chosen_zone_names_the_zones() {
+fn an_unavailable_machine_type_lists_the_zones() {
     let run = Run::of(&shoot("1.33.1", "type: small", ", zones: [a, b, c]"));
     assert_eq!(run.rules(), ["shoot/unfit-machine-type"]);
     let finding = run.finding("shoot/unfit-machine-type");
@@ -366,7 +365,7 @@ fn cloud_profile_name_and_cloud_profile_together() {
             .rules()
             .contains(&"shoot/retired-profile-name")
     );
-    // Raising Kubernetes drops a name that says the same.
+    // A Kubernetes upgrade drops a redundant `cloudProfileName`.
     assert_eq!(
         Run::update(&both("1.33.1"), &both("1.34.0")).rules(),
         ["change/rejected-on-reapply"]
@@ -394,7 +393,7 @@ fn only_the_sum_of_minimums_counts_against_max_nodes_total() {
 }
 
 #[test]
-fn a_profile_that_is_absent_is_said_once_and_hides_nothing_else() {
+fn a_missing_profile_is_reported_once_and_hides_no_other_findings() {
     let text =
         shoot("1.33.1", "type: small, image: {name: nope}", "").replace("minimum: 1", "minimum: 7");
     let run = Run::new(&[("shoot.yaml", &text)], &["shoot.yaml"]);
@@ -405,7 +404,6 @@ fn a_profile_that_is_absent_is_said_once_and_hides_nothing_else() {
     assert_eq!(run.finding("shoot/unknown-profile")["origin"], "input");
 }
 
-/// What is wrong with a Shoot is said wherever the part of its profile that decides could be read.
 #[test]
 fn an_unreadable_part_of_a_profile_hides_only_what_depends_on_it() {
     let text = shoot("1.20.0", "type: nope, image: {name: nope}", ", zones: [z]")
@@ -482,7 +480,7 @@ fn an_unreadable_part_of_a_profile_hides_only_what_depends_on_it() {
 }
 
 #[test]
-fn a_profile_that_is_nearly_there_is_named() {
+fn a_similarly_named_profile_is_suggested() {
     let text = shoot("1.33.1", "type: small", "");
     let typo = Run::of(&text.replace("name: example}", "name: exmaple}"));
     assert!(
@@ -515,7 +513,7 @@ fn a_profile_that_is_nearly_there_is_named() {
 }
 
 #[test]
-fn a_wrong_image_name_is_the_finding() {
+fn an_unknown_image_name_is_reported() {
     let old = shoot(
         "1.33.1",
         "type: small, image: {name: nope, version: 1.0.0}",
@@ -538,7 +536,7 @@ fn a_wrong_image_name_is_the_finding() {
 }
 
 #[test]
-fn refusals_of_the_mutator_come_first() {
+fn mutator_errors_come_first() {
     let text =
         shoot("1.33.1", "type: small, image: {name: nope}", "").replace("minimum: 1", "minimum: 7");
     let run = Run::of(&text);
@@ -551,7 +549,7 @@ fn refusals_of_the_mutator_come_first() {
 }
 
 #[test]
-fn admission_is_judged_although_static_validation_refuses() {
+fn admission_is_checked_even_if_static_validation_fails() {
     let text = shoot("1.33.1", "type: nope, architecture: amd64", "")
         .replace("minimum: 1", "minimum: 7")
         .replace("europe", "asia");
@@ -569,7 +567,7 @@ fn admission_is_judged_although_static_validation_refuses() {
 }
 
 #[test]
-fn an_update_keeps_an_image_version_that_a_create_refuses() {
+fn an_update_may_keep_an_image_version_that_a_create_rejects() {
     let machine = "type: small, image: {name: linux, version: 7.1.0}";
     assert_eq!(
         Run::of(&shoot("1.33.1", machine, "")).rules(),
@@ -586,7 +584,7 @@ fn an_update_keeps_an_image_version_that_a_create_refuses() {
 }
 
 #[test]
-fn a_shoot_stays_in_its_family() {
+fn a_shoot_cannot_switch_to_an_unrelated_profile() {
     let child = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
         {name: child, namespace: garden-p}\nspec:\n  parent: {kind: CloudProfile, name: example}\n";
     let other = PROFILE.replace("name: example}", "name: other}");
@@ -635,7 +633,7 @@ fn a_shoot_stays_in_its_family() {
 }
 
 #[test]
-fn many_shoots_are_judged_alike_with_and_without_threads() {
+fn parallel_and_sequential_validation_agree() {
     let one = shoot("1.33.1", "type: smal", "");
     let many: String = (0..300)
         .map(|n| format!("---\n{}", one.replace("name: mine", &format!("name: s{n}"))))
@@ -654,8 +652,8 @@ fn many_shoots_are_judged_alike_with_and_without_threads() {
     );
 }
 
-/// A profile whose newer image version lacks an artifact in `us`. `provider`: its type;
-/// `artifacts`: `providerConfig` below its header.
+/// A profile of the given provider type whose newer image version is unavailable in `us`. `images`
+/// goes into `providerConfig`.
 fn provided(provider: &str, images: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1
@@ -697,7 +695,7 @@ fn of_provider(provider: &str, region: &str, machine_type: &str, version: &str) 
         .replace("region: europe", &format!("region: {region}"))
 }
 
-/// Runs `lint` of a Shoot with a profile, and maybe a stored object.
+/// Lints a Shoot with a profile and an optional stored object.
 fn with_profile(profile: &str, old: Option<&str>, shoot: &str, args: &[&str]) -> Run {
     let files = [
         ("profile.yaml", profile),
@@ -713,7 +711,7 @@ fn with_profile(profile: &str, old: Option<&str>, shoot: &str, args: &[&str]) ->
 }
 
 #[test]
-fn the_webhook_of_aws_refuses_a_pool_without_an_artifact_in_the_region() {
+fn the_aws_webhook_rejects_a_pool_without_a_regional_ami() {
     let profile = provided("aws", AMIS);
     let lint =
         |old: Option<&str>, shoot: &str, args: &[&str]| with_profile(&profile, old, shoot, args);
@@ -741,7 +739,7 @@ fn the_webhook_of_aws_refuses_a_pool_without_an_artifact_in_the_region() {
             "{found}"
         );
     }
-    // The version that the server fills in has to have one too.
+    // A defaulted version needs an AMI too.
     assert_eq!(
         lint(None, &of_provider("aws", "us", "small", ""), &[]).rules(),
         ["shoot/no-artifact"]
@@ -771,7 +769,7 @@ fn the_webhook_of_aws_refuses_a_pool_without_an_artifact_in_the_region() {
 }
 
 #[test]
-fn the_webhook_of_aws_refuses_a_machine_type_that_admission_lets_stay() {
+fn the_aws_webhook_rejects_a_removed_machine_type_that_admission_allows() {
     let shoot = of_provider("aws", "eu", "gone", "2.0.0")
         .replace("type: gone", "type: gone, architecture: amd64");
     let run = with_profile(
@@ -791,7 +789,7 @@ fn the_webhook_of_aws_refuses_a_machine_type_that_admission_lets_stay() {
 }
 
 #[test]
-fn a_pool_that_admission_refuses_has_no_finding_about_its_artifact() {
+fn a_rejected_pool_has_no_provider_image_finding() {
     let profile = provided("aws", AMIS);
     for shoot in [
         of_provider("aws", "us", "gone", "2.0.0"),
@@ -832,7 +830,7 @@ fn the_webhook_ignores_artifacts_without_architecture() {
 }
 
 #[test]
-fn other_providers_admit_a_pool_without_an_artifact_which_is_a_warning() {
+fn a_missing_image_is_a_warning_for_other_providers() {
     let ids = "{version: 2.0.0, regions: [{name: eu, id: one}]}, \
         {version: 1.0.0, regions: [{name: us, id: two}]}";
     let profile = provided("alicloud", ids);
@@ -848,7 +846,7 @@ fn other_providers_admit_a_pool_without_an_artifact_which_is_a_warning() {
             .contains("admits the Shoot, but machine creation fails"),
         "{found}"
     );
-    // The status of a Worker may still name what the pool has had.
+    // The Worker status may still record the pool's previous image.
     assert!(
         !with_profile(&profile, Some(&shoot), &shoot, &[])
             .rules()
@@ -863,7 +861,7 @@ fn other_providers_admit_a_pool_without_an_artifact_which_is_a_warning() {
 }
 
 #[test]
-fn a_version_of_more_than_three_parts_is_replaced_by_another_of_its_major() {
+fn a_version_with_over_three_components_resolves_within_its_major() {
     let profile = PROFILE;
     let many = profile.replace(
         "    - {version: 1592.9.0,",
@@ -917,7 +915,7 @@ fn a_version_of_more_than_three_parts_is_replaced_by_another_of_its_major() {
             "{found:?}"
         );
     }
-    // Other counts of parts mean what they say, and what the profile has is taken as it is.
+    // Shorter versions resolve normally, and a version that the profile defines is used as is.
     for version in ["1592", "1592.9", "1592.9.0", ""] {
         assert!(said(profile, None, &pool(version)).is_empty(), "{version}");
     }
@@ -949,7 +947,7 @@ fn a_version_of_more_than_three_parts_is_replaced_by_another_of_its_major() {
         "{found:?}"
     );
 
-    // The profile that offers such a name, and a child that does.
+    // A profile or child that defines such a version is reported.
     let rule = "design/version-of-many-parts";
     let offered = |name: &str, text: &str| {
         let run = Run::new(&[("p.yaml", &many), (name, text)], &["--with=p.yaml", name]);
@@ -973,7 +971,7 @@ fn a_version_of_more_than_three_parts_is_replaced_by_another_of_its_major() {
 }
 
 #[test]
-fn a_profile_name_beside_another_profile_is_said() {
+fn a_conflicting_cloud_profile_name_is_reported() {
     let with = |kubernetes: &str, name: &str, reference: &str| {
         let both = format!("  cloudProfileName: {name}\n  cloudProfile: {{{reference}}}\n");
         shoot(kubernetes, "type: small", "").replace(

@@ -1,5 +1,5 @@
-//! A clean landscape prints one line and ends with 0, with every provider: profiles, what a project
-//! adds to them, and Shoots of both.
+//! For every provider, a valid landscape of profiles, children and Shoots prints one line and exits
+//! with 0.
 
 use std::fmt::Write as _;
 
@@ -89,7 +89,7 @@ spec:
         image: {name: gardenlinux, version: 1877.2.0}
 ";
 
-/// The providers: settings of `providerConfig`, and the fields of each image version there.
+/// Each provider with its `providerConfig` settings and image version fields.
 const PROVIDERS: &[(&str, &str, &str)] = &[
     ("alicloud", "", "regions: id"),
     ("aws", "", "regions: ami"),

@@ -1,5 +1,4 @@
-//! A user with healthy files reads one line; findings about normal life are counted there, and
-//! shown on demand.
+//! Valid manifests produce a single summary line. Notes are counted there and shown on request.
 
 use std::fmt::Write as _;
 
@@ -9,7 +8,7 @@ use serde_json::Value;
 const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
 const CHILD: &str = include_str!("../../../testdata/examples/namespaced.yaml");
 
-/// A Shoot of the profile of the operator guide, or of what a project adds to it.
+/// A Shoot that uses the operator guide's profile or a child of it.
 fn shoot(n: usize) -> String {
     let (kind, name) = if n.is_multiple_of(2) {
         ("CloudProfile", "example")
@@ -27,8 +26,7 @@ fn shoot(n: usize) -> String {
     )
 }
 
-/// Two landscapes of equal names: a profile, NamespacedCloudProfiles and Shoots, in files and
-/// directories as people keep them.
+/// Two landscapes with the same object names, in a realistic directory layout.
 fn landscapes() -> Dir {
     let dir = Dir::new();
     for landscape in ["canary", "live"] {
@@ -49,7 +47,7 @@ fn landscapes() -> Dir {
 }
 
 #[test]
-fn healthy_files_print_one_line() {
+fn valid_files_print_one_line() {
     let dir = landscapes();
     for args in [
         &["lint"][..],
@@ -118,7 +116,7 @@ fn counts(dir: &Dir, args: &[&str]) -> [usize; 3] {
 }
 
 #[test]
-fn the_level_decides_what_is_shown_in_every_form() {
+fn the_level_applies_to_every_format() {
     // An unclassified second version is a warning, a list of all values a note, a missing type an
     // error.
     let wrong = VALID
@@ -142,7 +140,7 @@ fn the_level_decides_what_is_shown_in_every_form() {
         counts(&dir, &["--level", "error", "--deny", "warning"]),
         [errors, warnings, 0]
     );
-    // A rule that the user names also shows, and `all` names none.
+    // An explicitly selected rule is shown at any level. `all` is not an explicit selection.
     let note = "design/redundant-all-values";
     assert_eq!(counts(&dir, &["--select", note]), [0, 0, 1]);
     assert_eq!(counts(&dir, &["--select", "design"]), [0, 0, 1]);
@@ -192,7 +190,7 @@ fn the_level_decides_what_is_shown_in_every_form() {
 }
 
 #[test]
-fn a_baseline_and_fixes_are_about_what_is_shown() {
+fn baselines_and_fixes_cover_only_visible_findings() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     assert_eq!(dir.run(&["lint", "--fix", "--unsafe-fixes"]).exit.code(), 0);
     assert_eq!(
@@ -217,7 +215,7 @@ fn a_baseline_and_fixes_are_about_what_is_shown() {
         .stderr
         .starts_with("wrote 1 finding")
     );
-    // An accepted finding below the shown level is not outdated.
+    // A baseline entry below the display level is not stale.
     assert_eq!(
         dir.run(&["lint", "--baseline", "base.json"]).stdout,
         "no findings in 1 file, 1 document, 1 suppressed\n"
@@ -226,7 +224,7 @@ fn a_baseline_and_fixes_are_about_what_is_shown() {
 
 #[test]
 fn children_do_not_repeat_what_their_parent_causes() {
-    // The first flavor lists what the second one is for, and wins everywhere.
+    // The first flavor covers the second, so it is always selected.
     let parent = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: \
         {name: example}\nspec:\n  type: example\n  kubernetes: {versions: [{version: 1.33.1}]}\n  \
         machineCapabilities:\n  - {name: architecture, values: [amd64]}\n  - \
@@ -263,7 +261,7 @@ fn children_do_not_repeat_what_their_parent_causes() {
         );
     }
     assert_eq!(found(&[]), of_parent);
-    // Its own flavors are its own.
+    // The child's own flavors are reported.
     dir.write(
         "child-0.yaml",
         "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \

@@ -801,7 +801,7 @@ fn with_inputs(page: &str) -> String {
 
 /// Every documented command line uses existing commands and flags.
 #[test]
-fn command_lines_of_all_pages_are_understood() {
+fn documented_command_lines_parse() {
     use clap::CommandFactory;
     let mut pages: Vec<_> = crate::common::files_below("docs")
         .into_iter()

@@ -1,4 +1,4 @@
-//! Checked-in files that are derived from others are fresh.
+//! Checks that generated files are up to date.
 
 use std::fmt::Write as _;
 
@@ -32,7 +32,7 @@ fn schema_tables() {
     golden("src/base/model/schema/table.rs", &out);
 }
 
-/// The same for the `providerConfig`s: what their root types need.
+/// The schema tables for the types reachable from each `providerConfig` root type.
 #[test]
 fn provider_schema_tables() {
     let text = std::fs::read_to_string(crate::common::root().join("testdata/schema.json")).unwrap();
@@ -84,7 +84,7 @@ fn table(prefix: &str, visibility: &str, name: &str, short: &str, fields: &Value
     out
 }
 
-/// The name of a table; those of a provider carry its name.
+/// The identifier of a table, prefixed with its provider if any.
 fn ident_of(prefix: &str, name: &str) -> String {
     if prefix.is_empty() {
         ident(name)
@@ -101,8 +101,7 @@ fn ident(name: &str) -> String {
     name.replace('.', "_").to_uppercase()
 }
 
-/// As Go's `omitempty`: of a pointer the unset one, of a struct none, of everything else the zero
-/// value.
+/// Models Go's `omitempty`, which omits nil pointers and zero values, but never structs.
 fn omit(field: &Value) -> &'static str {
     let is_pointer = field[1].get("optional").is_some()
         || field[1].as_str().is_some_and(|name| name.starts_with('?'));
@@ -153,8 +152,8 @@ fn shape_of(prefix: &str, value: &Value) -> String {
     }
 }
 
-/// The rule table of the docs, and what the rules find in public files: where these are at hand,
-/// which they are beside a checkout.
+/// The rule table in the documentation, with finding counts for the public manifests if they are
+/// available.
 #[test]
 fn rule_table() {
     let dir = crate::common::Dir::new();
@@ -187,7 +186,7 @@ fn rule_table() {
     golden("docs/rules.md", &text);
 }
 
-/// How much each rule finds in the files of a directory, each linted on its own.
+/// Counts each rule's findings in a directory, linting each file separately.
 fn found_in(directory: &std::path::Path) -> String {
     let mut files: Vec<_> = [
         "CloudProfile",
@@ -257,8 +256,8 @@ fn found_in(directory: &std::path::Path) -> String {
     text
 }
 
-/// The table of providers is what the rules go by, and each provider has a page that says what is
-/// judged and what is not.
+/// The provider table matches the implementation, and each provider has a page that describes what
+/// is checked.
 #[test]
 fn provider_page() {
     use cpcap::provider::checks::{Decoding, Judge};

@@ -156,7 +156,8 @@ fn defining_module(path: &str, all: &BTreeMap<String, String>) -> Option<String>
     )
 }
 
-/// Modules that use each other can only be understood together. A folder and what is in it may.
+/// Mutually dependent modules cannot be understood separately. Cycles between a module and its
+/// submodules are allowed.
 #[test]
 fn sibling_modules_have_no_import_cycles() {
     let all = modules();
@@ -176,8 +177,8 @@ fn sibling_modules_have_no_import_cycles() {
         }
     }
     assert!(edges.len() > 500, "{}", edges.len());
-    // A module without users, or one that uses nothing, is in no cycle; without it, others may
-    // lose their last user.
+    // Repeatedly remove modules without incoming or outgoing edges, which cannot be part of a
+    // cycle.
     loop {
         let (users, used): (BTreeSet<String>, BTreeSet<String>) = edges.iter().cloned().unzip();
         let before = edges.len();

@@ -1,5 +1,5 @@
-//! Links of pages lead somewhere, comments name pages and headings that are there, and what shows
-//! the reference exists.
+//! Checks documentation links, page references in comments, and the evidence cited in the Gardener
+//! reference.
 
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
@@ -10,7 +10,7 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// All files that end in this, in a directory and below; or the file itself.
+/// Reads all files with the suffix `end` under `start`, which may itself be a file.
 fn texts(start: &str, end: &str) -> Texts {
     let (mut found, mut rest) = (Texts::new(), vec![root().join(start)]);
     while let Some(path) = rest.pop() {
@@ -55,7 +55,7 @@ fn prose(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Every other piece between backticks: from 0 what stands outside of them, from 1 what stands
+/// Splits a line at backticks. `from` is 0 for the text outside code spans, and 1 for the text
 /// inside.
 fn pieces(line: &str, from: usize) -> impl Iterator<Item = &str> {
     line.split('`').skip(from).step_by(2)
@@ -78,7 +78,7 @@ fn has_heading(text: &str, anchor: &str) -> bool {
         })
 }
 
-/// The fault of a link in this file; `from`: the directory that it starts at.
+/// Returns an error if a link in `file` is broken. The link is relative to `from`.
 fn fault(file: &Path, from: &Path, link: &str, pages: &Texts) -> Option<String> {
     let (to, anchor) = link
         .split_once('#')
@@ -91,7 +91,7 @@ fn fault(file: &Path, from: &Path, link: &str, pages: &Texts) -> Option<String> 
             path.push(part);
         }
     }
-    // An anchor alone is one of the page itself.
+    // A bare anchor refers to the current page.
     let path = if to.is_empty() {
         file.to_path_buf()
     } else {
@@ -107,7 +107,7 @@ fn fault(file: &Path, from: &Path, link: &str, pages: &Texts) -> Option<String> 
 }
 
 #[test]
-fn links_of_pages_lead_somewhere() {
+fn documentation_links_resolve() {
     let pages = pages();
     let (mut count, mut dead) = (0, Vec::new());
     for (file, text) in &pages {
@@ -130,7 +130,7 @@ fn links_of_pages_lead_somewhere() {
 }
 
 #[test]
-fn comments_name_pages_that_a_clone_has() {
+fn comments_refer_to_existing_pages() {
     let pages = pages();
     let (mut count, mut dead) = (0, Vec::new());
     for (file, text) in ["src", "tests", "benches", "fuzz"]
@@ -162,8 +162,7 @@ fn comments_name_pages_that_a_clone_has() {
     );
 }
 
-/// Files, rules and conformance areas that the reference names exist, and so does each test that a
-/// row of its tables begins with.
+/// The files, rules, conformance areas and tests that the Gardener reference cites must exist.
 #[test]
 fn evidence_in_the_reference_exists() {
     let tests = texts("tests", ".rs");

@@ -1,4 +1,4 @@
-//! The scripts of `tools` and `fuzz/coverage` say how they are called.
+//! Tests of the scripts in `tools` and `fuzz/coverage`.
 
 use std::path::Path;
 use std::process::{Command, Output};
@@ -12,7 +12,7 @@ fn ran(script: &Path, args: &[&str]) -> (Option<i32>, String) {
 }
 
 #[test]
-fn scripts_without_what_they_need_say_how_they_are_called() {
+fn scripts_print_usage_for_missing_arguments() {
     for (script, args) in [
         ("fuzz/coverage/run", &[][..]),
         ("fuzz/coverage/run", &["no-such-target"]),
@@ -35,9 +35,9 @@ fn scripts_without_what_they_need_say_how_they_are_called() {
     assert_eq!(listed.split(' ').collect::<Vec<_>>(), names);
 }
 
-/// What once broke a promise stays, whatever it reaches; with an engine that keeps nothing else.
+/// Regression inputs are kept regardless of coverage. The mock fuzzer discards all existing inputs.
 #[test]
-fn a_smaller_corpus_has_what_was_found() {
+fn corpus_minimisation_keeps_regression_inputs() {
     let dir = Dir::with(&[
         ("fuzz/targets/mod.rs", "target(\"readers\", 1, x),"),
         ("fuzz/corpus/readers/found-1", "a"),
@@ -57,7 +57,7 @@ fn a_smaller_corpus_has_what_was_found() {
         "target/coverage/{triple}/release/examples/cpcap-coverage"
     ));
     std::fs::create_dir_all(binary.parent().unwrap()).unwrap();
-    // A mode of the other file, which this test program cannot leave open for writing.
+    // Copy an existing script to get its executable mode.
     std::fs::copy(root().join("tools/install"), &binary).unwrap();
     std::fs::write(&binary, std::fs::read(dir.path().join("engine")).unwrap()).unwrap();
     let output = Command::new("bash")

@@ -1,5 +1,5 @@
-//! What cpcap does to the world, as `SECURITY.md` says: no network, no other program but `git`, and
-//! no change of a file but where the command line asks for one.
+//! The guarantees in `SECURITY.md`: no network access, no unexpected subprocesses, and no file
+//! changes unless requested.
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -10,8 +10,7 @@ use serde_json::json;
 use super::{WRITERS, cpcap, faulty, readers, said, shell};
 use crate::common::{Dir, files_below, root};
 
-/// A library under which a process ends with 99 as soon as it asks the system for a network or
-/// another program, or for a change of any file.
+/// A preload library that exits with 99 on any network access, subprocess or file modification.
 const WATCH: &str = r#"
 #include <fcntl.h>
 #include <sys/syscall.h>
@@ -59,7 +58,7 @@ fn watched(dir: &Path, args: &str, library: &Path) -> (Option<i32>, bool) {
 
 #[test]
 #[ignore = "slow sweep"]
-fn commands_that_read_do_nothing_else() {
+fn read_only_commands_have_no_side_effects() {
     let here = Dir::new();
     let library = watch(&here);
     let mut lines: Vec<_> = readers().into_iter().map(|line| (root(), line)).collect();
@@ -71,7 +70,7 @@ fn commands_that_read_do_nothing_else() {
         assert!(code == usual.code && !is_told, "{line}: {code:?} {usual:?}");
     }
     println!("{} command lines", lines.len());
-    // The library sees what it is to see.
+    // Check that the library detects side effects.
     for writer in WRITERS {
         let dir = writer.dir();
         let told = watched(dir.path(), writer.args, &library);
@@ -91,9 +90,9 @@ fn commands_that_read_do_nothing_else() {
     assert!(ran.stderr.contains("watched: "), "{ran:?}");
 }
 
-/// A session in which the language server answers about a text, and opens no page of a rule.
+/// The session queries a document, but opens no rule documentation.
 #[test]
-fn the_language_server_does_nothing_else() {
+fn the_language_server_has_no_side_effects() {
     let (here, dir) = (Dir::new(), Dir::with(&[("a.yaml", &faulty())]));
     let library = watch(&here);
     let folder = format!("file://{}", dir.path().display());

@@ -1,5 +1,4 @@
-//! Directories of very many files, links that lead in circles, and names that are no text or have
-//! line ends.
+//! Huge directories, symlink loops, and file names with invalid UTF-8 or newlines.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -9,8 +8,7 @@ use std::os::unix::fs::symlink;
 use super::{cpcap, faulty, healthy, said, shell};
 use crate::common::{Dir, recorded};
 
-/// Each file of a large directory is read, in a process that may not take much. Links make many
-/// names of few files, which cost no disk.
+/// Every file is read under a memory limit. Links provide many names without using disk space.
 #[test]
 fn very_many_files() {
     let count = if recorded::all_cases() {
@@ -41,7 +39,7 @@ fn very_many_files() {
 }
 
 #[test]
-fn circles_of_links_end() {
+fn symlink_loops_terminate() {
     let dir = Dir::with(&[("in/a.yaml", &healthy())]);
     let link = |to: &str, name: &str| symlink(to, dir.path().join(name)).unwrap();
     link(".", "in/self");
@@ -58,7 +56,7 @@ fn circles_of_links_end() {
     ] {
         let ran = said(&mut cpcap(dir.path(), args));
         assert!(ran.stdout.contains(' '), "{args}: {ran:?}");
-        // Only the links that lead nowhere cannot be read.
+        // Only the unresolvable links are reported.
         for line in ran
             .stderr
             .lines()
@@ -80,9 +78,9 @@ fn circles_of_links_end() {
     assert!(ran.stdout.contains("in 1 file"), "{ran:?}");
 }
 
-/// Two names that differ only in bytes that are no text are two files.
+/// Names that differ only in invalid UTF-8 bytes are different files.
 #[test]
-fn names_that_are_no_text() {
+fn non_utf8_file_names() {
     let dir = Dir::new();
     let names: [&[u8]; 4] = [b"a\xff.yaml", b"a\xfe.yaml", b"b\nc.yaml", b"plain.yaml"];
     for name in names {
@@ -136,9 +134,9 @@ fn names_that_are_no_text() {
     );
 }
 
-/// Names so long that no longer one exists beside them.
+/// A temporary file cannot extend a name that already has the maximum length.
 #[test]
-fn the_longest_names_can_change() {
+fn files_with_maximum_length_names_can_be_fixed() {
     let dir = Dir::new();
     let name = format!("{}.yaml", "n".repeat(250));
     dir.write(&name, faulty());
@@ -155,9 +153,8 @@ fn the_longest_names_can_change() {
     );
 }
 
-/// The working directory may be gone.
 #[test]
-fn a_lost_working_directory() {
+fn a_deleted_working_directory() {
     let dir = Dir::with(&[("a.yaml", &healthy())]);
     let script = "mkdir gone && cd gone && rmdir ../gone && \"$CPCAP\"";
     for args in ["lint .", "lint a.yaml", "init", "rules", "config"] {

@@ -1,4 +1,4 @@
-//! Limits of the process: memory, stack and threads. `docs/reference/guarantees.md` has the bounds.
+//! Process limits on memory, stack and threads, as documented in `docs/reference/guarantees.md`.
 
 use clap::CommandFactory as _;
 
@@ -7,12 +7,12 @@ use crate::commands::quiet::MORE;
 use crate::common::{Dir, recorded, root};
 use crate::output::widths::COMMANDS;
 
-/// The bound of all commands for small inputs, in KiB: a debug build alone takes a good part of it.
+/// The memory limit for small inputs, in KiB. A debug binary alone uses much of it.
 const SMALL: u32 = 512 << 10;
 
 #[test]
 #[ignore = "slow sweep"]
-fn every_command_keeps_its_bound_of_memory() {
+fn every_command_stays_within_its_memory_limit() {
     let cli = cpcap::cli::Cli::command();
     for line in COMMANDS
         .iter()
@@ -75,7 +75,7 @@ const READERS: [&str; 16] = [
     "retire kubernetes 1.32.5 -p in",
 ];
 
-/// Profiles, each with a child and a Shoot; gives back how much text they are.
+/// Writes profiles, each with a child and a Shoot, and returns their total size.
 fn landscape(dir: &Dir, profiles: usize) -> usize {
     let mut size = 0;
     for n in 0..profiles {
@@ -112,12 +112,12 @@ spec:
     size
 }
 
-/// What a command needs of address space without any text, in KiB.
+/// The address space that a command needs without input, in KiB.
 const ALONE: usize = 128 << 10;
 
 #[test]
 #[ignore = "slow sweep"]
-fn memory_grows_with_the_text_alone() {
+fn memory_is_linear_in_the_input_size() {
     let profiles = if recorded::all_cases() { 1_500 } else { 100 };
     let dir = Dir::new();
     let size = landscape(&dir, profiles);
@@ -126,7 +126,7 @@ fn memory_grows_with_the_text_alone() {
         // All pages of a report stay in memory until they are written.
         let for_a_byte = if args.starts_with("report") { 192 } else { 64 };
         let limit = ALONE + size * for_a_byte / 1024;
-        // What the allocator of the system reserves for each thread is no memory.
+        // Per-thread malloc arenas reserve address space without using memory.
         let script = format!(
             "ulimit -v {limit}; MALLOC_ARENA_MAX=1 exec \"$CPCAP\" {args} 2>&1 | tail -c 2000"
         );
@@ -140,7 +140,7 @@ fn memory_grows_with_the_text_alone() {
     }
 }
 
-/// More text than there is memory for is an error before anything is read.
+/// Input that would exceed the available memory is rejected before it is read.
 #[test]
 fn too_little_memory_is_an_error() {
     let dir = Dir::new();
@@ -159,7 +159,7 @@ fn too_little_memory_is_an_error() {
             "{args}: {ran:?}"
         );
     }
-    // With enough of it the same is read.
+    // The same input succeeds with a higher limit.
     let ran = said(&mut shell(
         dir.path(),
         "ulimit -v 1000000; exec \"$CPCAP\" lint in",
@@ -167,9 +167,9 @@ fn too_little_memory_is_an_error() {
     assert_eq!(ran.code, Some(0), "{ran:?}");
 }
 
-/// A file that is larger than the bound is refused by its size, whatever memory there is.
+/// An oversized file is rejected regardless of the available memory.
 #[test]
-fn the_size_of_files_has_a_bound() {
+fn file_size_is_limited() {
     let dir = Dir::new();
     let file = std::fs::File::create(dir.path().join("hole.yaml")).unwrap();
     file.set_len(1 << 40).unwrap();
@@ -180,7 +180,7 @@ fn the_size_of_files_has_a_bound() {
     ));
     assert_eq!(ran.code, Some(2), "{ran:?}");
     assert!(ran.stderr.contains("cannot read "), "{ran:?}");
-    // An endless input is no reason to take all memory.
+    // Endless input must not exhaust memory.
     let ran = said(&mut shell(
         dir.path(),
         "yes 'a: b' | (ulimit -v 600000; exec \"$CPCAP\" lint --max-file-size 8MiB -)",
@@ -194,7 +194,7 @@ fn the_size_of_files_has_a_bound() {
     );
 }
 
-/// Texts of the greatest depth need a small stack only.
+/// Uses documents at the maximum nesting depth.
 #[test]
 fn a_small_stack_is_enough() {
     let dir = Dir::new();
@@ -208,7 +208,7 @@ fn a_small_stack_is_enough() {
         let ran = said(&mut shell(dir.path(), &script));
         assert!(ran.code.is_some(), "{file}: {ran:?}");
     }
-    // An object that is nearly as deep as a text may be, and is read.
+    // A readable object just below the nesting limit.
     let levels = 95;
     let config = "{a: ".repeat(levels) + "b" + &"}".repeat(levels);
     let profile = healthy().replace("type: local", "type: other");
@@ -250,7 +250,7 @@ fn a_small_stack_is_enough() {
     }
 }
 
-/// Where no thread can be started, one does the work of all.
+/// If no thread can be spawned, the main thread does all the work.
 #[test]
 fn without_threads_the_answer_is_the_same() {
     let dir = Dir::new();

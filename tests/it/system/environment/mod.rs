@@ -1,6 +1,5 @@
-//! Faults from outside: disks, files, pipes, signals, limits of the process, clocks, places and
-//! terminals. Whatever happens, a file is the old or the new one, and what people read says what
-//! happened without a number of the operating system.
+//! Environment failures: disks, files, pipes, signals, process limits, clocks, locales and
+//! terminals. Files are never left partly written, and messages contain no raw OS error codes.
 
 mod alone;
 mod disk;
@@ -19,7 +18,7 @@ use crate::common::cases::git;
 use crate::common::{Dir, Ran, formats};
 use crate::output::widths::COMMANDS;
 
-/// Command lines of all commands that have nothing to write, in all their forms.
+/// Command lines for all read-only commands, in every output format.
 fn readers() -> Vec<String> {
     let lines = COMMANDS.iter().map(|(_, line)| *line);
     let mut lines: Vec<String> = lines
@@ -41,7 +40,7 @@ fn readers() -> Vec<String> {
     lines
 }
 
-/// A profile with one fault, which a fix removes, and the same without it.
+/// A profile with one fixable error.
 const FAULTY: &str = "\
 apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
@@ -74,7 +73,7 @@ spec:
 ";
 
 fn faulty() -> String {
-    // Longer than the smallest limit on the size of files, which counts in blocks.
+    // Pad the file beyond one block, the smallest file size limit.
     FAULTY.to_owned() + &"# A line of a comment that is only there to be long.\n".repeat(60)
 }
 
@@ -106,7 +105,7 @@ const fn makes(args: &'static str, file: &'static str) -> Writer {
     }
 }
 
-/// Every command that writes files, in each of its ways.
+/// Every way in which a command writes files.
 const WRITERS: &[Writer] = &[
     changes("lint --fix a.yaml"),
     changes("migrate --write --force a.yaml"),
@@ -124,7 +123,7 @@ const WRITERS: &[Writer] = &[
 ];
 
 impl Writer {
-    /// A directory in which it can write. `retire` writes nothing where the server refuses.
+    /// Creates the command's input. `retire` writes only if the profile is valid.
     fn dir(&self) -> Dir {
         let dir = Dir::new();
         let fixes = self.args.starts_with("lint");
@@ -146,7 +145,7 @@ fn words(args: &str) -> Vec<&str> {
     args.split_whitespace().collect()
 }
 
-/// cpcap as a process in a directory.
+/// A cpcap subprocess that runs in `dir`.
 fn cpcap(dir: &Path, args: &str) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_cpcap"));
     command.current_dir(dir).args(words(args));
@@ -163,7 +162,7 @@ fn quiet_world(command: &mut Command) {
         .stdin(Stdio::null());
 }
 
-/// A script of the shell in a directory, in which `$CPCAP` is the program.
+/// A shell script that runs in `dir`, with the binary in `$CPCAP`.
 fn shell(dir: &Path, script: &str) -> Command {
     let mut command = Command::new("sh");
     command.current_dir(dir).args(["-c", script]);
@@ -171,7 +170,7 @@ fn shell(dir: &Path, script: &str) -> Command {
     command
 }
 
-/// The same for a user whom permissions bind.
+/// Like [`shell`], as an unprivileged user.
 fn user(dir: &Path, script: &str) -> Command {
     if !is_root() {
         return shell(dir, script);
@@ -191,7 +190,7 @@ fn user(dir: &Path, script: &str) -> Command {
     command
 }
 
-/// The program at a place that every user can reach: the checkout may be root's alone.
+/// A path to the binary that every user can access. The checkout may be readable only by root.
 fn for_everybody() -> &'static Path {
     static COPY: OnceLock<Dir> = OnceLock::new();
     static PLACE: OnceLock<PathBuf> = OnceLock::new();
@@ -221,7 +220,7 @@ fn is_root() -> bool {
     id.stdout.trim_ascii() == b"0"
 }
 
-/// What a process said: the code (none after a signal), and both streams.
+/// A process's exit code (`None` after a signal) and output.
 #[derive(Debug)]
 struct Said {
     code: Option<i32>,
@@ -243,7 +242,7 @@ fn said(command: &mut Command) -> Said {
     said
 }
 
-/// No number of the operating system, no words of Rust, and no panic.
+/// Asserts that the output has no raw OS error, Rust debug output or panic.
 #[track_caller]
 fn reads_well(text: &str) {
     for raw in [
@@ -280,7 +279,7 @@ fn contents(dir: &Path) -> BTreeMap<String, Vec<u8>> {
                 .unwrap()
                 .to_string_lossy()
                 .into_owned();
-            // To read a pipe would be to wait.
+            // Reading a FIFO would block.
             let text = if path.is_file() {
                 std::fs::read(path).unwrap_or_default()
             } else {
@@ -292,7 +291,7 @@ fn contents(dir: &Path) -> BTreeMap<String, Vec<u8>> {
     all
 }
 
-/// Nothing is left of files that were not complete.
+/// Asserts that no temporary files remain.
 #[track_caller]
 fn no_halves(dir: &Path) {
     let halves: Vec<String> = contents(dir).into_keys().collect();
@@ -302,9 +301,9 @@ fn no_halves(dir: &Path) {
     );
 }
 
-/// The list of writers is complete: whoever adds a flag that writes adds a line.
+/// Every flag that writes files needs an entry in `WRITERS`.
 #[test]
-fn every_command_that_writes_is_here() {
+fn every_writing_command_is_covered() {
     use clap::CommandFactory as _;
     for command in cpcap::cli::Cli::command().get_subcommands() {
         let name = command.get_name();

@@ -1,12 +1,12 @@
-//! Readers that stop: whatever part of the output they took, the run ends quietly with the exit code
-//! that it would have. Where the output cannot be written, it says so once.
+//! A closed pipe ends the run silently with its usual exit code. Other write errors are reported
+//! once.
 
 use std::io::{self, Write};
 
 use super::{readers, reads_well, shell};
 use crate::common::{Dir, recorded, root, run_to};
 
-/// Takes some bytes, and then fails.
+/// A writer that fails after a given number of bytes.
 struct Limited {
     left: usize,
     taken: usize,
@@ -32,8 +32,8 @@ impl Write for Limited {
 const BROKEN_PIPE: i32 = 32;
 const NO_SPACE: i32 = 28;
 
-/// Runs a command line whose standard output takes so many bytes. Gives back the exit code, how many
-/// it took, and what the run said.
+/// Runs a command whose stdout fails after `left` bytes. Returns the exit code, the bytes written
+/// and stderr.
 fn run(args: &[&str], left: usize, error: i32) -> (u8, usize, String) {
     let mut stdout = Limited {
         left,
@@ -45,17 +45,17 @@ fn run(args: &[&str], left: usize, error: i32) -> (u8, usize, String) {
     (exit.code(), stdout.taken, stderr)
 }
 
-/// Command lines of all forms of all commands.
+/// Command lines for every command and output format.
 fn lines() -> Vec<String> {
     let mut lines = readers();
-    // What is asked of the working directory changes with the checkout.
+    // The output of `config` depends on the checkout.
     lines.retain(|line| !line.starts_with("config "));
     lines.sort();
     lines.dedup();
     lines
 }
 
-/// The places at which a pipe breaks: each of a short output in builds that ask everything.
+/// The offsets at which to close the pipe. Exhaustive runs use every offset of short output.
 fn places(length: usize) -> Vec<usize> {
     let count = match (recorded::all_cases(), length) {
         (true, ..300) => length,
@@ -71,7 +71,7 @@ fn places(length: usize) -> Vec<usize> {
 
 #[test]
 #[ignore = "slow sweep"]
-fn a_reader_may_stop_at_every_byte() {
+fn the_pipe_may_close_at_any_byte() {
     let mut broken = 0;
     for line in lines() {
         let args: Vec<&str> = line.split_whitespace().collect();
@@ -104,10 +104,10 @@ fn a_reader_may_stop_at_every_byte() {
     assert!(broken > 300, "{broken}");
 }
 
-/// Every byte of five forms of the findings of a file; in slow builds each seventh.
+/// Tests every offset in five formats, or every seventh offset in debug builds.
 #[test]
 #[ignore = "slow sweep"]
-fn a_reader_of_findings_may_stop_at_every_byte() {
+fn the_pipe_may_close_at_any_byte_of_lint_output() {
     for format in ["human", "compact", "json", "github", "markdown"] {
         let args = ["lint", "testdata/small/legacy.yaml", "--format", format];
         let (code, length, _) = run(&args, usize::MAX, BROKEN_PIPE);
@@ -119,7 +119,7 @@ fn a_reader_of_findings_may_stop_at_every_byte() {
     }
 }
 
-/// A real pipe, whose reader takes some bytes and goes.
+/// The reader closes an OS pipe after a few bytes.
 #[test]
 fn a_real_pipe_breaks_quietly() {
     let dir = Dir::with(&[("a.yaml", super::FAULTY)]);

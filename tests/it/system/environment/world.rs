@@ -1,4 +1,4 @@
-//! Clocks at both ends, languages and time zones, and terminals without a size.
+//! Extreme times, locales, time zones and terminals without a size.
 
 use std::process::Command;
 
@@ -17,11 +17,11 @@ fn lines() -> impl Iterator<Item = &'static str> {
         .chain(MORE.iter().copied())
 }
 
-/// Every command that takes a time, at the first and the last second that can be written; and with a
-/// clock beyond them.
+/// Runs every command with `--now` at the earliest and latest representable time, and with a system
+/// clock outside that range.
 #[test]
 #[ignore = "slow sweep"]
-fn clocks_at_both_ends() {
+fn extreme_times() {
     let cli = cpcap::cli::Cli::command();
     let mut asked = 0;
     for line in lines() {
@@ -56,9 +56,8 @@ fn clocks_at_both_ends() {
     assert!(asked > 35, "{asked}");
 }
 
-/// Neither language nor time zone changes a byte.
 #[test]
-fn languages_and_time_zones_change_nothing() {
+fn locales_and_time_zones_do_not_affect_output() {
     let dir = Dir::with(&[("a.yaml", FAULTY)]);
     for args in [
         "lint a.yaml --now 2026-11-27T23:30:00Z",
@@ -91,7 +90,6 @@ fn languages_and_time_zones_change_nothing() {
     }
 }
 
-/// A terminal without a size counts as one of 80 columns.
 #[test]
 fn a_terminal_without_a_size_has_80_columns() {
     let dir = Dir::with(&[("a.yaml", FAULTY)]);

@@ -5,10 +5,10 @@ use std::process::Command;
 use super::{file, passed, ran, replaced, said, tool};
 use crate::common::{Dir, root};
 
-/// `deny.toml` allows what is there, and nothing that is not: each of its lists is needed.
+/// Also checks that each list in `deny.toml` is enforced.
 #[test]
 #[ignore = "requires tools/install and cargo fetch"]
-fn dependencies_are_as_deny_toml_allows() {
+fn dependencies_satisfy_deny_toml() {
     let deny = tool("cargo-deny");
     let program = deny.get_program().to_owned();
     let dir = Dir::new();
@@ -40,12 +40,12 @@ fn dependencies_are_as_deny_toml_allows() {
     }
 }
 
-/// Where there is no network, a copy of RustSec's database is asked; here one with a made-up entry.
+/// Uses a local RustSec database with a fake advisory.
 #[test]
 #[ignore = "requires tools/install and cargo fetch"]
-fn a_copy_of_the_advisories_is_asked_without_a_network() {
+fn advisories_can_be_checked_offline() {
     let deny = tool("cargo-deny");
-    // cargo-deny names the folder after the place that it would fetch from.
+    // cargo-deny derives the directory name from the database URL.
     let dir = Dir::new();
     let database = "advisory-db-3157b0e258782691";
     let place = dir.path().display().to_string();
@@ -93,7 +93,7 @@ fn a_copy_of_the_advisories_is_asked_without_a_network() {
         !passes && said.contains("error[vulnerability]: Made up"),
         "{said}"
     );
-    // A copy that nobody has renewed is none.
+    // A stale database is rejected.
     let fetched = dir.path().join(database).join(".git/FETCH_HEAD");
     let fetched = std::fs::File::create(fetched).unwrap();
     let long_ago = std::time::SystemTime::now() - std::time::Duration::from_secs(100 * 86400);

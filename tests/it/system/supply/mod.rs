@@ -1,5 +1,5 @@
-//! What comes in and what goes out: dependencies, and the packages of a release. The programs of
-//! others that judge these come from `tools/install`.
+//! Supply chain checks of dependencies and release packages. `tools/install` provides the
+//! third-party tools.
 
 mod dependencies;
 mod packages;
@@ -13,7 +13,7 @@ use crate::system::ci::yaml;
 use regex::Regex;
 use serde_json::Value;
 
-/// A target that all machines know the dependencies of.
+/// A target whose dependencies are available on every test machine.
 const TARGET: &str = "x86_64-unknown-linux-gnu";
 
 fn file(path: &str) -> String {
@@ -24,7 +24,7 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
 }
 
-/// A program of `tools/install`, or one of that name on the path.
+/// A tool installed by `tools/install`, or else found in `PATH`.
 #[track_caller]
 fn tool(name: &str) -> Command {
     let installed = root().join("target/tools/bin").join(name);
@@ -54,7 +54,7 @@ fn passed(command: &mut Command) -> Vec<u8> {
     output.stdout
 }
 
-/// Runs `tools/package`; with what it prints.
+/// Runs `tools/package` and returns its output.
 #[track_caller]
 fn package(args: &[&str]) -> String {
     let mut command = Command::new(root().join("tools/package"));
@@ -80,7 +80,7 @@ fn names(list: &Value) -> BTreeSet<(String, String)> {
     .collect()
 }
 
-/// `cargo metadata` knows the same crates in another way.
+/// Runs `cargo metadata` as an independent source for the crate list.
 fn metadata() -> Value {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.current_dir(root()).args([
@@ -93,9 +93,9 @@ fn metadata() -> Value {
     serde_json::from_slice(&passed(&mut cargo)).unwrap()
 }
 
-/// Cargo may choose no version by itself: not in a script, and not where somebody reads.
+/// Covers both scripts and documentation.
 #[test]
-fn cargo_takes_the_versions_of_the_lock_file() {
+fn cargo_commands_use_the_lock_file() {
     let mut paths: Vec<PathBuf> = [
         ".ci/run",
         ".pre-commit-hooks.yaml",
@@ -116,7 +116,7 @@ fn cargo_takes_the_versions_of_the_lock_file() {
         let below = files_below(folder).into_iter();
         paths.extend(below.filter(|path| !path.ends_with("package/out")));
     }
-    // Up to where the command ends: in prose, in a shell, or as a list of Python.
+    // Match to the end of the command in prose, a shell script or a Python list.
     let command = Regex::new(
         r#"\bcargo"?,? "?(?:add|bench|build|check|clippy|doc|fetch|install|metadata|package|publish|run|test|tree)\b[^\n`;|&)]*"#,
     )
@@ -137,10 +137,10 @@ fn cargo_takes_the_versions_of_the_lock_file() {
     assert!(count > 40, "{count}");
 }
 
-/// Those of others find nothing in workflows and the Dockerfile, and find what is put there.
+/// Also checks that the linters detect injected problems.
 #[test]
 #[ignore = "requires tools/install"]
-fn workflows_and_the_dockerfile_have_no_fault_that_is_known() {
+fn workflows_and_the_dockerfile_pass_their_linters() {
     let dir = Dir::new();
     let workflow = file(".github/workflows/ci.yml");
     let injected = replaced(
@@ -177,7 +177,7 @@ fn workflows_and_the_dockerfile_have_no_fault_that_is_known() {
     assert!(said(&output).contains("DL3004"), "{}", said(&output));
 }
 
-/// The systems that the workflow of releases builds for.
+/// The targets that the release workflow builds.
 fn built(workflow: &Value) -> Vec<&str> {
     let matrix = &workflow["jobs"]["build"]["strategy"]["matrix"]["include"];
     let entries = matrix.as_array().unwrap().iter();
@@ -186,9 +186,9 @@ fn built(workflow: &Value) -> Vec<&str> {
         .collect()
 }
 
-/// The systems of a release stand in three places.
+/// The release targets are listed in three places.
 #[test]
-fn releases_are_for_the_systems_whose_dependencies_are_checked() {
+fn dependencies_are_checked_for_every_release_target() {
     let workflow = yaml(&file(".github/workflows/release.yml"));
     let built = built(&workflow);
     let deny = file("deny.toml");

@@ -1,4 +1,4 @@
-//! Packages of a release: what is in them, and that they run.
+//! Checks the contents of release packages, and that they run.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ fn texts(value: &Value) -> Vec<&str> {
     list.map(|item| item.as_str().unwrap()).collect()
 }
 
-/// The schema of CycloneDX, which names two others.
+/// Loads the CycloneDX schema or one of the two schemas that it references.
 fn schema(name: &str) -> Value {
     let path = root().join(format!(
         "testdata/cyclonedx/{name}.SNAPSHOT.schema.json.zst"
@@ -25,7 +25,7 @@ fn schema(name: &str) -> Value {
     serde_json::from_reader(ruzstd::decoding::StreamingDecoder::new(file).unwrap()).unwrap()
 }
 
-/// The crates whose functions the binary has: their sources stand in the places of panics.
+/// The crates linked into the binary, detected by the source paths in panic locations.
 fn linked() -> BTreeSet<(String, String)> {
     let binary = std::fs::read(env!("CARGO_BIN_EXE_cpcap")).unwrap();
     let place = bytes::Regex::new(
@@ -87,7 +87,7 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
             "{name}"
         );
     }
-    // The graph names each once and nothing else.
+    // The dependency graph lists exactly these components, once each.
     let refs: Vec<&str> = bom["components"]
         .as_array()
         .unwrap()
@@ -107,10 +107,10 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
     assert_eq!(reached, unique);
 }
 
-/// MIT and its like want their text to go with the binary.
+/// MIT and similar licences require their text to be distributed with the binary.
 #[test]
 #[ignore = "requires the tools of `.ci/run packages`"]
-fn each_crate_in_the_binary_has_its_licence_with_it() {
+fn every_linked_crate_has_its_licence_included() {
     let text = package(&["licences", TARGET]);
     let (list, texts) = text.split_once("\n=====").unwrap();
     let crates: BTreeSet<_> = list
@@ -132,7 +132,7 @@ fn each_crate_in_the_binary_has_its_licence_with_it() {
             without.push(crate_name);
         }
     }
-    // It ships no text, and is taken under Apache-2.0, as cpcap itself.
+    // maud ships no licence text. It is used under Apache-2.0, cpcap's own licence.
     assert_eq!(without, ["maud"]);
 }
 
@@ -159,8 +159,7 @@ fn listed(archive: &Path) -> Vec<String> {
         .collect()
 }
 
-/// Archives of all systems, their checksums and the manifest for Krew, around something that is
-/// quicker to pack than the binary.
+/// Packages a small placeholder instead of the binary, for every target.
 #[test]
 #[ignore = "requires the tools of `.ci/run packages`"]
 fn archives_checksums_and_the_krew_manifest_agree() {
@@ -206,7 +205,7 @@ fn archives_checksums_and_the_krew_manifest_agree() {
         );
     }
 
-    // What is packed runs.
+    // The unpacked program runs.
     let archive = format!("cpcap-{TARGET}.tar.gz");
     passed(
         Command::new("tar")
@@ -255,7 +254,7 @@ fn archives_checksums_and_the_krew_manifest_agree() {
     assert!(!check().status.success());
 }
 
-/// pip installs it without a network and without Rust, and it says what the binary says.
+/// pip installs the wheel offline and without Rust, and its output matches the binary's.
 #[test]
 #[ignore = "requires the tools of `.ci/run packages`"]
 fn the_wheel_installs_and_lints() {
@@ -309,10 +308,10 @@ fn the_wheel_installs_and_lints() {
     }
 }
 
-/// ZIP has no times before 1980, and one line says what cannot be done.
+/// ZIP cannot represent times before 1980.
 #[test]
 #[ignore = "requires the tools of `.ci/run packages`"]
-fn packages_of_any_time_are_made_and_faults_take_a_line() {
+fn packaging_accepts_any_timestamp_and_reports_errors_in_one_line() {
     let dir = Dir::with(&[("cpcap", "no binary")]);
     let run = |args: &[&str], epoch: &str| {
         let mut command = Command::new(root().join("tools/package"));
@@ -333,7 +332,7 @@ fn packages_of_any_time_are_made_and_faults_take_a_line() {
         let output = run(&args, epoch);
         assert_eq!(output.status.code(), Some(2), "{args:?}: {}", said(&output));
         let text = String::from_utf8_lossy(&output.stderr);
-        // Cargo may say that it waits for another one.
+        // Cargo may first report that it is waiting for a lock.
         let last = text.lines().last().unwrap_or_default();
         assert!(last.contains(wanted), "{wanted}: {text}");
         assert!(!text.contains("Traceback"), "{text}");

@@ -1,5 +1,4 @@
-//! Full disks, files that may not change or no longer are what cpcap read, signals in the middle,
-//! and two runs at once.
+//! Full disks, read-only files, concurrent modification, signals and concurrent runs.
 
 mod signals;
 
@@ -16,13 +15,13 @@ use super::{
 use crate::common::Dir;
 
 impl Writer {
-    /// Whether it writes over what is there: that is not half-written either.
+    /// Whether the command overwrites an existing output file.
     fn may_be_there(&self) -> bool {
         !self.changes && !["init", "report a.yaml -o site"].contains(&self.args)
     }
 }
 
-/// Every command that writes, where files cannot grow: nothing changes, and it says so.
+/// Under a file size limit, every writing command reports an error and changes nothing.
 #[test]
 fn a_full_disk_changes_nothing() {
     for writer in WRITERS {
@@ -35,7 +34,7 @@ fn a_full_disk_changes_nothing() {
             let script = format!("ulimit -f {blocks}; exec \"$CPCAP\" {}", writer.args);
             let ran = said(&mut shell(dir.path(), &script));
             let after = contents(dir.path());
-            // A small text may fit.
+            // Short output may fit.
             if blocks == 1 && ran.code != Some(2) && !writer.changes {
                 continue;
             }
@@ -58,10 +57,9 @@ fn a_full_disk_changes_nothing() {
     }
 }
 
-/// The same with a library that answers as a full disk does, and on a disk of its own where the
-/// system mounts one.
+/// Simulates a full disk with a preload library, and with a small tmpfs if one can be mounted.
 #[test]
-fn a_disk_without_room_changes_nothing() {
+fn running_out_of_space_changes_nothing() {
     const SCRIPT: &str = "\
 set -e
 mkdir disk
@@ -139,7 +137,7 @@ all
     }
 }
 
-/// A library under which no file can be written.
+/// Builds a preload library that makes every file write fail.
 fn full_disk(dir: &Dir) -> std::path::PathBuf {
     const FULL: &str = "\
 #include <errno.h>
@@ -165,15 +163,15 @@ ssize_t write(int to, const void *bytes, size_t count) {
     library
 }
 
-/// Outputs in whose place no file can be put, and those behind a link to nothing, where files cannot
-/// grow.
+/// Covers outputs that cannot be replaced by renaming, and dangling symlinks, under a file size
+/// limit.
 #[test]
-fn outputs_in_odd_places_are_whole_or_what_they_were() {
+fn unusual_outputs_are_complete_or_unchanged() {
     const ARGS: &str = "exec \"$CPCAP\" lint a.yaml --format json -o out.json";
     let set = |path: &Path, mode: u32| {
         fs::set_permissions(path, Permissions::from_mode(mode)).unwrap();
     };
-    // A text that is longer than a block, and shorter or longer than what was there.
+    // The output exceeds one block, and is shorter or longer than the existing content.
     for (before, mode) in [
         ("before\n".repeat(9000), 0o666),
         ("before\n".to_owned(), 0o666),
@@ -204,7 +202,7 @@ fn outputs_in_odd_places_are_whole_or_what_they_were() {
         assert_eq!(ran.code, Some(1), "{ran:?}");
         assert!(after.len() > 1024 && after.ends_with("}\n"), "{after}");
     }
-    // From link to link.
+    // A symlink chain.
     let dir = Dir::with(&[("a.yaml", &faulty()), ("in/keep", "")]);
     symlink("in/next", dir.path().join("out.json")).unwrap();
     symlink("../in/./out", dir.path().join("in/next")).unwrap();
@@ -222,7 +220,7 @@ fn outputs_in_odd_places_are_whole_or_what_they_were() {
     assert!(dir.path().join("out.json").is_symlink());
     assert!(dir.path().join("in/next").is_symlink());
     assert!(dir.path().join("in/out").metadata().unwrap().len() > 1024);
-    // In a circle.
+    // A symlink loop.
     let dir = Dir::with(&[("a.yaml", &faulty())]);
     symlink("out.json", dir.path().join("out.json")).unwrap();
     let ran = said(&mut shell(dir.path(), ARGS));
@@ -232,7 +230,7 @@ fn outputs_in_odd_places_are_whole_or_what_they_were() {
     );
 }
 
-/// Standard output is a file that somebody else opened.
+/// Standard output is redirected to a file.
 #[test]
 fn a_limit_on_standard_output_is_an_error() {
     let dir = Dir::with(&[("a.yaml", &faulty())]);
@@ -255,7 +253,7 @@ fn a_limit_on_standard_output_is_an_error() {
 }
 
 #[test]
-fn devices_take_what_is_written() {
+fn output_can_be_written_to_devices() {
     let dir = Dir::with(&[("a.yaml", &faulty())]);
     for args in [
         "lint a.yaml -o /dev/full",
@@ -298,9 +296,9 @@ fn devices_take_what_is_written() {
     assert_eq!(ran.code, Some(2), "{ran:?}");
 }
 
-/// What a user may not write stays, and the message names what is missing.
+/// Protected files are unchanged, and the error names the missing permission.
 #[test]
-fn files_that_may_not_change() {
+fn permission_errors() {
     let mode = |path: &Path, mode: u32| {
         fs::set_permissions(path, Permissions::from_mode(mode)).unwrap();
     };
@@ -319,7 +317,7 @@ fn files_that_may_not_change() {
             "{script}"
         );
 
-        // A directory in which nothing can be made.
+        // A read-only directory.
         let dir = run();
         mode(dir.path(), 0o555);
         let before = contents(dir.path());
@@ -333,7 +331,7 @@ fn files_that_may_not_change() {
             "{ran:?}"
         );
 
-        // A file that may only be read: by its owner, and by somebody else.
+        // A read-only file, and a file that only another user can write.
         for bits in [0o444, 0o644] {
             if bits == 0o644 && !is_root() {
                 continue;
@@ -354,7 +352,7 @@ fn files_that_may_not_change() {
             );
         }
 
-        // A file and a directory that may not be read.
+        // An unreadable file and an unreadable directory.
         let dir = run();
         mode(&dir.path().join("a.yaml"), 0);
         let ran = said(&mut user(dir.path(), &script));
@@ -377,7 +375,7 @@ fn files_that_may_not_change() {
         );
         no_halves(dir.path());
     }
-    // An output that exists can be written where its directory lets nothing be made.
+    // An existing output file can be written in a read-only directory.
     let dir = Dir::with(&[("a.yaml", &faulty()), ("out.txt", &"before".repeat(999))]);
     mode(&dir.path().join("out.txt"), 0o666);
     mode(dir.path(), 0o555);
@@ -393,7 +391,7 @@ fn files_that_may_not_change() {
     );
 }
 
-/// Mode, owner and links stay; a change never follows into what only looks like the file.
+/// The mode, owner and symlinks are preserved.
 #[test]
 fn a_changed_file_keeps_its_owner() {
     let dir = Dir::with(&[("real/a.yaml", &faulty())]);
@@ -412,10 +410,9 @@ fn a_changed_file_keeps_its_owner() {
     assert_eq!(about(&before), about(&after));
 }
 
-/// What somebody else does to a file while cpcap works with it: cpcap has read the file, and waits
-/// for a pipe that it is to read, too.
+/// Changes a file after cpcap has read it, while cpcap is blocked on a FIFO input.
 #[test]
-fn files_that_are_no_longer_what_they_were() {
+fn concurrent_modifications_are_detected() {
     type Meanwhile = (&'static str, fn(&Path));
     const MEANWHILE: [Meanwhile; 4] = [
         ("the file was deleted after cpcap read it", |path| {
@@ -485,10 +482,10 @@ fn many(count: usize) -> Dir {
     dir
 }
 
-/// Of two files with one name on the screen the other one stays.
+/// A different file with the same displayed name must stay unchanged.
 #[test]
 #[cfg_attr(target_os = "macos", ignore = "APFS requires UTF-8 file names")]
-fn a_name_that_is_not_utf8_leads_to_no_other_file() {
+fn a_non_utf8_name_does_not_overwrite_another_file() {
     use std::os::unix::ffi::OsStrExt as _;
     let dir = Dir::with(&[("a\\xFF.yaml", &faulty())]);
     let odd = dir.path().join(OsStr::from_bytes(b"a\xFF.yaml"));
@@ -530,14 +527,14 @@ fn two_runs_at_once() {
     }
 }
 
-/// Names of files that are not complete may be taken, by a run that was killed in a container where
-/// each run has the same number.
+/// A killed run can leave a temporary file with the same name, because containers reuse process
+/// IDs.
 #[test]
-fn what_a_killed_run_left_is_in_nobodys_way() {
+fn stale_temporary_files_do_not_block_writes() {
     let dir = Dir::with(&[("a.yaml", &faulty())]);
     let own = std::process::id();
     dir.write(&format!(".cpcap.{own}.0.tmp"), "half");
-    // In this process, whose number is known.
+    // Run in-process so that the process ID is known.
     let ran = dir.run(&["lint", "--fix", "a.yaml"]);
     assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
     let after = contents(dir.path());

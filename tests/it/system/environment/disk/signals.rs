@@ -1,4 +1,4 @@
-//! Signals in the middle of a file.
+//! Signals that arrive while a file is being written.
 
 use std::fs::{self, Permissions};
 use std::io::Write as _;
@@ -13,17 +13,17 @@ use super::many;
 use crate::common::Dir;
 
 const FILES: usize = 24;
-/// Runs that may end before one of them stops in the middle of a file.
+/// The maximum number of attempts to stop a run in the middle of a write.
 const RUNS: usize = 200;
 
-/// A run that fixes files, and a shell that sends it signals: sooner than a process that must start.
+/// A `--fix` run and a shell that signals it, which is faster than spawning `kill`.
 struct Run {
     process: Child,
     shell: Child,
 }
 
 impl Run {
-    /// `begin`: how the script begins.
+    /// `begin` is the shell script's prefix.
     fn new(dir: &Path, begin: &str) -> Self {
         let start = |mut command: Command| {
             command
@@ -46,7 +46,7 @@ impl Run {
         shell.write_all(line.as_bytes()).unwrap();
     }
 
-    /// Waits until the process stands still, or no longer.
+    /// Waits until the process has stopped or resumed.
     fn wait(&self, until_still: bool) {
         let path = format!("/proc/{}/stat", self.process.id());
         let is_still = || {
@@ -63,8 +63,8 @@ impl Run {
         }
     }
 
-    /// Stops the run while one file is not complete, others are, and others are still to come. No
-    /// load of the machine changes what is there then.
+    /// Stops the run while one file is being written, some are done and others are pending. Once
+    /// stopped, the state is independent of system load.
     fn stop_within(&mut self, dir: &Path) -> bool {
         let new = healthy().into_bytes();
         while self.process.try_wait().unwrap().is_none() {
@@ -76,7 +76,7 @@ impl Run {
             self.wait(true);
             let after = contents(dir);
             let changed = after.values().filter(|text| **text == new).count();
-            // The one that is not complete may have all of its text.
+            // The temporary file may already have its full content.
             if !halves(dir).is_empty() && (2..FILES - 1).contains(&changed) {
                 return true;
             }
@@ -105,7 +105,7 @@ fn halves(dir: &Path) -> Vec<PathBuf> {
         .collect()
 }
 
-/// A run that stands still in the middle of a file.
+/// Returns a run that is stopped in the middle of a write.
 fn stopped(begin: &str) -> (Dir, Run) {
     for _ in 0..RUNS {
         let dir = many(FILES);
@@ -123,12 +123,12 @@ fn stopped(begin: &str) -> (Dir, Run) {
     panic!("none of {RUNS} runs could be stopped in the middle of a file");
 }
 
-/// Whenever a signal comes, each file is the old or the new one. What can wait for the end of a
-/// file leaves nothing else behind.
+/// Each file has either its old or its new content. Signals that can be deferred leave no temporary
+/// files.
 #[test]
 #[ignore = "slow sweep"]
-fn signals_leave_no_half() {
-    // What started the tests may ignore some.
+fn signals_leave_no_partial_files() {
+    // The test runner's parent may ignore some signals.
     const BEGIN: &str = "ulimit -c 0; exec env --default-signal=HUP,INT,QUIT,TERM";
     let (old, new) = (faulty().into_bytes(), healthy().into_bytes());
     let rounds = if crate::common::recorded::all_cases() {
@@ -146,7 +146,7 @@ fn signals_leave_no_half() {
         for _ in 0..rounds {
             let (dir, mut run) = stopped(BEGIN);
             for half in halves(dir.path()) {
-                // What only its owner may read is not for everybody meanwhile.
+                // The temporary copy of a private file must also be private.
                 let mode = half.metadata().unwrap().mode();
                 assert_eq!(mode & 0o777, 0o600, "{mode:o}");
             }
@@ -164,14 +164,14 @@ fn signals_leave_no_half() {
                     "{signal}: {name} is neither the old nor the new one"
                 );
             }
-            // The next run is not in the way of what is left.
+            // Leftover files do not block the next run.
             let ran = said(&mut cpcap(dir.path(), "lint --fix -q ."));
             assert_eq!(ran.code, Some(0), "{ran:?}");
         }
     }
 }
 
-/// `nohup` and the `&` of a shell ask for that.
+/// `nohup` and shell background jobs rely on this.
 #[test]
 fn signals_that_are_ignored_stay_ignored() {
     let (dir, mut run) = stopped("trap '' HUP INT QUIT TERM; exec");
