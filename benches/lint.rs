@@ -1,5 +1,5 @@
-//! `cargo bench --locked`: scanning, reading, decoding, judging and printing a large profile, each stage for
-//! itself; and one bench for each goal of `docs/reference/performance.md`.
+//! `cargo bench --locked`: separate benchmarks for scanning, parsing, decoding, linting and
+//! printing a large profile, and one for each goal in `docs/reference/performance.md`.
 #![allow(clippy::unwrap_used)]
 
 use cpcap::config::Settings;
@@ -66,7 +66,7 @@ fn profile() -> String {
     text
 }
 
-/// A profile of a few entries with Shoots of it: text by text, as a landscape has them.
+/// A small profile and its Shoots, one file each.
 fn landscape(shoots: usize) -> Vec<String> {
     use std::fmt::Write as _;
     let mut texts = vec![String::from(
@@ -108,7 +108,7 @@ fn sources(texts: Vec<String>) -> (Sources, Vec<InputFile>) {
     (sources, inputs)
 }
 
-/// The goal of a landscape, with a tenth of its Shoots.
+/// The landscape performance goal, scaled to a tenth of the Shoots.
 #[divan::bench]
 fn goal_of_2000_shoots(bencher: divan::Bencher<'_, '_>) {
     let (sources, inputs) = sources(landscape(2_000));
@@ -157,7 +157,7 @@ fn diff_of_two_profiles(bencher: divan::Bencher<'_, '_>) {
     });
 }
 
-/// The goal of a small file.
+/// The performance goal for a small file.
 #[divan::bench]
 fn goal_of_a_small_file(bencher: divan::Bencher<'_, '_>) {
     let (sources, inputs) = sources(landscape(0));
@@ -165,7 +165,7 @@ fn goal_of_a_small_file(bencher: divan::Bencher<'_, '_>) {
     bencher.bench(|| lint(&sources, &inputs, &[], &settings).findings.len());
 }
 
-/// What nobody who reads all bytes can be quicker than: where lines and values begin.
+/// A lower bound for any parser: finds only the starts of lines and values.
 #[divan::bench]
 fn scan(bencher: divan::Bencher<'_, '_>) {
     let text = profile();
@@ -265,7 +265,7 @@ fn findings_to_print(bencher: divan::Bencher<'_, '_>) {
     });
 }
 
-/// The goal of a large profile.
+/// The performance goal for a large profile.
 #[divan::bench]
 fn text_to_findings(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();

@@ -1,5 +1,4 @@
-//! Inputs that are changed at random: the engine that needs nothing but a seed. It knows no
-//! coverage; `fuzz/coverage` does.
+//! A seeded random mutation engine. For coverage-guided fuzzing, see `fuzz/coverage`.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
@@ -8,7 +7,7 @@ use fastrand::Rng;
 
 use super::targets::{TAPE, Target};
 
-/// Pieces that parsers trip over.
+/// Tokens that are likely to expose parser bugs.
 const TOKENS: &[&str] = &[
     "---\n",
     "...\n",
@@ -70,7 +69,7 @@ const TOKENS: &[&str] = &[
     "machineCapabilities:\n",
 ];
 
-/// The inputs in `fuzz/corpus` of a target, each with its file.
+/// The paths and contents of a target's inputs in `fuzz/corpus`.
 pub fn corpus(root: &Path, target: &str) -> Vec<(PathBuf, Vec<u8>)> {
     let mut files: Vec<PathBuf> = std::fs::read_dir(root.join("fuzz/corpus").join(target))
         .map(|entries| entries.flatten().map(|entry| entry.path()).collect())
@@ -85,7 +84,7 @@ pub fn corpus(root: &Path, target: &str) -> Vec<(PathBuf, Vec<u8>)> {
         .collect()
 }
 
-/// What an input breaks, a panic included.
+/// The invariant violation or panic that an input causes, if any.
 pub fn failure(target: &Target, input: &[u8]) -> Option<String> {
     match catch_unwind(AssertUnwindSafe(|| (target.ask)(input))) {
         Ok(outcome) => outcome.err(),
@@ -93,8 +92,8 @@ pub fn failure(target: &Target, input: &[u8]) -> Option<String> {
     }
 }
 
-/// Half of the inputs are tapes of any choices, the others come from the corpus. Short tapes make small
-/// objects, which show most mistakes and take little time, so most are short.
+/// Generates a random tape or a corpus-based input, with equal probability. Most tapes are short,
+/// because small objects run quickly and expose most bugs.
 pub fn input(corpus: &[Vec<u8>], rng: &mut Rng) -> Vec<u8> {
     if corpus.is_empty() || rng.bool() {
         let mut bytes = vec![TAPE];
@@ -110,7 +109,7 @@ pub fn input(corpus: &[Vec<u8>], rng: &mut Rng) -> Vec<u8> {
     bytes
 }
 
-/// One change, as accidents make them.
+/// Applies one random mutation.
 fn change(bytes: &mut Vec<u8>, corpus: &[Vec<u8>], rng: &mut Rng) {
     let at = rng.usize(..=bytes.len());
     match rng.u8(..8) {

@@ -1,12 +1,12 @@
-//! Asks the targets of `fuzz/targets` about inputs that are changed at random. Runs on the stable
-//! toolchain without anything else; seed and count are arguments, so that a run can be repeated:
+//! Runs `fuzz/targets` on randomly mutated inputs. It needs only stable Rust, and the seed and
+//! count make a run reproducible.
 //!
-//! `cargo run --locked --release --example fuzz -- SEED COUNT TARGET` asks one target, `… -- SEED` asks each
-//! one as often as `.ci/run` does. `… -- SEED COUNT trees` compares the two readers of YAML on texts
-//! of lines that a parser trips over.
+//! `cargo run --locked --release --example fuzz -- SEED COUNT TARGET` runs one target. `… -- SEED`
+//! runs every target with the counts that `.ci/run` uses. `… -- SEED COUNT trees` compares the two
+//! YAML parsers on generated edge cases.
 //!
-//! A target ends at its first input that breaks a promise, panics or takes long. It stands in
-//! `target/fuzz` then, and the exit code is 1.
+//! A target stops at the first input that violates an invariant, panics or is too slow. That input
+//! is saved in `target/fuzz`, and the exit code is 1.
 #![allow(
     clippy::print_stdout,
     clippy::print_stderr,
@@ -26,7 +26,7 @@ use std::time::{Duration, Instant};
 use fastrand::Rng;
 use targets::{TARGETS, Target, trees};
 
-/// An input that takes longer is a fault.
+/// The time limit for one input.
 const LONG: Duration = Duration::from_secs(if cfg!(debug_assertions) { 10 } else { 1 });
 
 fn main() -> ExitCode {
@@ -47,7 +47,7 @@ fn main() -> ExitCode {
             run(target, seed, count.unwrap_or(target.count))
         }
         None => {
-            // Two at a time: each target is one thread.
+            // Run targets in parallel, one per thread.
             let (next, failed) = (AtomicUsize::new(0), AtomicBool::new(false));
             let threads = std::thread::available_parallelism().map_or(1, usize::from);
             std::thread::scope(|scope| {
@@ -71,7 +71,7 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// Whether all inputs keep what the target promises.
+/// Returns whether all inputs satisfy the target's invariants.
 fn run(target: &Target, seed: u64, count: u64) -> bool {
     let corpus: Vec<Vec<u8>> = engine::corpus(root(), target.name)
         .into_iter()
@@ -87,7 +87,7 @@ fn run(target: &Target, seed: u64, count: u64) -> bool {
         let failure = engine::failure(target, &input);
         let took = start.elapsed();
         worst = worst.max(took);
-        // A busy machine may have let it wait.
+        // Measure again in CPU time, in case the machine was busy.
         let is_slow = failure.is_none() && took > LONG && {
             let before = worked(begin);
             let _ = engine::failure(target, &input);
@@ -108,7 +108,7 @@ fn run(target: &Target, seed: u64, count: u64) -> bool {
     true
 }
 
-/// How long this thread has worked. Where the system does not tell, waiting counts, too.
+/// This thread's CPU time, or wall-clock time if that is unavailable.
 fn worked(begin: Instant) -> Duration {
     std::fs::read_to_string("/proc/thread-self/schedstat")
         .ok()
@@ -116,7 +116,7 @@ fn worked(begin: Instant) -> Duration {
         .map_or_else(|| begin.elapsed(), Duration::from_nanos)
 }
 
-/// Writes an input that breaks a promise where a person finds it.
+/// Saves a failing input in `target/fuzz`.
 fn keep(name: &str, input: &[u8]) -> PathBuf {
     let dir = root().join("target/fuzz");
     std::fs::create_dir_all(&dir).unwrap();
@@ -125,7 +125,7 @@ fn keep(name: &str, input: &[u8]) -> PathBuf {
     place
 }
 
-/// Whether both readers of YAML agree on many short texts.
+/// Returns whether both YAML parsers agree on many short inputs.
 fn compare(seed: u64, count: u64) -> bool {
     let corpus = files();
     let mut rng = Rng::with_seed(seed);
@@ -152,7 +152,7 @@ fn compare(seed: u64, count: u64) -> bool {
     differences == 0
 }
 
-/// The repository's own files of YAML, and the examples of the rule pages.
+/// The repository's YAML files and the examples from the rule pages.
 fn files() -> Vec<String> {
     let mut files = Vec::new();
     let mut open = vec![root().join("testdata"), root().join("docs/rules")];
@@ -166,7 +166,7 @@ fn files() -> Vec<String> {
             if path.is_dir() {
                 open.push(path);
             } else if path.extension().is_some_and(|extension| extension == "md") {
-                // The examples of the rule pages hold every construct that a rule looks at.
+                // These examples cover every construct that a rule checks.
                 let page = std::fs::read_to_string(path).unwrap();
                 let blocks = page
                     .split("```yaml")

@@ -1,5 +1,5 @@
-//! The targets of `fuzz/targets` for libFuzzer, which changes inputs by what they reach. The variable
-//! `CPCAP_TARGET` names the target; `fuzz/coverage/run` builds and calls it.
+//! Runs `fuzz/targets` under the coverage-guided libFuzzer. `CPCAP_TARGET` selects the target, and
+//! `fuzz/coverage/run` builds and runs it.
 #![no_main]
 
 #[allow(dead_code)]

@@ -1,4 +1,4 @@
-//! Questions about whole files: their findings, fixes, differences and settings.
+//! Fuzz targets for whole files: findings, fixes, diffs and configuration.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,7 +47,7 @@ fn lint(sources: &Sources, judged: &[InputFile], settings: &Settings) -> LintOut
     lint_with_context(sources, judged, &[], &[], settings)
 }
 
-/// What a finding says, wherever it stands.
+/// A finding's content without its location.
 fn says(finding: &Finding) -> String {
     let subject = &finding.subject;
     format!(
@@ -65,8 +65,8 @@ fn says(finding: &Finding) -> String {
     )
 }
 
-/// All places of findings and fixes are parts of their texts, and two runs say the same. The order of
-/// the files does not matter.
+/// All spans of findings and fixes are in bounds. Results are deterministic and independent of file
+/// order.
 pub fn judging(bytes: &[u8]) -> Result<(), String> {
     let [one, other] = texts(bytes, |tape| {
         let mut objects = objects(tape);
@@ -84,7 +84,7 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
         outcome.findings == again.findings && outcome.summary == again.summary,
         "two runs differ: {what}"
     );
-    // A format takes as long as the rules do, so an input is printed in one of them.
+    // Formatting is as slow as linting, so use one format per input.
     let format = FORMATS[bytes.len() % FORMATS.len()];
     ensure!(
         print(format, &outcome, &sources) == print(format, &again, &sources),
@@ -137,7 +137,7 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// How many errors of each rule there are.
+/// Counts the errors of each rule.
 fn errors(outcome: &LintOutcome) -> BTreeMap<&'static str, usize> {
     let mut all = BTreeMap::new();
     for finding in outcome
@@ -150,8 +150,8 @@ fn errors(outcome: &LintOutcome) -> BTreeMap<&'static str, usize> {
     all
 }
 
-/// Fixes make no error, what is said after them is what the new text says, and a second run has
-/// nothing more to fix.
+/// Fixes introduce no errors and are idempotent, and the remaining findings match a fresh lint of
+/// the result.
 pub fn fixes(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, landscape);
     let settings = settings();
@@ -160,7 +160,7 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
     let files = BTreeSet::from([judged[0].file]);
     let before = lint(&sources, &judged, &settings);
     let were = errors(&before);
-    // Where no fix is unsafe, both ways are one.
+    // Without unsafe fixes, both modes are equivalent.
     let mut has_unsafe = true;
     let is_unsafe = |finding: &Finding| finding.fix.as_ref().is_some_and(|fix| !fix.safe);
     for with_unsafe in [true, false] {
@@ -210,7 +210,7 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// A baseline just written accepts everything and nothing else.
+/// A new baseline suppresses exactly the current findings.
 pub fn baselines(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, landscape);
     let settings = settings();
@@ -239,7 +239,7 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
         left.len(),
         whole.accepted
     );
-    // One less in the baseline is one more that is told: that one, or its equal.
+    // Removing one baseline entry reveals exactly that finding or an identical one.
     if let Some(gone) = found
         .len()
         .checked_sub(1)
@@ -266,7 +266,8 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// A configuration file is read or refused with places in its text, and says the same as JSON.
+/// A configuration file either parses or has errors with valid spans, and its JSON equivalent gives
+/// the same result.
 pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, settings_file);
     let words = ValueParsers {
@@ -305,14 +306,14 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     let Some(root) = document.tree.root() else {
         return Ok(());
     };
-    // Binary bytes that are no text are sent as nothing.
+    // Binary values that are not valid text have no JSON equivalent.
     if !document.problems.is_empty()
         || document.tree.value(root) != yaml::NodeValue::Mapping
         || document.tree.json_size(root) > 100_000
     {
         return Ok(());
     }
-    // A text may be written without quotes: `1.30` is the text `1.30` then, and 1.3 in JSON.
+    // An unquoted `1.30` is read as the string `1.30`, but becomes 1.3 in JSON.
     let is_respelled = |id| {
         use yaml::NodeValue::{Bool, Float, Int};
         matches!(document.tree.value(id), Bool(_) | Int(_) | Float(_))
@@ -324,7 +325,7 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     }
     let sent = document.tree.to_json(root).to_string();
     let (other, others) = file::read(&yaml::read(&sent), &sent, words);
-    // Without places, and maps in the order of JSON.
+    // Ignore spans, and sort maps as in JSON.
     let said = |config: &file::ConfigFile, problems: &[file::ConfigProblem]| {
         let texts = |all: &[cpcap::model::cursor::Spanned<String>]| {
             all.iter()
@@ -405,14 +406,14 @@ fn settings_file(tape: &mut Tape<'_>) -> String {
     generated::text(&[root], tape)
 }
 
-/// What one direction of a comparison says.
+/// The result of a diff in one direction.
 #[derive(Debug)]
 struct Told {
     /// Each object with its state.
     objects: BTreeSet<(String, ChangeState)>,
-    /// How many objects are not the same or have an impact, of whatever kind.
+    /// The number of objects that changed or have any impact.
     changed: usize,
-    /// Entries that come and go, and pairs that start and stop to fit, of each object.
+    /// Each object's added and removed entries, and compatibility changes.
     entries: BTreeSet<(String, ImpactKind, String)>,
 }
 
@@ -429,7 +430,8 @@ fn told(old: &str, new: &str) -> Option<Told> {
         asked: None,
     };
     cpcap::diff::diff(revisions, &settings(), |diff| {
-        // Of entries with one name, the server finds the first and takes no profile with others.
+        // The API server uses the first of several entries with the same name, and rejects such
+        // profiles.
         let is_repeated = |finding: &Finding| finding.error_type == Some(ErrorType::Duplicate);
         if !diff.unreadable.is_empty() || diff.refused.iter().any(is_repeated) {
             return None;
@@ -443,8 +445,8 @@ fn told(old: &str, new: &str) -> Option<Told> {
             let is_changed = object.state != ChangeState::Same || !object.impacts.is_empty();
             told.changed += usize::from(is_changed);
             let kind = object.item.object.kind.as_str();
-            // Of a child that does not change itself, only those pairs are told that a pool uses,
-            // and which version a pool has depends on the side.
+            // An unchanged child reports only the pairs that pools use, and a pool's version
+            // depends on the revision.
             let is_through_parent = |impact: &Impact<'_>| {
                 let is_pair = matches!(
                     impact.kind(),
@@ -452,8 +454,8 @@ fn told(old: &str, new: &str) -> Option<Told> {
                 );
                 object.state == ChangeState::Same && is_pair
             };
-            // Not all of the rest is told in both directions: a profile that loses its vocabulary
-            // loses flavors, which the server makes anew where one gets it.
+            // Other impacts can be asymmetric. Removing `machineCapabilities` drops flavors, but
+            // adding it makes the API server derive them.
             let is_mirrored = |impact: &Impact<'_>| {
                 !is_through_parent(impact)
                     && matches!(
@@ -470,19 +472,20 @@ fn told(old: &str, new: &str) -> Option<Told> {
                 told.objects.insert((kind.to_owned(), object.state));
             }
             for impact in object.impacts.iter().filter(|of| !is_through_parent(of)) {
-                // An entry that goes while somebody needs it is told as what becomes impossible.
+                // Removing an entry in use is reported as an `impossible` impact.
                 let is = if impact.is_gone() {
                     ImpactKind::Removed
                 } else {
                     impact.kind()
                 };
                 match (is, &impact.entry) {
-                    // Without an entry, the profile itself is gone although somebody uses it.
+                    // An impact without an entry means that the profile was deleted while in use.
                     (ImpactKind::Added | ImpactKind::Removed, Some(entry)) => {
                         let entry = format!("{:?} {entry}", entry.list);
                         told.entries.insert((kind.to_owned(), is, entry));
                     }
-                    // Of a Shoot that changes, the other direction may say that it is impossible.
+                    // For a changed Shoot, the reverse diff may report an `impossible` impact
+                    // instead.
                     (ImpactKind::Compatible | ImpactKind::Incompatible, _) if kind != "Shoot" => {
                         for machine in &impact.machine_types {
                             for (image, version) in &impact.images {
@@ -502,8 +505,8 @@ fn told(old: &str, new: &str) -> Option<Told> {
     })
 }
 
-/// `diff A A` says nothing, and `diff B A` is the mirror of `diff A B`: what comes goes, and what
-/// starts to fit stops.
+/// `diff A A` is empty, and `diff B A` mirrors `diff A B`: added becomes removed, and compatible
+/// becomes incompatible.
 pub fn diff(bytes: &[u8]) -> Result<(), String> {
     let [one, other] = texts(bytes, |tape| {
         let objects = objects(tape);
@@ -556,8 +559,8 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// Positions lead to bytes and back in both units, an edit in the protocol is the edit in the text,
-/// and questions at any place are answered.
+/// Positions round-trip through byte offsets in both encodings, LSP edits match direct edits, and
+/// requests succeed at any position.
 pub fn editor(bytes: &[u8]) -> Result<(), String> {
     // The last bytes are the edit.
     let (bytes, edit) = bytes.split_at(bytes.len().saturating_sub(6));
@@ -568,12 +571,12 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
     let source = sources.get(one.file);
     for encoding in [PositionEncoding::Utf8, PositionEncoding::Utf16] {
         let positions = PositionConverter::new(source, encoding);
-        // All places of a short text, some of a long one.
+        // Test every position of a short input, and a sample of a long one.
         for (at, _) in text.char_indices().step_by(text.len() / 300 + 1) {
             let at = Span::at(at).start;
             let position = positions.position(at);
             let back = positions.byte(position);
-            // The bytes of a line end are all at the end of the line.
+            // Every byte of a line terminator maps to the end of the line.
             let line = source.line_span(source.line_index(at));
             ensure!(
                 back == at || back == line.end && at > line.end,

@@ -1,5 +1,5 @@
-//! Objects from a tape: profiles and Shoots as people write them, with a fault here and there, in
-//! all the ways in which YAML can be written.
+//! Generates realistic profiles and Shoots from a tape, with occasional errors and in varied YAML
+//! styles.
 
 use serde_json::{Map, Value, json};
 
@@ -50,7 +50,7 @@ const CAPABILITIES: [(&str, [&str; 3]); 3] = [
     ("boot", ["uefi", "bios", "net"]),
 ];
 const TYPES: [&str; 6] = ["aws", "openstack", "gcp", "azure", "local", "example"];
-/// Texts that stand where they do not belong.
+/// Strings to inject as invalid values.
 const ODD: [&str; 18] = [
     "",
     "x",
@@ -111,7 +111,7 @@ fn life(tape: &mut Tape<'_>, entry: &mut Value) {
     }
 }
 
-/// An entry of a list of names: mostly another one than before, sometimes the same.
+/// Picks a name from a list, occasionally repeating an earlier one.
 fn name(tape: &mut Tape<'_>, names: &[&'static str], at: usize) -> &'static str {
     let at = if tape.chance(100) {
         tape.below(names.len())
@@ -183,7 +183,7 @@ fn machines(tape: &mut Tape<'_>, with_capabilities: bool) -> Value {
     })
 }
 
-/// The artifacts that belong to the images of a profile, mostly.
+/// Generates a `providerConfig` that mostly matches the profile's images.
 fn provider(tape: &mut Tape<'_>, of: &str, images: &Value) -> Value {
     let artifact = |tape: &mut Tape<'_>, entry: &mut Value| match of {
         "aws" => {
@@ -301,7 +301,7 @@ pub fn profile(tape: &mut Tape<'_>) -> Value {
     })
 }
 
-/// A NamespacedCloudProfile of it.
+/// A NamespacedCloudProfile whose parent is the generated CloudProfile.
 pub fn child(tape: &mut Tape<'_>) -> Value {
     let mut spec = json!({"parent": {"kind": "CloudProfile", "name": "p"}});
     if tape.chance(128) {
@@ -333,7 +333,7 @@ pub fn child(tape: &mut Tape<'_>) -> Value {
     })
 }
 
-/// A Shoot of one of them.
+/// A Shoot that references one of the generated profiles.
 pub fn shoot(tape: &mut Tape<'_>) -> Value {
     let workers = list(tape, 3, |tape, at| {
         let mut machine = json!({"type": tape.of(&MACHINES)});
@@ -390,7 +390,7 @@ pub fn shoot(tape: &mut Tape<'_>) -> Value {
     })
 }
 
-/// How many values it has, itself among them.
+/// Counts a value and its descendants.
 fn count(value: &Value) -> usize {
     1 + match value {
         Value::Array(items) => items.iter().map(count).sum(),
@@ -399,7 +399,7 @@ fn count(value: &Value) -> usize {
     }
 }
 
-/// Changes a value at that place, counted in depth first.
+/// Mutates the value at a depth-first index.
 fn at(value: &mut Value, place: &mut usize, tape: &mut Tape<'_>) -> bool {
     if *place == 0 {
         change_here(value, tape);
@@ -458,7 +458,7 @@ fn change_here(value: &mut Value, tape: &mut Tape<'_>) {
     }
 }
 
-/// Changes an object in some places.
+/// Applies a random number of mutations to an object.
 pub fn change(value: &mut Value, tape: &mut Tape<'_>) {
     let times = match tape.byte() {
         0..140 => 0,
@@ -471,7 +471,7 @@ pub fn change(value: &mut Value, tape: &mut Tape<'_>) {
     }
 }
 
-/// A text of these objects: documents, or a list.
+/// Serializes objects as separate documents or as a list.
 pub fn text(objects: &[Value], tape: &mut Tape<'_>) -> String {
     let mut out = String::new();
     if objects.len() > 1 && tape.chance(40) {
@@ -495,7 +495,7 @@ pub fn text(objects: &[Value], tape: &mut Tape<'_>) -> String {
     out
 }
 
-/// The entries of a map: as sorted, or from the end.
+/// A map's entries in sorted or reverse order.
 fn entries<'v>(map: &'v Map<String, Value>, tape: &mut Tape<'_>) -> Vec<(&'v String, &'v Value)> {
     let mut all: Vec<_> = map.iter().collect();
     if tape.chance(50) {
@@ -600,7 +600,7 @@ fn flow(value: &Value, tape: &mut Tape<'_>, out: &mut String) {
     }
 }
 
-/// A text as a scalar that is read as that text.
+/// Formats a string as a YAML scalar that parses to the same string.
 fn scalar(text: &str, tape: &mut Tape<'_>) -> String {
     const WORDS: [&str; 11] = [
         "y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf",

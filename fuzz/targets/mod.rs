@@ -1,10 +1,8 @@
-//! What is asked of inputs that nobody would write, one function for each part of cpcap. The same
-//! functions serve three engines: that of `fuzz/coverage`, which changes inputs by what they reach,
-//! that of `fuzz/main.rs`, which changes them at random, and `tests/it/properties/corpus.rs`, which asks the
-//! inputs in `fuzz/corpus` again.
+//! Fuzz targets, one per component. They are shared by `fuzz/coverage` (coverage-guided),
+//! `fuzz/main.rs` (random mutation) and `tests/it/properties/corpus.rs` (replay of `fuzz/corpus`).
 //!
-//! An input is a text, or a tape of choices for the generator of objects if it begins with the byte
-//! 1. Where several texts are needed, lines of `=====` part them.
+//! An input that starts with byte 1 is a tape of choices for the object generator. Any other input
+//! is text, with `=====` lines separating multiple files.
 
 macro_rules! ensure {
     ($holds:expr, $($why:tt)+) => {
@@ -34,13 +32,13 @@ use tape::Tape;
 /// The first byte of a tape.
 pub const TAPE: u8 = 1;
 
-/// A part of cpcap with its promises.
+/// A fuzz target, which checks the invariants of one component.
 #[derive(Clone, Copy, Debug)]
 pub struct Target {
     pub name: &'static str,
-    /// Says which promise the input breaks.
+    /// Returns the violated invariant as an error.
     pub ask: fn(&[u8]) -> Result<(), String>,
-    /// How many inputs `.ci/run` changes at random.
+    /// The number of random inputs that `.ci/run` tests.
     pub count: u64,
 }
 
@@ -69,7 +67,7 @@ pub fn named(name: &str) -> Option<&'static Target> {
     TARGETS.iter().find(|target| target.name == name)
 }
 
-/// The texts of an input.
+/// Splits an input into `N` files, or generates them if it is a tape.
 fn texts<const N: usize>(
     bytes: &[u8],
     make: impl FnOnce(&mut Tape<'_>) -> [String; N],
@@ -82,7 +80,7 @@ fn texts<const N: usize>(
     std::array::from_fn(|_| parts.next().unwrap_or_default())
 }
 
-/// The same for one text.
+/// Like [`texts`], for one file.
 fn text(bytes: &[u8], make: impl FnOnce(&mut Tape<'_>) -> String) -> String {
     if let Some((&TAPE, rest)) = bytes.split_first() {
         return make(&mut Tape::new(rest));
@@ -90,7 +88,7 @@ fn text(bytes: &[u8], make: impl FnOnce(&mut Tape<'_>) -> String) -> String {
     yaml::decode_text(bytes.to_vec()).unwrap_or_else(|(_, text)| text)
 }
 
-/// Some objects that refer to each other, with faults.
+/// Generates objects that reference each other and may contain errors.
 fn objects(tape: &mut Tape<'_>) -> Vec<Value> {
     let mut objects = Vec::new();
     let which = tape.below(6);
@@ -109,7 +107,7 @@ fn objects(tape: &mut Tape<'_>) -> Vec<Value> {
     objects
 }
 
-/// Their text.
+/// Serializes the result of [`objects()`].
 fn landscape(tape: &mut Tape<'_>) -> String {
     let objects = objects(tape);
     generated::text(&objects, tape)

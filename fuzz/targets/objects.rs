@@ -1,4 +1,4 @@
-//! A NamespacedCloudProfile with its parent, and a Shoot in maintenance.
+//! Fuzz targets for NamespacedCloudProfile merging and Shoot maintenance.
 
 use cpcap::effective;
 use cpcap::landscape::{DecodedObject, Landscape, parse_files};
@@ -26,7 +26,7 @@ spec:
   parent: {kind: CloudProfile, name: x}
 ";
 
-/// Reads a parent and a child, and hands over both objects.
+/// Parses a parent and a child, and passes both to `act`.
 pub fn with_both<T>(
     parent: &str,
     child: &str,
@@ -60,8 +60,8 @@ pub fn render(parent: &ParentProfile<'_>, item: &DecodedObject<'_>) -> Value {
     ))
 }
 
-/// Where the second value is not the first one, but for what defaulting adds to a child's images:
-/// the update strategy, container runtimes, and flavors where the child says that there are none.
+/// Finds a difference between two values, ignoring the defaults of a child's images: the update
+/// strategy, container runtimes, and flavors that replace an empty list.
 pub fn beside_defaults(once: &Value, twice: &Value, path: &str) -> Option<String> {
     let below = |key: &dyn std::fmt::Display| format!("{path}/{key}");
     let of_images = ["updateStrategy", "capabilityFlavors", "cri"];
@@ -85,7 +85,7 @@ pub fn beside_defaults(once: &Value, twice: &Value, path: &str) -> Option<String
     }
 }
 
-/// A CloudProfile that says what was rendered.
+/// Wraps a rendered spec in a CloudProfile.
 fn as_profile(spec: &Value) -> String {
     json!({
         "apiVersion": "core.gardener.cloud/v1beta1",
@@ -96,7 +96,7 @@ fn as_profile(spec: &Value) -> String {
     .to_string()
 }
 
-/// Merging is idempotent: the merged result with a child that adds nothing is the merged result.
+/// Merging is idempotent: merging an empty child into the result changes nothing.
 pub fn merging(bytes: &[u8]) -> Result<(), String> {
     let [parent, child] = texts(bytes, |tape| {
         let mut objects = [generated::profile(tape), generated::child(tape)];
@@ -105,7 +105,7 @@ pub fn merging(bytes: &[u8]) -> Result<(), String> {
             .for_each(|object| generated::change(object, tape));
         objects.map(|object| generated::text(&[object], tape))
     });
-    // What cannot be decoded is never stored, so nothing is merged.
+    // Undecodable objects are never stored or merged.
     let decoded = |parent: &ParentProfile<'_>, child: &DecodedObject<'_>| {
         (parent.item.is_decoded() && child.is_decoded()).then(|| render(parent, child))
     };
@@ -125,7 +125,7 @@ pub fn merging(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// Whether a move leads to a higher version. A worker pool falls in with its control plane.
+/// Whether an update increases the version. A pool's version may be capped at the control plane's.
 fn rises(from: &str, outcome: &Outcome<'_>) -> bool {
     let Some(to) = outcome.moves() else {
         return true;
@@ -136,8 +136,8 @@ fn rises(from: &str, outcome: &Outcome<'_>) -> bool {
     }
 }
 
-/// A window never moves a version down, windows settle, and a timeline says at each of its dates
-/// and between them what a window would do.
+/// Maintenance never downgrades, repeated windows converge, and a timeline agrees with individual
+/// windows on and between its dates.
 pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     let [profile, shoot] = texts(bytes, |tape: &mut Tape<'_>| {
         let mut objects = [generated::profile(tape), generated::shoot(tape)];

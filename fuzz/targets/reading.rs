@@ -1,4 +1,4 @@
-//! Texts as trees, and trees as objects.
+//! Fuzz targets for YAML parsing and object decoding.
 
 use cpcap::landscape::{InputFile, Landscape, parse_files};
 use cpcap::model::canonical::{self, SerializationPurpose};
@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 
 use super::{input, landscape, text, trees};
 
-/// A value that is to be sent takes no more than this; aliases can make more of a short text.
+/// The maximum JSON size to test. Aliases can expand a short input beyond it.
 const LARGEST: u64 = 100_000;
 
 /// Whether two values are equal; numbers by value, since `1e3` is `1000.0` and `-0` is `0`.
@@ -34,8 +34,8 @@ fn same(one: &Value, other: &Value) -> bool {
     }
 }
 
-/// Both readers see the same, spans are parts of the text, JSON is read as any reader of JSON reads
-/// it, and what is printed reads as what was read.
+/// Both parsers agree, spans are in bounds, JSON parses as in a standard JSON parser, and printing
+/// round-trips.
 pub fn readers(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, landscape);
     trees::compare(&text)?;
@@ -60,7 +60,7 @@ pub fn readers(bytes: &[u8]) -> Result<(), String> {
             continue;
         };
         let sent = document.tree.to_json(root);
-        // Documents that say nothing are none.
+        // Skip empty documents.
         if sent.is_null() {
             continue;
         }
@@ -92,12 +92,12 @@ pub fn readers(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// An object in a text.
+/// A decoded object.
 struct Seen {
     name: String,
-    /// What strict decoding refuses, by path.
+    /// The paths of strict decoding errors.
     refused: Vec<String>,
-    /// As the server prints it.
+    /// The object as the API server would serialize it.
     stored: Map<String, Value>,
 }
 
@@ -129,15 +129,15 @@ fn seen(sources: &Sources, input: InputFile) -> Vec<Seen> {
     landscape.items.iter().map(of).collect()
 }
 
-/// Whether anything is decoded of an input.
+/// Whether an input decodes to any object.
 pub fn has_objects(bytes: &[u8]) -> bool {
     let mut sources = Sources::default();
     let one = input(&mut sources, "x.yaml", &text(bytes, landscape));
     !seen(&sources, one).is_empty()
 }
 
-/// Strict decoding sees the values and not how they are written: YAML and the JSON that kubectl
-/// sends have the same faults and the same stored object, and storing that changes nothing more.
+/// Strict decoding is independent of syntax: YAML and the JSON that kubectl sends give the same
+/// errors and stored object, and storing is idempotent.
 pub fn decoding(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, landscape);
     let mut sources = Sources::default();
@@ -156,7 +156,7 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
         let Some(root) = document.tree.root() else {
             continue;
         };
-        // Of repeated keys, JSON keeps the last alone.
+        // JSON keeps only the last duplicate key.
         if !document.problems.is_empty()
             || files[0].template.is_some()
             || document.tree.json_size(root) > LARGEST
@@ -175,7 +175,7 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
             other.len()
         );
         for (one, other) in one.iter().zip(&other) {
-            // A name that is no text (`name: n`) is refused, and is named as it is written.
+            // A non-string name (`name: n`) is rejected, and is displayed as written.
             ensure!(
                 one.name == other.name || !one.refused.is_empty(),
                 "{}, but {} as {sent}",

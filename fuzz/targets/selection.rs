@@ -1,4 +1,4 @@
-//! Compatibility and selection: the rows of bits against a naive walk of the lists.
+//! Compares bitset-based compatibility and selection with a naive list-based implementation.
 
 use cpcap::capability::{
     BitLayout, CapabilityRow, SelectionOutcome, Vocabulary, choose_flavor, select,
@@ -14,7 +14,7 @@ const NAMES: [&str; 5] = ["architecture", "storage", "network", "boot", ""];
 const KEYS: [&str; 6] = ["architecture", "storage", "network", "boot", "", "stranger"];
 const VALUES: [&str; 6] = ["a", "b", "c", "d", "e", ""];
 
-/// Reads a vocabulary, a machine type's capabilities and flavors the way a profile is read.
+/// Parses capability definitions, machine type capabilities and flavors as part of a profile.
 pub fn with_profile<T>(
     vocabulary: &Value,
     machine: &Value,
@@ -47,7 +47,7 @@ fn list(value: &Value) -> Vec<String> {
         .collect()
 }
 
-/// The vocabulary with repeated names resolved: the later values, in the place of the earlier name.
+/// Resolves duplicate capability definitions: later values win, at the earlier position.
 pub fn naive_vocabulary(vocabulary: &Value) -> Naive {
     let mut all: Naive = Vec::new();
     for definition in vocabulary.as_array().unwrap() {
@@ -103,7 +103,7 @@ pub fn naive_select(vocabulary: &Naive, machine: &Naive, flavors: &[Naive]) -> O
     }
 }
 
-/// The rows of the machine type and of the flavors.
+/// The bitsets of the machine type and the flavors.
 pub fn rows<'t>(
     profile: &CloudProfile<'t>,
     layout: &BitLayout<'t>,
@@ -118,7 +118,7 @@ pub fn rows<'t>(
     )
 }
 
-/// A list of values: unknown ones, repeated ones, none, null.
+/// Generates a value list that may be null or empty, or contain unknown or duplicate values.
 fn values(tape: &mut Tape<'_>) -> Value {
     let byte = tape.byte();
     match byte % 12 {
@@ -135,7 +135,7 @@ fn capabilities(tape: &mut Tape<'_>) -> Value {
     Value::Object(map)
 }
 
-/// One more value for a capability that is written.
+/// Adds a value to an explicitly set capability.
 fn widened(machine: &Value, tape: &mut Tape<'_>) -> Value {
     let mut wider = machine.clone();
     if let Some(map) = wider.as_object_mut()
@@ -151,8 +151,8 @@ fn widened(machine: &Value, tape: &mut Tape<'_>) -> Value {
     wider
 }
 
-/// The rows agree with the lists; compatibility is symmetric; the order of flavors never matters; a
-/// wider machine type and one more flavor never lose a fit.
+/// Bitsets agree with lists, compatibility is symmetric, and flavor order is irrelevant. Widening a
+/// machine type or adding a flavor never breaks compatibility.
 pub fn selection(bytes: &[u8]) -> Result<(), String> {
     let mut tape = Tape::new(bytes);
     let vocabulary: Value = (0..1 + tape.below(4))

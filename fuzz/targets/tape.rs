@@ -1,5 +1,5 @@
-//! Choices from bytes: the same bytes always make the same choices, so an engine that changes bytes
-//! changes what is generated. A tape that is used up says 0, and 0 always means the plainest choice.
+//! Derives deterministic choices from bytes, so that mutating the bytes mutates the generated
+//! objects. An exhausted tape returns 0, which is always the simplest choice.
 
 /// The bytes that are left.
 #[derive(Debug)]
@@ -18,7 +18,7 @@ impl<'a> Tape<'a> {
         *first
     }
 
-    /// A number below `count`; 0 where that is 0.
+    /// A number below `count`, or 0 if `count` is 0.
     pub fn below(&mut self, count: usize) -> usize {
         match count {
             0 | 1 => 0,
@@ -27,17 +27,17 @@ impl<'a> Tape<'a> {
         }
     }
 
-    /// One of several; the first is the plainest.
+    /// Picks one of the choices. The first should be the simplest.
     pub fn of<T: Copy>(&mut self, choices: &[T]) -> T {
         choices[self.below(choices.len())]
     }
 
-    /// Whether something that happens in so many of 256 cases happens.
+    /// Returns true with probability `of_256 / 256`.
     pub fn chance(&mut self, of_256: u8) -> bool {
         self.byte() > 255 - of_256
     }
 
-    /// Some of several, in their order.
+    /// Picks a subset, preserving order.
     pub fn some<T: Copy>(&mut self, all: &[T]) -> Vec<T> {
         let bits = self.byte();
         let kept = |at: &usize| bits >> (at % 8) & 1 == 0;

@@ -1,5 +1,5 @@
-//! Texts for the two readers of YAML, and whether their trees are the same: the reader that needs
-//! one pass must never have an opinion of its own. Shared by `main.rs` and the integration tests.
+//! Generates YAML and checks that the single-pass parser builds the same trees as the general
+//! parser. Shared by `main.rs` and the integration tests.
 
 use cpcap::yaml;
 use fastrand::Rng;
@@ -143,15 +143,15 @@ const LINES: &[&str] = &[
     "- \"q\": x",
 ];
 
-/// What is put in the place of others.
+/// Replacement characters for mutations.
 pub const CHARACTERS: &[char] = &[
     ' ', ' ', '\n', '\n', ':', '-', '#', '\'', '"', '[', ']', '{', '}', ',', '&', '*', '!', '|',
     '>', '?', '%', '@', '`', '\\', '\t', '\r', 'x', '.', '~', '<', '=', 'é', '\u{85}', '\u{feff}',
     '+', '0', '/', '_',
 ];
 
-/// Where the trees of a text differ; otherwise how many documents it has, and how many of them were
-/// read in one pass.
+/// Returns the number of documents and how many used the single-pass parser, or an error if the
+/// trees differ.
 pub fn compare(text: &str) -> Result<(usize, usize), String> {
     let mut documents = yaml::read(text);
     let judge = yaml::read_by_parser(text);
@@ -179,7 +179,7 @@ pub fn compare(text: &str) -> Result<(usize, usize), String> {
     ))
 }
 
-/// Lines of a file, or such as nobody wrote, with some changes.
+/// Mutates a corpus excerpt or generated lines.
 pub fn input(corpus: &[String], rng: &mut Rng) -> String {
     let mut text = match rng.u8(..8) {
         0..3 => generated(rng),
@@ -221,12 +221,12 @@ fn generated(rng: &mut Rng) -> String {
 }
 
 fn token(rng: &mut Rng) -> &'static str {
-    // What is common comes first.
+    // The common tokens come first.
     let end = if rng.bool() { 40 } else { TOKENS.len() };
     TOKENS[rng.usize(..end)]
 }
 
-/// Some lines of a text, often with the first one at the margin.
+/// Picks an excerpt, often dedented to its first line.
 fn piece(text: &str, rng: &mut Rng) -> String {
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     if lines.is_empty() {
@@ -246,7 +246,7 @@ fn piece(text: &str, rng: &mut Rng) -> String {
     lines.iter().map(cut).collect()
 }
 
-/// An offset of a character, or that of the end.
+/// Picks a character boundary, which may be the end.
 fn place(text: &str, rng: &mut Rng) -> usize {
     let mut at = rng.usize(..=text.len());
     while !text.is_char_boundary(at) {
@@ -255,7 +255,7 @@ fn place(text: &str, rng: &mut Rng) -> usize {
     at
 }
 
-/// One change, as people and accidents make them.
+/// Applies one random edit or corruption.
 pub fn change(text: &mut String, rng: &mut Rng) {
     let at = place(text, rng);
     match rng.u8(..14) {

@@ -10,7 +10,7 @@ use cpcap::model::quantity::Quantity;
 use cpcap::model::time::Time;
 use cpcap::model::version::Version;
 
-/// What versions and constraints are made of.
+/// Tokens for versions and constraints.
 const OF_VERSIONS: [&str; 32] = [
     "\n",
     "1",
@@ -45,7 +45,7 @@ const OF_VERSIONS: [&str; 32] = [
     "-rc.1",
     "X",
 ];
-/// What quantities, times and durations are made of.
+/// Tokens for quantities, times and durations.
 const OF_QUANTITIES: [&str; 42] = [
     "\n",
     "1",
@@ -99,7 +99,7 @@ fn lines(bytes: &[u8], words: &[&str]) -> Vec<String> {
     text.split('\n').take(4).map(str::to_owned).collect()
 }
 
-/// An order holds of all pairs and triples.
+/// Checks the ordering laws on all pairs and triples.
 fn is_order<T: std::fmt::Debug>(
     all: &[T],
     compare: impl Fn(&T, &T) -> Ordering,
@@ -123,8 +123,8 @@ fn is_order<T: std::fmt::Debug>(
     Ok(())
 }
 
-/// Versions are ordered, what is printed reads as what was read, and a constraint says what its
-/// parts say. The first line is the constraint.
+/// Versions are ordered, printing round-trips, and a constraint agrees with its parts. The first
+/// line is the constraint.
 pub fn versions(bytes: &[u8]) -> Result<(), String> {
     let lines = lines(bytes, &OF_VERSIONS);
     let versions: Vec<Version<'_>> = lines[1..]
@@ -136,7 +136,7 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
     for version in &versions {
         let printed = version.to_string();
         let again = Version::parse(&printed);
-        // What fills in numbers may pass the longest text.
+        // Filling in omitted components can exceed the length limit.
         if printed.len() <= 256 {
             ensure!(
                 again == Some(*version),
@@ -157,7 +157,7 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
         };
         let says = |operator| cmp_normalised(a, operator, b);
         let [less, equal, greater] = [Operator::Less, Operator::Exact, Operator::Greater].map(says);
-        // Where parts of the right side are left out, `=` means all that begin so.
+        // With a partial version, `=` is a prefix match.
         let is_whole = |text: &str| {
             let other = |c: char| "xX*,|".contains(c) || c.is_whitespace();
             text.split('.').count() == 3 && !text.contains(other)
@@ -182,8 +182,8 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
     let text = &*lines[0];
     match Constraint::parse(text) {
         Ok(constraint) => {
-            // In a text with a range, `||` without blanks belongs to a number: `1||2 - 3` means
-            // `>= 1||2, <= 3`. Gardener's library replaces ranges first.
+            // In a constraint with a range, `||` without spaces is part of a number: `1||2 - 3`
+            // means `>= 1||2, <= 3`. Gardener's library rewrites ranges first.
             let blank = |c: char| c.is_ascii_whitespace();
             let parts: Vec<&str> = text.split("||").collect();
             let touches = |pair: &[&str]| !pair[0].ends_with(blank) || !pair[1].starts_with(blank);
@@ -220,8 +220,8 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// Quantities, times and durations are ordered, what is printed reads as what was read, and advice
-/// helps.
+/// Quantities, times and durations are ordered, printing round-trips, and suggested corrections are
+/// valid.
 pub fn quantities(bytes: &[u8]) -> Result<(), String> {
     let lines = lines(bytes, &OF_QUANTITIES);
     let mut quantities = Vec::new();
@@ -268,7 +268,7 @@ pub fn quantities(bytes: &[u8]) -> Result<(), String> {
             Ok(time) => {
                 let printed = time.to_string();
                 let again = Time::parse(&printed);
-                // An offset leads beyond the years that can be written.
+                // A UTC offset can push the year out of the representable range.
                 if printed.len() == 20 {
                     ensure!(
                         again.as_ref().map(|again| again.unix()) == Ok(time.unix()),
