@@ -2,6 +2,6 @@ rules:
   unpinned-uses:
     config:
       policies:
-        # Actions have tags. `zizmor --fix=all --gh-token TOKEN .github` pins them by their commits; at least those that are not of `actions` or
-        # `github` should be before the first release.
+        # Actions are pinned by tag. Before the first release, pin at least those outside `actions` and `github` by commit:
+        # `zizmor --fix=all --gh-token TOKEN .github`.
         "*": ref-pin

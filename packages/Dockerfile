@@ -1,14 +1,14 @@
-# cpcap and nothing else. From a checkout, which takes some minutes:
+# An image that contains only cpcap. Building it from a checkout takes a few minutes:
 #
 #   docker build -f packages/Dockerfile -t cpcap .
 #   docker run --rm -v "$PWD:/work:ro" cpcap lint .
 #
-# Releases take what is in their archives instead (BINARY=released, from binaries/amd64 and binaries/arm64). There is no git in it, so
+# Releases use prebuilt binaries instead (BINARY=released, from binaries/amd64 and binaries/arm64). The image has no git, so
 # `cpcap diff --git` does not work; `--fix` and other options that write need a mount without `:ro` and `--user "$(id -u):$(id -g)"`.
 ARG BINARY=built
 
 FROM rust:1.95-alpine AS built
-# Alpine keeps no old versions of packages that one could name.
+# Alpine removes old package versions, so they cannot be pinned.
 # hadolint ignore=DL3018
 RUN apk add --no-cache bash musl-dev python3
 WORKDIR /source
@@ -28,7 +28,7 @@ FROM ${BINARY} AS binary
 FROM scratch
 COPY LICENSE /LICENSE
 COPY --from=binary /out/ /
-# Somebody without rights, by number, since there is no list of users.
+# An unprivileged user. The ID is numeric because the image has no /etc/passwd.
 USER 65532:65532
 WORKDIR /work
 ENTRYPOINT ["/cpcap"]

@@ -4,15 +4,15 @@ on:
   push:
     branches: [main]
   schedule:
-    # Advisories appear without a change here.
+    # New advisories can be published without any change to this repository.
     - cron: "23 4 * * *"
-  # A release asks for all of it (release.yml).
+  # release.yml runs this whole workflow.
   workflow_call:
 
 permissions: {}
 
 concurrency:
-  # Not the name of the workflow: where a release calls this one, that is the name of the release, which would wait for itself.
+  # Avoid `github.workflow`: in a called workflow it is the caller's name, so a release would wait for itself.
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 

@@ -289,7 +289,7 @@ fn worker_properties_to_capabilities() {
     }
     // The same mapping applies to Shoot fields.
     for (machine, strategy, flavor) in [
-        ("", "", 3), // gpuSupport: without a wish nvidia ranks before none
+        ("", "", 3), // gpuSupport: nvidia ranks before none if no GPU is requested
         (", secureBoot: false", "", 3),
         (", gpu: {type: other}", "", 0),
         (", gpu: {type: nvidia}", "", 3),
