@@ -4,8 +4,8 @@ pub mod config;
 pub mod deployment;
 pub(crate) mod encoding;
 pub mod finding;
-#[allow(missing_docs)]
 pub(crate) mod memo;
+#[allow(missing_docs)]
 pub mod model;
 pub(crate) mod ordering;
 pub mod release;

@@ -4,9 +4,9 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
+use super::compare::strings_equal;
 use super::resolve::{self, ResolvedScalar};
 use super::tree::{MappingEntry, NodeId, NodeKind, NodeValue, Style, Tree};
-use super::view::strings_equal;
 use super::{ProblemKind, SyntaxProblem, number};
 
 /// Up to this many keys are compared pair by pair; more are hashed.

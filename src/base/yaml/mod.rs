@@ -4,6 +4,7 @@
 mod alias;
 mod build;
 mod comment;
+mod compare;
 mod copy;
 mod decode;
 mod json;
@@ -28,6 +29,7 @@ mod write;
 mod tests;
 
 pub use comment::{Comment, all_comments, comments};
+pub(crate) use compare::strings_equal;
 pub use copy::{EditStep, ValueEdit};
 pub use decode::decode_text;
 pub(crate) use decode::decode_with_encoding;
@@ -40,7 +42,6 @@ pub use text::TextError;
 pub use to_json::JsonSizes;
 pub use tree::{Anchor, MappingEntry, Node, NodeId, NodeKind, NodeValue, Style, Tag, Tree};
 pub use view::MappingEntries;
-pub(crate) use view::strings_equal;
 pub use write::{AnnotationStep, annotate, write};
 
 use crate::base::source::Span;

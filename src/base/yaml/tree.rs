@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::OnceLock;
 
-use super::view::bytes_equal;
+use super::compare::bytes_equal;
 use crate::base::source::Span;
 
 /// A node of one [`Tree`].

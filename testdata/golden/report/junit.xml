@@ -23,14 +23,14 @@ help: use 1 to 63 letters, digits, `-`, `_` and `.`, beginning and ending with a
 help: use 1 to 63 letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit</failure>
     </testcase>
     <testcase name="capability/unregistered-value at 25:65" classname="a%,:ü.yaml">
-      <failure type="error" message="Unsupported value: %0a: the definition of capability `50%: a,b\u{d}&#10;::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'&quot;\u{1b}[31m\u{202e}` does not list it, so it would match no valid flavor or machine type">a%,:ü.yaml:25:65: error[capability/unregistered-value] spec.machineImages[0].versions[0].capabilityFlavors[0].50%: a,b\u{d}
-::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}[0]: Unsupported value: %0a: the definition of capability `50%: a,b\u{d}
-::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}` does not list it, so it would match no valid flavor or machine type
+      <failure type="error" message="Unsupported value: %0a: capability `50%: a,b\u{d}&#10;::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'&quot;\u{1b}[31m\u{202e}` does not define this value">a%,:ü.yaml:25:65: error[capability/unregistered-value] spec.machineImages[0].versions[0].capabilityFlavors[0].50%: a,b\u{d}
+::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}[0]: Unsupported value: %0a: capability `50%: a,b\u{d}
+::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}` does not define this value
 help: did you mean `	%0A`? the values of `50%: a,b\u{d}
-::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}` are `	%0A` and `{0} [x](1)`; add a new value to the definition first</failure>
+::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}` are `	%0A` and `{0} [x](1)`. To use another value, add it to `spec.machineCapabilities`</failure>
     </testcase>
     <testcase name="schema/unknown-field at 31:5" classname="a%,:ü.yaml">
-      <failure type="error" message="`spec.machineTypes[]` has no field `größe`: the API server rejects the object when kubectl sends it, and silently drops the field for lenient clients">a%,:ü.yaml:31:5: error[schema/unknown-field] spec.machineTypes[0].größe: `spec.machineTypes[]` has no field `größe`: the API server rejects the object when kubectl sends it, and silently drops the field for lenient clients
+      <failure type="error" message="`spec.machineTypes[]` has no field `größe`: the API server rejects the object when kubectl sends it, or drops the field if a client does not request strict validation">a%,:ü.yaml:31:5: error[schema/unknown-field] spec.machineTypes[0].größe: `spec.machineTypes[]` has no field `größe`: the API server rejects the object when kubectl sends it, or drops the field if a client does not request strict validation
 help: valid fields here: `cpu`, `gpu`, `memory`, `name`, `storage`, `usable`, `architecture`, `capabilities` and `machineControllerManager`</failure>
     </testcase>
   </testsuite>
