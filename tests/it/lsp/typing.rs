@@ -172,3 +172,22 @@ fn completions_replace_whole_words() {
     let after = chosen("web.json", &one, "purpose");
     assert_eq!(after, one.replace("regio|n", "purpose"));
 }
+
+#[test]
+fn provider_sections_are_completed_without_a_header() {
+    let shoot = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {name: web}\n\
+                 spec:\n  provider:\n    type: gcp\n    infrastructureConfig:\n      ";
+    for (typed, expected) in [
+        ("|", &["apiVersion", "kind", "networks"][..]),
+        ("kind: |", &["InfrastructureConfig"]),
+        (
+            "apiVersion: |",
+            &["gcp.provider.extensions.gardener.cloud/v1alpha1"],
+        ),
+    ] {
+        let (_, items) = completed("web.yaml", &format!("{shoot}{typed}\n"));
+        let mut found = labels(&items);
+        found.sort_unstable();
+        assert_eq!(found, expected, "{typed}");
+    }
+}

@@ -3,7 +3,8 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::schema::{Field, Shape, Type, root};
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
+use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree, TreeStep};
+use crate::gardener::shoot::validation::{ShootConfigType, shoot_config_types};
 use crate::output::schemas;
 
 /// A node on the path from an object's root to an offset.
@@ -51,7 +52,7 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
                 let Some(value) = value_of(tree, node, key) else {
                     break;
                 };
-                let (shape, field) = child_schema(tree, shape, key, value);
+                let (shape, field) = child_schema(tree, shape, node, key, value);
                 (value, shape, field, Some(key))
             }
             TreeStep::Item(_, element) => match shape {
@@ -78,6 +79,7 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
 fn child_schema(
     tree: &Tree<'_>,
     shape: Option<Shape>,
+    map: NodeId,
     key: NodeId,
     value: NodeId,
 ) -> (Option<Shape>, Option<SchemaField>) {
@@ -87,7 +89,11 @@ fn child_schema(
                 return (None, None);
             };
             let shape = match field.shape {
-                Shape::Raw => schemas::provider_config_type(tree, value).map(Shape::Object),
+                Shape::Raw => schemas::provider_config_type(tree, value)
+                    .or_else(|| {
+                        shoot_config_type(tree, map, field.name).map(|config| config.schema)
+                    })
+                    .map(Shape::Object),
                 shape => Some(shape),
             };
             let key = tree.span(key);
@@ -96,6 +102,16 @@ fn child_schema(
         Some(Shape::Map(inner)) => (Some(*inner), None),
         _ => (None, None),
     }
+}
+
+/// The type of a section of `spec.provider`, as implied by `spec.provider.type`.
+fn shoot_config_type(tree: &Tree<'_>, provider: NodeId, field: &str) -> Option<ShootConfigType> {
+    let NodeValue::String(name) = tree.value(tree.get(provider, "type")?.value) else {
+        return None;
+    };
+    shoot_config_types(name)?
+        .into_iter()
+        .find(|config| config.field == field)
 }
 
 /// The value of a key node, without resolving merges.

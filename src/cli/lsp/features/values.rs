@@ -12,6 +12,7 @@ use crate::base::model::shoot::Worker;
 use crate::base::ordering::Order as _;
 use crate::base::yaml::NodeValue;
 use crate::gardener::matching::Matcher;
+use crate::gardener::shoot::validation::shoot_config_types;
 
 /// A candidate and its optional detail text.
 pub(super) type CompletionCandidate = (String, Option<String>);
@@ -52,6 +53,15 @@ pub(super) fn values<'v>(
     if path == ["spec", "cloudProfile", "name"] {
         return profiles(view, item, place);
     }
+    if let ["spec", "provider", section, "apiVersion" | "kind"] = path[..] {
+        let provider =
+            text(item, item.object.node, &["spec", "provider", "type"]).unwrap_or_default();
+        let configs = shoot_config_types(provider).into_iter().flatten();
+        return configs
+            .filter(|config| config.field == section)
+            .map(|config| (config.header_value(key, provider), None))
+            .collect();
+    }
     view.with_profile(item, |profile| {
         let spec = &profile.profile;
         if is_capabilities(place) {
@@ -75,7 +85,7 @@ pub(super) fn values<'v>(
                 rank_versions(view, spec.kubernetes_versions.iter().collect())
             }
             ["spec", "region"] => names(spec.regions.iter().map(|region| *region.name)),
-            [.., "workers", "zones"] => {
+            [.., "workers", "zones"] | [.., "controlPlaneConfig", "zone"] => {
                 let region = text(item, item.object.node, &["spec", "region"]);
                 let regions = spec
                     .regions

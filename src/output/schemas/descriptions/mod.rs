@@ -3,11 +3,15 @@
 
 mod core;
 mod provider;
+mod shoot_config;
 
 type TypeDescriptions = (&'static str, &'static [(&'static str, &'static str)]);
 
 fn fields() -> impl Iterator<Item = &'static TypeDescriptions> {
-    core::FIELDS.iter().chain(provider::FIELDS)
+    core::FIELDS
+        .iter()
+        .chain(provider::FIELDS)
+        .chain(shoot_config::FIELDS)
 }
 
 pub fn kind(kind: &str) -> &'static str {

@@ -175,6 +175,14 @@ fn validate_overlay_switch(context: &ValidationContext<'_, '_>) {
 }
 
 impl ShootConfigType {
+    /// The required value of `kind` or `apiVersion`.
+    pub(crate) fn header_value(self, name: &str, provider: &str) -> String {
+        match name {
+            "kind" => self.kind.to_owned(),
+            _ => format!("{provider}{API_VERSION_SUFFIX}"),
+        }
+    }
+
     fn shape_problems(self, field: ShootField<'_>) -> Vec<ShapeProblem> {
         let cursor = field.read();
         cursor.node().map_or_else(Vec::new, |node| {
@@ -188,10 +196,7 @@ impl ShootConfigType {
         name: &'static str,
         provider: &str,
     ) -> ViolationHandle<'a> {
-        let predicate = match name {
-            "kind" => format!("must be `{}`", self.kind),
-            _ => format!("must be `{provider}{API_VERSION_SUFFIX}`"),
-        };
+        let predicate = format!("must be `{}`", self.header_value(name, provider));
         config.get(name).flag(UndecodableConfig, predicate)
     }
 
