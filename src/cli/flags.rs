@@ -30,8 +30,8 @@ pub(super) struct InputArgs {
     pub file: ConfigFileArgs,
     /// Skip file arguments that are excluded or unrelated.
     ///
-    /// Applies `exclude` to files named on the command line, and ignores syntax errors in those that
-    /// contain no Gardener objects. Intended for pre-commit hooks.
+    /// Applies the `exclude` setting to files named on the command line. Also ignores syntax errors
+    /// in files that contain no Gardener objects. Intended for pre-commit hooks.
     #[arg(long, help_heading = "Input")]
     pub skip_unrelated: bool,
     #[command(flatten)]
@@ -134,7 +134,7 @@ impl PreviewArgs {
 pub(super) enum OperationArg {
     /// Create the objects. The API server drops expired and unavailable versions first.
     Create,
-    /// Update existing objects. Shoots are treated as new unless their old version is given.
+    /// Update objects that already exist.
     #[default]
     Update,
 }
@@ -161,8 +161,9 @@ pub(super) struct IgnoredQuietArgs {
 pub(super) struct ProfileArgs {
     /// Profile to use, by path or name.
     ///
-    /// Takes a file, a directory, a glob, `-` for stdin, NAME or NAMESPACE/NAME. A name is looked up
-    /// in the input paths or below the current directory. Can be repeated.
+    /// Takes a path (a file, a directory, a glob, or `-` for stdin) or a name (NAME or
+    /// NAMESPACE/NAME). A name is looked up in the input paths or below the current directory. Can
+    /// be repeated.
     #[arg(
         long = "profile",
         short = 'p',

@@ -39,7 +39,7 @@ pub(super) fn group_by_entry<'g, 'a>(
     groups.into_values().collect()
 }
 
-/// `Shoot garden-x/a (pool1, pool2) and NamespacedCloudProfile garden-x/b`
+/// `Shoot garden-x/a (pools blue, green) and NamespacedCloudProfile garden-x/b`
 pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
     let objects: Vec<&[&UsageConflict<'_>]> = users
         .chunk_by(|a, b| std::ptr::eq(a.user, b.user))
@@ -60,11 +60,12 @@ pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
         } else {
             String::new()
         };
+        let noun = if pools.len() == 1 { "pool" } else { "pools" };
         let pools = pools[..pools.len().min(SHOWN)].join(", ");
         if pools.is_empty() {
             name
         } else {
-            format!("{name} ({pools}{more})")
+            format!("{name} ({noun} {pools}{more})")
         }
     };
     let names: Vec<String> = objects.iter().take(SHOWN).map(one).collect();

@@ -27,7 +27,9 @@ pub(in crate::cli) struct AddArgs {
     /// Kind of version to add.
     #[arg(value_enum, value_name = "KIND")]
     pub what: AddWhat,
-    /// VERSION, or IMAGE VERSION, followed by optional profile paths.
+    /// Version to add, such as `1.34.1` or `gardenlinux 1877.3.0`.
+    ///
+    /// Any further arguments are paths to profiles.
     #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
     /// Existing version to copy.
@@ -44,9 +46,10 @@ pub(in crate::cli) struct AddArgs {
     /// Deprecate the previous version in the same edit.
     #[arg(long)]
     pub deprecate_previous: bool,
-    /// Expire the previous version after this period (90d).
+    /// Set when the previous version expires.
     ///
-    /// Also takes a date. Without this option, the expiration date is not changed.
+    /// Takes a date or a duration such as 90d. Without this option, the expiration date is not
+    /// changed.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, requires = "deprecate_previous")]
     pub notice: Option<TimeArg>,
     /// Classification of the new version.

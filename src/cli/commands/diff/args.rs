@@ -23,7 +23,8 @@ const MAX_IMPACTS: usize = 100;
 ///
 /// Objects are paired by kind, namespace and name, and by relative path if that is ambiguous. Two
 /// files that each contain a single object of the same kind are paired even if the names differ.
-/// References resolve to the profile in the nearest directory.
+/// If several profiles have the same name, a Shoot uses the one in the directory nearest to its own
+/// file.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
@@ -36,9 +37,9 @@ pub(in crate::cli) struct DiffArgs {
     pub paths: Vec<PathBuf>,
     /// Compare git revisions.
     ///
-    /// As in `git diff`, BASE compares with the working tree (including untracked files that are
-    /// not ignored), BASE..HEAD compares two revisions, and BASE...HEAD compares HEAD with the
-    /// merge base.
+    /// BASE compares that revision with the working tree, including untracked files that git does
+    /// not ignore. BASE..HEAD compares two revisions. BASE...HEAD compares HEAD with the merge
+    /// base.
     #[arg(long, value_name = "BASE[..HEAD]", help_heading = "Input")]
     pub git: Option<String>,
     #[command(flatten)]
@@ -133,8 +134,8 @@ impl DiffArgs {
 const EXAMPLES: &str = "\
 Kinds of impact: impossible, noArtifact, incompatible, removed, flavor, artifact, default, \
 changed, maintenance, stuck, classification, format, vocabulary, compatible, added. \
-`impossible` means that worker pools become invalid, `stuck` that a version has no upgrade path, \
-and `vocabulary` that machineCapabilities changes. An artifact is a provider image, such as an AMI.
+`impossible` means that worker pools become invalid. `stuck` means that a version has no upgrade \
+path. `vocabulary` means that machineCapabilities changes. An artifact is a provider image, such as an AMI.
 
 Exit codes:
   0  The API server would accept the change, or the verdict is unknown

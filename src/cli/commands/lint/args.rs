@@ -84,20 +84,21 @@ pub(in crate::cli) struct LintArgs {
 
     /// API operation to simulate.
     ///
-    /// `create` first drops inactive versions. `update` assumes that every object exists already. By
-    /// default, profiles and Shoots exported from a cluster are treated as existing, and other
-    /// Shoots as new.
+    /// By default, every profile is treated as existing. A Shoot is treated as new unless it was
+    /// exported from a cluster or appears in `--old`.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.
     ///
-    /// Takes a Kubernetes minor version such as 1.35. Each setting that a Shoot must change first is
-    /// an error. Without this option, the blockers for the next minor version are notes.
+    /// Takes a Kubernetes minor version such as 1.35. Reports an error for each Shoot setting that
+    /// must change before the upgrade. Without this option, settings that block the next minor
+    /// version are reported as notes.
     #[arg(long, value_name = "VERSION", value_parser = crate::cli::values::parse_kubernetes_target, help_heading = "Rules")]
     pub target_kubernetes: Option<u64>,
     /// Report what a Gardener upgrade would break.
     ///
-    /// Also reports the findings that would appear after upgrading from --gardener-version.
+    /// Validates against both `--gardener-version` and VERSION, and marks the findings that are new
+    /// in VERSION.
     #[arg(
         long,
         value_name = "VERSION",

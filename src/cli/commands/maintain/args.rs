@@ -45,7 +45,7 @@ pub(in crate::cli) struct MaintainArgs {
     pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.
     ///
-    /// In a timeline, each date continues from the versions reached on the previous date.
+    /// With `--from` or `--until`, each window starts from the result of the previous one.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 

@@ -28,9 +28,9 @@ cpcap match [OPTIONS] --machine-type <NAME> [PATH]...
 pub(in crate::cli) struct MatchArgs {
     /// Files, directories or globs with profiles, or `-` for stdin.
     ///
-    /// Defaults to the paths in CPCAP_PROFILE (separated as in PATH), or else to the one profile
-    /// below the current directory that has the requested names. NamespacedCloudProfiles are merged
-    /// with their parents.
+    /// Defaults to the paths in $CPCAP_PROFILE, separated by `:` (`;` on Windows). If that is
+    /// unset, cpcap searches below the current directory for a profile with the requested machine
+    /// types and images. NamespacedCloudProfiles are merged with their parents.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     /// Machine type name or glob.
@@ -141,8 +141,8 @@ admission accepts it, but machine creation fails.
 
 A bastion requires a machine type, an image version, and a region that provides both.
 
-With `--quiet`, each line is `IMAGE VERSION`, newest first. The machine type is prepended if you \
-specify several, a glob or `--bastion`. If you specify only an image, each line is a machine \
+With `--quiet`, each line is `IMAGE VERSION`, newest first. Lines start with the machine type if \
+you repeat `--machine-type`, give it a glob, or use `--bastion`. If you specify only an image, each line is a machine \
 type. With several profiles, lines start with the profile name, or NAME:FILE if names are not \
 unique.
 

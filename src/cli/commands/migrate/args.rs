@@ -13,9 +13,10 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 
 /// Migrate legacy profiles to machine capabilities.
 ///
-/// Adds `spec.machineCapabilities` with the architectures in use, flavors to image versions and
-/// `providerConfig`, and capabilities to machine types where needed. The rest of each file is
-/// preserved. The legacy fields are kept unless `--drop-legacy` is given.
+/// Legacy profiles describe hardware only by architecture. This command lists those architectures
+/// in `spec.machineCapabilities`. It then adds capabilities to the machine types, and adds flavors
+/// to the image versions and `providerConfig`. The rest of each file is preserved. The legacy
+/// fields are kept unless you pass `--drop-legacy` or `--stage finish`.
 ///
 /// The result is verified: every combination of machine type, image version and region must resolve
 /// to the same image as before, and the profile must be valid both as an update and as a new
@@ -44,7 +45,7 @@ pub(in crate::cli) struct MigrateArgs {
     /// Machine types that match no glob support all values. Can be repeated.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
-    /// Add all suggested capabilities, or only NAME.
+    /// Add capabilities that cpcap suggests (all, or NAME).
     ///
     /// Can be repeated.
     #[arg(

@@ -11,9 +11,10 @@ use crate::cli::values::{self, TimeArg};
 
 /// Deprecate and remove a version or machine type.
 ///
-/// Shows the Shoots that use the entry, a sequence of edits that the API server accepts, and when
-/// maintenance upgrades each Shoot. A version first gets an expiration date. Run the command again
-/// after that date to remove it. A prefix such as 1.32 covers all of its patch versions.
+/// Plans the removal as a sequence of edits that the API server accepts. Lists the affected Shoots
+/// and their upgrade dates. An unused entry is removed at once. A version that is in use first gets
+/// an expiration date. Run the command again after that date to remove it. A prefix such as 1.32
+/// covers all of its patch versions.
 ///
 /// With `--write`, applies the next edit. This may also modify NamespacedCloudProfiles, including
 /// those read with `--with`. A version that other Shoots need as an upgrade target is not removed.
@@ -25,7 +26,9 @@ pub(in crate::cli) struct RetireArgs {
     /// Kind of entry to retire.
     #[arg(value_enum, value_name = "KIND")]
     pub what: WhatArg,
-    /// VERSION, IMAGE VERSION or MACHINE-TYPE, followed by optional profile paths.
+    /// Entry to retire, such as `1.32`, `gardenlinux 1592.2.0` or `m5.large`.
+    ///
+    /// Any further arguments are paths to profiles.
     #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
 
@@ -50,10 +53,11 @@ pub(in crate::cli) struct RetireArgs {
     #[command(flatten)]
     pub provider: ProviderArgs,
 
-    /// Notice period (90d) or expiration date.
+    /// Set when the version expires.
     ///
-    /// With this option, this run keeps the entry, even if it is unused. Without it, an existing
-    /// expiration date is kept. [default: 90d]
+    /// Takes a date or a duration such as 30d. Even an unused version then gets an expiration date
+    /// instead of being removed. Without this option, a version in use keeps its expiration date,
+    /// or expires in 90 days if it has none.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub notice: Option<TimeArg>,
     #[command(flatten)]

@@ -102,16 +102,26 @@ impl ImpactDescription<'_> {
                 format!("provider image is missing for {}", self.artifact_changes())
             }
             ImpactDetail::Default => match impact.images.first() {
-                Some((image, _)) => format!("default {image} version for {machines}: {values}"),
-                None => format!("default image for {machines}: {values}"),
+                Some((image, _)) => format!(
+                    "default {image} version for {}: {}",
+                    self.labelled_machine_types(),
+                    values.replace(&format!("{image} "), "")
+                ),
+                None => format!(
+                    "default image for {}: {values}",
+                    self.labelled_machine_types()
+                ),
             },
             ImpactDetail::Stuck(stuck) => self.upgrade_path(stuck),
             ImpactDetail::Maintenance(_) => self.maintenance(),
             ImpactDetail::Vocabulary if impact.causes == [ImpactCause::ReorderedVocabulary] => {
-                format!("`machineCapabilities` reordered: {values}")
+                format!(
+                    "`machineCapabilities` reordered: {}",
+                    self.capability_difference()
+                )
             }
             ImpactDetail::Format | ImpactDetail::Vocabulary => {
-                format!("`machineCapabilities`: {values}")
+                format!("`machineCapabilities`: {}", self.capability_difference())
             }
             ImpactDetail::Added => match &impact.after {
                 Some(stages) => format!("added {entry} as {}", lifecycle(stages)),
@@ -137,7 +147,7 @@ impl ImpactDescription<'_> {
         let pair = format!("{} with {}", self.machine_types(), self.images());
         match (impact.before.as_deref(), &impact.after) {
             _ if impact.refusal() == Some(RejectionScope::Change) => {
-                format!("{pair} is rejected (see the errors)")
+                "rejected (see the errors)".to_owned()
             }
             _ if impact.causes.first() == Some(&ImpactCause::UnavailableInZone) => {
                 format!("no longer available in {entry}: {}", self.types())
@@ -276,7 +286,7 @@ impl ImpactDescription<'_> {
                 "every update of these Shoots fails with an internal error until the pool is changed"
             }
             (_, Some(RejectionScope::NewPools)) => {
-                "existing worker pools are kept, but creating such a pool or switching to it is rejected"
+                "existing worker pools are kept, but a pool that starts using it is rejected"
             }
             (_, Some(RejectionScope::EveryUpdate))
                 if impact.list() == Some(ImpactEntryKind::Setting) =>
@@ -298,8 +308,8 @@ impl ImpactDescription<'_> {
         let conversion = if self.object.state == ChangeState::Same {
             "the parent is migrated to capabilities"
         } else if self.object.lacks_flavors {
-            "the API server converts the stored profile, but creating it from this manifest fails \
-             because flavors are missing"
+            "the API server converts the stored profile. The manifest has no flavors, so it \
+             cannot be used to create a new profile"
         } else {
             "the API server converts the stored profile; the manifest is also valid as a new profile"
         };
@@ -308,7 +318,7 @@ impl ImpactDescription<'_> {
             .filter(|impact| impact.causes.contains(&ImpactCause::FirstMigration))
             .count()
         {
-            1 => format!("{conversion}; compatibility and known provider images are unchanged"),
+            1 => format!("{conversion}. Compatibility and known provider images are unchanged"),
             _ => conversion.to_owned(),
         }
     }
@@ -424,6 +434,41 @@ impl ImpactDescription<'_> {
         }
     }
 
+    /// Returns `boot [uefi, bios] → boot [bios, uefi]`, omitting the unchanged capabilities.
+    fn capability_difference(&self) -> String {
+        let [before, after] = [&self.impact.before, &self.impact.after].map(|text| {
+            text.iter()
+                .flat_map(|text| text.split("; "))
+                .collect::<Vec<_>>()
+        });
+        let describe = |side: &[&str], other: &[&str]| {
+            let changed: Vec<_> = side
+                .iter()
+                .enumerate()
+                .filter(|(index, entry)| side.len() != other.len() || other[*index] != **entry)
+                .map(|(_, entry)| match entry.split_once(": ") {
+                    Some((name, values)) => format!("{name} [{values}]"),
+                    None => (*entry).to_owned(),
+                })
+                .collect();
+            (!changed.is_empty()).then(|| changed.join(", "))
+        };
+        transition(
+            describe(&before, &after).as_deref(),
+            describe(&after, &before).as_deref(),
+        )
+    }
+
+    /// The machine types with a noun, because a name such as `small` is unclear on its own.
+    fn labelled_machine_types(&self) -> String {
+        let names = self.machine_types();
+        match self.impact.machine_types.len() {
+            1 => format!("machine type {names}"),
+            _ if names.contains("machine types") => names,
+            _ => format!("machine types {names}"),
+        }
+    }
+
     fn lifecycles(&self) -> String {
         let [before, after] = [&self.impact.before, &self.impact.after]
             .map(|stages| stages.as_deref().map(lifecycle));
@@ -463,12 +508,15 @@ impl ImpactDescription<'_> {
     }
 }
 
-/// Shortens the JSON notation of a lifecycle to `deprecated, expires 2027-01-15`.
+/// Shortens the JSON notation of a lifecycle to `deprecated (expires 2027-01-15)`.
 fn lifecycle(stages: &str) -> String {
-    stages
-        .replace("; expired after ", ", expires ")
-        .replace("; ", ", ")
-        .replace("T23:59:59Z", "")
+    let stages = stages
+        .replace("; expired after ", "; expires ")
+        .replace("T23:59:59Z", "");
+    match stages.split_once("; ") {
+        Some((current, later)) => format!("{current} ({})", later.replace("; ", ", ")),
+        None => stages,
+    }
 }
 
 /// Returns `3 worker pools and 2 Shoots`. A use without a pool name refers to the whole Shoot.

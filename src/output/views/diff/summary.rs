@@ -96,7 +96,7 @@ fn accepted(view: DiffView<'_>) -> String {
         .iter()
         .any(|object| object.item.object.kind == ObjectKind::Shoot)
     {
-        headline += " (Shoot checks that need a cluster were not run)";
+        headline += " (checks that need cluster access were skipped)";
     }
     match view
         .objects
