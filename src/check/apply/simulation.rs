@@ -144,6 +144,11 @@ pub(crate) fn simulate<'a>(
             .filter(|object| before.export(object.request.id).is_none())
         {
             if let Some(old) = changes[object.request.id].old {
+                unknown_stored_state::doubt_failure_tolerance(
+                    old,
+                    object.request.manifest,
+                    &mut object.findings,
+                );
                 unknown_stored_state::doubt_expired_overrides(
                     old,
                     object.request.manifest,

@@ -5,6 +5,7 @@ mod cross_object;
 mod decoding;
 pub mod namespaced;
 mod outcome;
+mod patched_fields;
 mod postprocess;
 mod provider;
 mod shoot;
@@ -43,6 +44,7 @@ use crate::base::threads;
 use crate::base::yaml::YamlDocument;
 use crate::check::lint::conflicts::UpdateConflicts;
 use crate::check::lint::decoding::{broken_templates, run_document_rules, run_other_kind_rules};
+use crate::check::lint::patched_fields::ShootPatches;
 use crate::check::lint::unreadable::UnreadableParts;
 use crate::check::rules::{
     self, ObjectView, ProfileUsageView, ProfileView, Rule, RuleCheck, StoredProfile, ValidatedPart,
@@ -252,6 +254,9 @@ fn check_snapshot<'a>(
     let is_rendered =
         |file: FileId, document: &YamlDocument<'_>| !templates.contains(&(file, document.index));
     let mut findings = lint_documents(landscape, is_rendered, settings);
+    if sources.deployment().target_kubernetes.is_some() {
+        rules::schema::kustomize_patch::warn_about_unchecked_upgrade(&mut findings);
+    }
     cross_object::report_ambiguous_updates([landscape, stored], pairs, &mut findings);
     cross_object::report_duplicates(landscape, is_rendered, &mut findings);
 
@@ -274,6 +279,7 @@ fn check_snapshot<'a>(
             artifacts: &shoot::artifacts(&referred),
             hidden: hides.others,
         },
+        patches: &ShootPatches::new(&landscape.patches),
         hides,
         settings,
     };
@@ -404,6 +410,7 @@ struct LintContext<'a> {
     dependents: &'a ShootsByProfile<'a>,
     references: &'a UpdateConflicts<'a>,
     shoots: shoot::ShootLintContext<'a>,
+    patches: &'a ShootPatches<'a>,
     hides: UnreadableInputs,
     settings: &'a Settings,
 }
@@ -554,10 +561,14 @@ fn run_object_rules<'a>(
         .map_or(&[][..], |part| &part.problems)
         .iter()
         .map(|problem| problem.field.clone());
-    // The same goes for a field that a duplicate key overwrites.
+    // The same goes for a field that a duplicate key overwrites, or that a patch adds.
     let replaced = duplicate_keys::overwritten_fields(item.document, item.object.node);
-    item.refused
-        .and(misspelled.chain(provider_fields).chain(replaced))
+    item.refused.and(
+        misspelled
+            .chain(provider_fields)
+            .chain(replaced)
+            .chain(run.patches.added_fields(item)),
+    )
 }
 
 fn lint_cloud_profile<'a>(

@@ -156,7 +156,11 @@ fn examples() -> Vec<Example> {
         ),
         Example::new(
             "shoot, update",
-            &[("s.yaml", &shoot), ("p.yaml", &aws), ("old.yaml", &shoot)],
+            &[
+                ("s.yaml", &shoot),
+                ("p.yaml", &aws),
+                ("old.yaml", &shoot.replace("maximum: 2", "maximum: 3")),
+            ],
             "lint s.yaml --with p.yaml --old old.yaml",
         ),
     ];

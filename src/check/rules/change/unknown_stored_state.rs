@@ -3,6 +3,7 @@ use std::collections::HashSet;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;
 use crate::base::finding::Finding;
+use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::check::rules::FindingBuilder;
@@ -77,10 +78,38 @@ pub(crate) fn doubt_expired_overrides<'a>(
         let report = FindingBuilder::new(
             rejection.place.span,
             field,
-            "cannot determine whether the API server kept this expired override: the new date is rejected if the override was first applied before it expired, and ignored otherwise",
+            "this override has already expired, and cpcap cannot tell whether the API server ever stored it. If the override is stored, the new date is rejected; otherwise the date is ignored",
         );
         RULE.reporter_of(new, findings).report(
             report.help("remove the override, or supply the live objects with `--stored FILE`"),
         );
+    }
+}
+
+/// Reports a changed failure tolerance, which is immutable once the scheduler has set `seedName`.
+pub(crate) fn doubt_failure_tolerance<'a>(
+    old: &DecodedObject<'a>,
+    new: &DecodedObject<'a>,
+    findings: &mut Vec<Finding>,
+) {
+    const FIELD: &str = "spec.controlPlane.highAvailability.failureTolerance.type";
+    let [before, after] = [old, new].map(|shoot| {
+        FIELD
+            .split('.')
+            .fold(shoot.cursor(), Cursor::field)
+            .string()
+    });
+    let lacks_seed = |shoot: &DecodedObject<'_>| {
+        shoot.is_decoded() && !shoot.cursor().field("spec").field("seedName").is_set()
+    };
+    let is_export = old.cursor().field("status").is_set();
+    if !before.is_empty() && *before != *after && !is_export && lacks_seed(old) && lacks_seed(new) {
+        let message = format!(
+            "the failure tolerance was {}. The API server rejects this change if the Shoot has been scheduled, as every running Shoot has",
+            messages::quoted(*before)
+        );
+        let report = FindingBuilder::new(after.span, FIELD, message)
+            .help("revert the change, or supply the live objects with `--stored FILE`");
+        RULE.reporter_of(new, findings).report(report);
     }
 }

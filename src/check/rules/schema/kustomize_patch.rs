@@ -1,4 +1,5 @@
 use crate::analysis::landscape::kustomize::PatchEvidence;
+use crate::base::finding::{Finding, Severity};
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages};
 
 rule!(
@@ -29,6 +30,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     );
     reporter.report(
         FindingBuilder::new(tree.span(key), "", message)
-            .help("lint the result: `kustomize build DIR | cpcap lint -`"),
+            .help("pass `--render` to validate the patched objects"),
     );
+}
+
+/// Raises the notes on Shoot patches to warnings, because a patch can add an upgrade blocker.
+pub(crate) fn warn_about_unchecked_upgrade(findings: &mut [Finding]) {
+    for finding in findings {
+        if finding.rule == RULE.name && finding.subject.kind() == "Shoot" {
+            finding.severity = Severity::Warning;
+            finding.message += ". Settings that block the Kubernetes upgrade were not checked";
+        }
+    }
 }

@@ -1,7 +1,7 @@
 //! Rules for API versions, kinds, field names and value types.
 
 mod empty_quantity;
-mod kustomize_patch;
+pub(crate) mod kustomize_patch;
 pub(super) mod location;
 mod lookup;
 mod malformed_duration;

@@ -176,8 +176,11 @@ fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
         return remove_entry(tree, item.text, map, tree.get(map, path.last_name())?.key);
     }
     // A pool without `kubelet` would inherit the cluster-wide settings.
+    let is_pool_kubelet = |section: &FieldPath| {
+        section.last_name() == "kubelet" && section.after(["spec", "provider"]).is_some()
+    };
     let section = path
         .parent()
-        .filter(|section| !section.is_element() && section.last_name() != "kubelet")?;
+        .filter(|section| !section.is_element() && !is_pool_kubelet(section))?;
     remove_field(&section, item)
 }

@@ -53,6 +53,10 @@ const POPULATED: &[&str] = &[
     ".imageMinimumGCAge",
     ".imageMaximumGCAge",
     ".tolerations",
+    ".enableMTUCustomizer",
+    ".useCustomRouteController",
+    ".controlPlaneConfig.apiVersion",
+    ".controlPlaneConfig.kind",
 ];
 
 /// Fields that are compared after defaulting instead.

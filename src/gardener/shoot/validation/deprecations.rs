@@ -121,11 +121,13 @@ fn for_each_removed_field(
     check: &dyn Fn(ShootField<'_>, &RemovedField),
 ) {
     let (shoot, release) = (&context.new, context.request.deployment.release);
+    // A release that supports the target of an upgrade also has its restrictions.
+    let has_target = context.request.deployment.target_kubernetes.is_some();
     let visit = |section: ShootField<'_>, table: &[RemovedField]| {
-        for removed in table
-            .iter()
-            .filter(|removed| removed.since.is_none_or(|behavior| release.has(behavior)))
-        {
+        for removed in table.iter().filter(|removed| {
+            removed.since.is_none_or(|behavior| release.has(behavior))
+                || has_target && shoot.version.will_reach(removed.minor)
+        }) {
             section.collector.isolate(|| {
                 section
                     .find(removed.path)

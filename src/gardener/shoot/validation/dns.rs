@@ -55,16 +55,33 @@ fn default_providers<'a>(
     providers
 }
 
+/// Whether an exported Shoot has a domain of the form that Gardener assigns: `NAME.PROJECT.…`.
+fn has_generated_domain(shoot: &ShootSections<'_>) -> bool {
+    if !shoot.metadata.has("uid") {
+        return false;
+    }
+    let [name, namespace] = ["name", "namespace"].map(|key| shoot.metadata.get(key).text());
+    let project = namespace.strip_prefix("garden-").unwrap_or(namespace);
+    shoot
+        .spec
+        .get("dns.domain")
+        .text()
+        .starts_with(&format!("{name}.{project}."))
+}
+
 fn old_primary<'a>(context: &ValidationContext<'a, '_>) -> Option<DnsProvider<'a>> {
     let old = context.old.as_ref()?;
-    let has_custom_domain = old.spec.has("seedName") && old.spec.has("dns.domain");
+    let has_custom_domain =
+        old.spec.has("seedName") && old.spec.has("dns.domain") && !has_generated_domain(old);
     default_providers(old, None, has_custom_domain)
         .into_iter()
         .find(|provider| provider.is_primary)
 }
 
 fn new_providers<'a>(context: &ValidationContext<'a, '_>) -> Vec<DnsProvider<'a>> {
-    let has_custom_domain = context.is_scheduled() && context.seed_default("dns.domain").is_set();
+    let has_custom_domain = context.is_scheduled()
+        && context.seed_default("dns.domain").is_set()
+        && !has_generated_domain(context.old.as_ref().unwrap_or(&context.new));
     default_providers(
         &context.new,
         old_primary(context).as_ref(),

@@ -10,6 +10,7 @@ use super::violation::Remedy;
 use super::violation::ViolationKind::{Disallowed, Malformed, UnknownFeature};
 use crate::base::config::NEWEST_MINOR;
 use crate::base::model::spelling::near;
+use crate::base::yaml;
 use crate::base::yaml::NodeValue;
 
 /// Suggestions are costly, so a Shoot with more errors than this gets no further ones.
@@ -24,6 +25,9 @@ fn look_up<'a>(
     field: ShootField<'a>,
     version: VersionGuard,
 ) -> (Option<KubernetesFeature>, ViolationHandle<'a>) {
+    if yaml::template(name).is_some() {
+        return (None, ViolationHandle::default());
+    }
     if version.is_malformed {
         return (
             None,

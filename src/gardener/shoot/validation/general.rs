@@ -270,18 +270,26 @@ fn validate_hibernation(context: &ValidationContext<'_, '_>) {
     }
     let mut seen = SeenValues::default();
     for schedule in schedules.items() {
-        let times = [schedule.find("start"), schedule.find("end")];
-        if times.iter().all(Option::is_none) {
+        let times = [schedule.get("start"), schedule.get("end")];
+        if times
+            .iter()
+            .all(|time| !time.is_unknown() && !time.is_set())
+        {
             schedule
                 .required("must set `start` or `end`")
                 .reported_as(schedule.get("start/end"));
         }
-        for time in times.into_iter().flatten() {
+        for time in times
+            .into_iter()
+            .filter(|time| !time.is_unknown() && time.is_set())
+        {
             if !CRON.check(time).is_reported() {
                 seen.require_unique(time.text(), time);
             }
         }
-        TIME_ZONE.check(schedule.get("location"));
+        context
+            .collector
+            .isolate(|| TIME_ZONE.check(schedule.get("location")));
     }
 }
 

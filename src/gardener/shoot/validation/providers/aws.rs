@@ -183,23 +183,24 @@ fn validate_ranges(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
     let networks = configs.networks;
     let has_ipv6 = context.new.has_ip_family("IPv6");
     let is_ipv6_only = has_ipv6 && context.new.single_ip_family().is_some();
-    let vpc = networks
-        .find("vpc.cidr")
-        .filter(|_| !networks.has("vpc.id") && !has_ipv6)
-        .map(CidrField::new);
+    let [cidr, id] = ["vpc.cidr", "vpc.id"].map(|path| networks.get(path));
+    let is_known = !cidr.is_unknown() && !id.is_unknown();
+    let vpc =
+        (is_known && cidr.is_set() && !id.is_set() && !has_ipv6).then(|| CidrField::new(cidr));
     if let Some(vpc) = &vpc {
         vpc.require_valid();
-        shared::validate_cluster_ranges(context, vpc);
+        context
+            .collector
+            .isolate(|| shared::validate_cluster_ranges(context, vpc));
     }
     let mut subnets = DisjointRanges::default();
     for zone in networks.get("zones").items() {
         for name in ["public", "internal", "workers"] {
-            let Some(subnet) = zone.find(name).map(CidrField::new) else {
-                continue;
-            };
-            if name == "workers" && is_ipv6_only {
+            let subnet = zone.get(name);
+            if subnet.is_unknown() || !subnet.is_set() || name == "workers" && is_ipv6_only {
                 continue;
             }
+            let subnet = CidrField::new(subnet);
             shared::validate_subnet(context, &subnet);
             subnets.insert(&subnet);
             for outer in vpc

@@ -124,7 +124,7 @@ pub(super) fn require_subnets(
         .items()
         .flat_map(|pool| pool.get("zones").items())
     {
-        if !configured.contains(zone.text()) {
+        if !zone.is_unknown() && !configured.contains(zone.text()) {
             zone.invalid(
                 ZoneWithoutSubnet,
                 format!("is `{}`, which has no subnet", zone.text()),
