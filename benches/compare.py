@@ -150,8 +150,8 @@ def main() -> int:
     parser.add_argument("--runs", type=int, default=5, help="runs per command (default: 5)")
     options = parser.parse_args()
     if not options.binary:
-        subprocess.run(["cargo", "build", "--locked", "--release", "--target-dir", "target"], cwd=ROOT, check=True)
-    cpcap = (options.binary or ROOT / "target/release/cpcap").resolve()
+        subprocess.run(["cargo", "build", "--locked", "--profile=dist", "--target-dir=target"], cwd=ROOT, check=True)
+    cpcap = (options.binary or ROOT / "target/dist/cpcap").resolve()
     with tempfile.TemporaryDirectory() as work:
         print_comparisons(cpcap, options.against and options.against.resolve(), Path(work), options.runs)
         return int(print_growth(cpcap, Path(work), options.runs) > GROWTH_LIMIT)

@@ -10,6 +10,7 @@ pub mod model;
 pub(crate) mod ordering;
 pub mod release;
 pub(crate) mod sanitize;
+pub(crate) mod short_strings;
 pub mod source;
 #[doc(hidden)]
 pub mod threads;

@@ -1,9 +1,13 @@
 //! A parallel map with deterministic output order.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub const MOST: usize = 4;
+
+static CORES: LazyLock<usize> =
+    LazyLock::new(|| std::thread::available_parallelism().map_or(MOST, usize::from));
 
 /// Maps `items` on up to `threads` threads, which take `batch` items at a time. After each of its
 /// own batches, the calling thread reports overall progress to `watch`.
@@ -33,6 +37,7 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
     };
     let mut done = std::thread::scope(|scope| {
         let others: Vec<_> = (1..threads.min(batches.len()))
+            .take_while(|index| *index < *CORES)
             // If a thread cannot be started, the existing ones do its work.
             .map_while(|_| {
                 let work = || run(&mut |_, _| {});

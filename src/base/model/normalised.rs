@@ -58,7 +58,7 @@ impl NormalisedComparison {
     #[must_use]
     pub fn new(op: Operator, b: &str) -> Self {
         Self {
-            constraint: Constraint::parse(&format!("{op} {}", normalised(b))).ok(),
+            constraint: Constraint::comparison(op, &normalised(b)),
         }
     }
 

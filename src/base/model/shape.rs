@@ -135,7 +135,15 @@ struct ShapeChecker<'a> {
 const MAX_SUGGESTED_NAMES: usize = 100;
 
 impl ShapeChecker<'_> {
+    #[inline(always)]
     fn value(&mut self, node: NodeId, key: Option<NodeId>, shape: &Shape, path: &Path<'_>) {
+        // Most values are strings in string fields.
+        if !matches!(shape, Shape::String) || self.tree.sure_text(node).is_none() {
+            self.check_value(node, key, shape, path);
+        }
+    }
+
+    fn check_value(&mut self, node: NodeId, key: Option<NodeId>, shape: &Shape, path: &Path<'_>) {
         let value = self.tree.value(node);
         // Null leaves every field unset; what is invalid has been reported by the reader.
         if matches!(value, NodeValue::Null | NodeValue::Invalid) {

@@ -36,6 +36,26 @@ impl<'a> Version<'a> {
         if text.len() > MAX_VERSION_BYTES {
             return None;
         }
+        Self::parse_plain(text).or_else(|| Self::parse_general(text))
+    }
+
+    /// Parses the common case of exactly three numbers.
+    pub(super) fn parse_plain(text: &str) -> Option<Version<'static>> {
+        let is_dot = |byte: u8| byte == b'.';
+        let (first, last) = (
+            text.bytes().position(is_dot)?,
+            text.bytes().rposition(is_dot)?,
+        );
+        Some(Version {
+            major: number(&text[..first])?,
+            minor: number(text.get(first + 1..last)?)?,
+            patch: number(&text[last + 1..])?,
+            pre: "",
+            build: "",
+        })
+    }
+
+    fn parse_general(text: &'a str) -> Option<Version<'a>> {
         let (rest, build) = match text.split_once('+') {
             Some((rest, build)) => (rest, Some(build)),
             None => (text, None),

@@ -4,10 +4,10 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use super::compare::strings_equal;
 use super::resolve::{self, ResolvedScalar};
 use super::tree::{MappingEntry, NodeId, NodeKind, NodeValue, Style, Tree};
 use super::{ProblemKind, SyntaxProblem, number};
+use crate::base::short_strings::strings_equal;
 
 /// Up to this many keys are compared pair by pair; more are hashed.
 const FEW: usize = 16;
@@ -48,19 +48,23 @@ fn has_distinct_keys(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
     }
     let mut seen = [""; FEW];
     for (at, (key, _)) in pairs.iter().enumerate() {
-        let NodeValue::String(text) = tree.value(*key) else {
+        let Some(text) = tree.sure_text(*key).or_else(|| untagged_text(tree, *key)) else {
             return false;
         };
-        if text == "<<"
-            || tree.tag(*key).is_some()
-            || tree.target(*key) != *key
-            || seen[..at].iter().any(|other| strings_equal(other, text))
-        {
+        if text == "<<" || seen[..at].iter().any(|other| strings_equal(other, text)) {
             return false;
         }
         seen[at] = text;
     }
     true
+}
+
+/// The value of a string that has no tag and is not an alias.
+fn untagged_text<'t>(tree: &'t Tree<'_>, id: NodeId) -> Option<&'t str> {
+    match tree.value(id) {
+        NodeValue::String(text) if tree.tag(id).is_none() && tree.target(id) == id => Some(text),
+        _ => None,
+    }
 }
 
 /// Whether a key means "merge": `<<`, plain and untagged, or tagged as one.

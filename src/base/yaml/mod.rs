@@ -4,7 +4,6 @@
 mod alias;
 mod build;
 mod comment;
-mod compare;
 mod copy;
 mod decode;
 mod json;
@@ -29,7 +28,6 @@ mod write;
 mod tests;
 
 pub use comment::{Comment, all_comments, comments};
-pub(crate) use compare::strings_equal;
 pub use copy::{EditStep, ValueEdit};
 pub use decode::decode_text;
 pub(crate) use decode::decode_with_encoding;

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::OnceLock;
 
-use super::compare::bytes_equal;
+use super::resolve::may_be_typed;
+use crate::base::short_strings::bytes_equal;
 use crate::base::source::Span;
 
 /// A node of one [`Tree`].
@@ -74,11 +75,12 @@ struct PackedNode {
 }
 
 impl PackedNode {
-    /// The source range of a borrowed plain scalar, whose kind and style bits are all zero.
+    /// The source range of a borrowed plain scalar.
     #[inline]
     fn plain_range(self) -> Option<Range<usize>> {
-        let (start, length) = (self.start as usize, self.holds.0);
-        (length < PackedContent::LONG).then_some(start..start + length as usize)
+        let start = self.start as usize;
+        (self.holds.style_code() <= PackedContent::PLAIN)
+            .then_some(start..start + self.holds.length() as usize)
     }
 }
 
@@ -107,15 +109,21 @@ impl PackedContent {
     /// The smallest scalar length that cannot be packed with the style.
     const LONG: u32 = 1 << Self::LENGTH_BITS;
 
+    /// The style code of a plain scalar that is certainly a string, unless it has a tag.
+    const PLAIN_TEXT: u32 = 0;
+    /// The style code of any other plain scalar.
+    const PLAIN: u32 = 1;
+
     fn new(sort: u32, number: u32) -> Self {
         Self(sort << Self::BITS | number.min(Self::MOST))
     }
 
     /// `length`: less than [`PackedContent::LONG`].
-    fn source(style: Style, length: u32) -> Self {
+    fn source(style: Style, is_text: bool, length: u32) -> Self {
         let style = match style {
-            Style::Plain => 0,
-            Style::SingleQuoted => 1,
+            Style::Plain if is_text => Self::PLAIN_TEXT,
+            Style::Plain => Self::PLAIN,
+            Style::SingleQuoted => 5,
             Style::DoubleQuoted => 2,
             Style::Literal => 3,
             Style::Folded => 4,
@@ -131,10 +139,15 @@ impl PackedContent {
         self.0 & Self::MOST
     }
 
+    /// The style code of a borrowed scalar. Larger than any style code for other nodes.
+    fn style_code(self) -> u32 {
+        self.0 >> Self::LENGTH_BITS
+    }
+
     /// The style of a borrowed scalar.
     fn style(self) -> Style {
-        match self.number() >> Self::LENGTH_BITS {
-            1 => Style::SingleQuoted,
+        match self.style_code() {
+            5 => Style::SingleQuoted,
             2 => Style::DoubleQuoted,
             3 => Style::Literal,
             4 => Style::Folded,
@@ -340,7 +353,12 @@ impl<'s> Tree<'s> {
         if length >= PackedContent::LONG {
             return self.push_own(style, None, span);
         }
-        self.push(PackedContent::source(style, length), span.start)
+        let is_text = !self.json
+            && self
+                .text
+                .get(span.range())
+                .is_some_and(|text| !may_be_typed(text));
+        self.push(PackedContent::source(style, is_text, length), span.start)
     }
 
     fn push_own(&mut self, style: Style, text: Option<Box<str>>, span: Span) -> NodeId {
@@ -487,6 +505,16 @@ impl<'s> Tree<'s> {
         let end = start + holds.length();
         let style = holds.style();
         Some((self.inside(Span { start, end }, style), style))
+    }
+
+    /// The fast path for borrowed scalars that are obviously strings.
+    #[inline(always)]
+    pub(crate) fn sure_text(&self, id: NodeId) -> Option<&'s str> {
+        let may_be_typed = self.nodes[id.0 as usize].holds.style_code() == PackedContent::PLAIN;
+        if may_be_typed || !self.is_plain() && !self.side_tables().tags.is_empty() {
+            return None;
+        }
+        Some(self.borrowed_scalar(id)?.0)
     }
 
     /// Follows an alias. Any other node, or an alias without a target, is returned unchanged.

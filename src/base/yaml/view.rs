@@ -2,9 +2,9 @@
 
 use std::slice;
 
-use super::compare::strings_equal;
 use super::resolve::{self, ResolvedScalar};
 use super::tree::{Anchor, MappingEntry, NodeId, NodeKind, NodeValue, Style, Tag, Tree};
+use crate::base::short_strings::strings_equal;
 
 /// The effective entries of a mapping. See [`Tree::entries`].
 #[derive(Clone, Debug)]
@@ -77,13 +77,6 @@ impl Tree<'_> {
             Some(text) => NodeValue::String(text),
             None => self.collection(id).unwrap_or_else(|| self.any_value(id)),
         }
-    }
-
-    /// The fast path for nodes that are obviously strings.
-    #[inline(always)]
-    pub(super) fn sure_text(&self, id: NodeId) -> Option<&str> {
-        let (text, style) = self.borrowed_scalar(id)?;
-        self.is_text(text, style).then_some(text)
     }
 
     /// Whether a scalar is obviously a string.

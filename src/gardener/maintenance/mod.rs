@@ -415,9 +415,19 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Plans a maintenance window at `now`.
     #[must_use]
     pub fn plan(&self, cluster: &Cluster<'t>, now: Time) -> MaintenancePlan<'t> {
-        // Images are planned first, against the kubelet versions from before the upgrade.
-        let images = self.images(cluster, now);
         let kubernetes = self.kubernetes(cluster.kubernetes, cluster.auto_update.kubernetes, now);
+        self.plan_pools(cluster, kubernetes, now)
+    }
+
+    /// Completes a plan whose control plane update is known.
+    fn plan_pools(
+        &self,
+        cluster: &Cluster<'t>,
+        kubernetes: KubernetesStep<'t>,
+        now: Time,
+    ) -> MaintenancePlan<'t> {
+        // Images are planned against the kubelet versions from before the upgrade.
+        let images = self.images(cluster, now);
         let control_plane = kubernetes
             .outcome
             .moves()

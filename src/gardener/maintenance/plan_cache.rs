@@ -5,13 +5,15 @@ use std::sync::Arc;
 
 use crate::base::memo::Memo;
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
+use crate::gardener::maintenance::{Cluster, KubernetesStep, Maintenance, MaintenancePlan};
 
 /// A thread-safe, lazily filled cache of plans for a maintenance window at the reference time.
 #[derive(Debug)]
 pub struct PlanCache<'t> {
     maintenance: Maintenance<'t, 't, 't>,
     now: Time,
+    /// Keyed by the version and whether it is updated automatically.
+    control_planes: Memo<(&'t str, bool), KubernetesStep<'t>>,
     known: Memo<Cluster<'t>, Arc<MaintenancePlan<'t>>>,
 }
 
@@ -21,6 +23,7 @@ impl<'t> PlanCache<'t> {
         Self {
             maintenance,
             now,
+            control_planes: Memo::new(),
             known: Memo::new(),
         }
     }
@@ -38,7 +41,12 @@ impl<'t> PlanCache<'t> {
         for pool in &mut kind.pools {
             pool.name = "";
         }
-        self.known
-            .get_or_compute(kind, || Arc::new(self.maintenance.plan(cluster, self.now)))
+        self.known.get_or_compute(kind, || {
+            let key @ (version, automatic) = (cluster.kubernetes, cluster.auto_update.kubernetes);
+            let kubernetes = self.control_planes.get_or_compute(key, || {
+                self.maintenance.kubernetes(version, automatic, self.now)
+            });
+            Arc::new(self.maintenance.plan_pools(cluster, kubernetes, self.now))
+        })
     }
 }

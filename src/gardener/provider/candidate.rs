@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::ordering::CollectOrdered as _;
+use crate::base::short_strings::strings_equal;
 use crate::base::source::Span;
-use crate::base::yaml::strings_equal;
 use crate::gardener::capability::RowCache;
 use crate::gardener::provider::config::{ImageReference, ProviderVersion, RegionMapping};
 

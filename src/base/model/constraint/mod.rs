@@ -151,6 +151,26 @@ impl Constraint {
         Ok(Constraint { alternatives })
     }
 
+    /// The constraint `operator bound`. Skips the parser if `bound` is just three numbers.
+    pub(super) fn comparison(operator: Operator, bound: &str) -> Option<Self> {
+        let Some(version) =
+            Version::parse_plain(bound).filter(|_| bound.len() <= MAX_VERSION_BYTES)
+        else {
+            return Self::parse(&format!("{operator} {bound}")).ok();
+        };
+        let term = ConstraintTerm {
+            operator,
+            given: VersionPrecision::Patch,
+            major: version.major,
+            minor: version.minor,
+            patch: version.patch,
+            pre: Box::default(),
+        };
+        Some(Self {
+            alternatives: vec![vec![term]],
+        })
+    }
+
     /// Whether a version meets the constraint. An alternative that names no pre-release admits no
     /// pre-release.
     pub fn check(&self, version: &Version<'_>) -> bool {

@@ -6,7 +6,7 @@ mod table;
 
 pub use table::ROOTS;
 
-use crate::base::yaml::strings_equal;
+use crate::base::short_strings::strings_equal;
 
 /// An object type: its name in the Go API and its fields.
 #[derive(Debug)]

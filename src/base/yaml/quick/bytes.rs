@@ -1,4 +1,4 @@
-//! Fast parser: byte-level scans.
+//! Fast parser: checks that a document contains only supported characters.
 
 use super::FallbackReason;
 
@@ -40,43 +40,4 @@ fn check_individually(bytes: &[u8], first: usize) -> Result<(), FallbackReason> 
         }
     }
     Ok(())
-}
-
-/// Finds the first byte that may end a plain scalar. Scalars are too short for `memchr` to pay off.
-#[inline]
-pub(super) fn find_delimiter(bytes: &[u8]) -> Option<usize> {
-    const DELIMITERS: [u8; 3] = *b"\n:#";
-    const ONES: u64 = u64::from_le_bytes([1; 8]);
-    let (words, tail) = bytes.as_chunks();
-    for (index, word) in words.iter().enumerate() {
-        // XOR turns matching bytes into zero. Subtracting 1 then sets the top bit of the first one.
-        let word = u64::from_le_bytes(*word);
-        let [newline, colon, hash] =
-            DELIMITERS.map(|byte| (word ^ (ONES * u64::from(byte))).wrapping_sub(ONES));
-        let matches = (newline | colon | hash) & !word & (ONES << 7);
-        if matches != 0 {
-            return Some(index * 8 + matches.trailing_zeros() as usize / 8);
-        }
-    }
-    let offset = tail.iter().position(|byte| DELIMITERS.contains(byte))?;
-    Some(words.len() * 8 + offset)
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn find_delimiter_agrees_with_memchr() {
-        for filler in 0..=u8::MAX {
-            for byte in *b"\n:#a" {
-                for index in 0..19 {
-                    let mut bytes = [filler; 19];
-                    bytes[index] = byte;
-                    assert_eq!(
-                        super::find_delimiter(&bytes),
-                        memchr::memchr3(b'\n', b':', b'#', &bytes)
-                    );
-                }
-            }
-        }
-    }
 }

@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 
-use super::{FallbackReason, FastParser, bytes};
+use super::{FallbackReason, FastParser};
+use crate::base::short_strings::find_any;
 use crate::base::yaml::resolve::{self, ResolvedScalar};
 use crate::base::yaml::tree::Style;
 
@@ -39,7 +40,7 @@ impl<'s> FastParser<'s> {
         let mut stop = at;
         let mut colon = None;
         loop {
-            let Some(found) = bytes::find_delimiter(self.rest(stop)) else {
+            let Some(found) = find_any(*b"\n:#", self.rest(stop)) else {
                 stop = self.bytes.len().max(stop);
                 break;
             };

@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
+use crate::base::short_strings::strings_equal;
 use crate::base::source::Span;
-use crate::base::yaml::strings_equal;
 use crate::check::rules::provider::lost_in_merge;
 use crate::check::rules::provider::region_mapping::MappingPosition;
 use crate::check::rules::provider::{entry_path, image_path};

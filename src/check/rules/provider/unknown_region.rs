@@ -5,8 +5,8 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::spelling::is_place_slip;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
+use crate::base::short_strings::strings_equal;
 use crate::base::source::Span;
-use crate::base::yaml::strings_equal;
 use crate::check::rules::provider::{entry_path, region_mapping, region_setting};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, edit, messages};
 

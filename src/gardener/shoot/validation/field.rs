@@ -15,6 +15,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling;
+use crate::base::short_strings::find_any;
 use crate::base::yaml::{NodeId, NodeValue};
 
 /// Identifies the values of a manifest that could not be read.
@@ -453,8 +454,9 @@ impl<'a> ShootField<'a> {
 }
 
 /// Splits a dotted path after its first name.
+#[inline]
 pub(super) fn split_path(path: &str) -> (&str, &str) {
-    match path.bytes().position(|byte| byte == b'.') {
+    match find_any(*b".", path.as_bytes()) {
         Some(dot) => (&path[..dot], &path[dot + 1..]),
         None => (path, ""),
     }

@@ -1,0 +1,83 @@
+//! Compares and searches strings that are too short for `memcmp` and `memchr` to pay off.
+
+/// String equality that is faster than `==` for field names and other short strings.
+#[inline]
+pub(crate) fn strings_equal(one: &str, other: &str) -> bool {
+    bytes_equal(one.as_bytes(), other.as_bytes())
+}
+
+/// Compares short slices as two overlapping words, which avoids a call to `memcmp`.
+#[inline]
+pub(super) fn bytes_equal(one: &[u8], other: &[u8]) -> bool {
+    fn ends_equal<const N: usize>(one: &[u8], other: &[u8]) -> bool {
+        one.last_chunk::<N>() == other.last_chunk() && one.first_chunk::<N>() == other.first_chunk()
+    }
+    one.len() == other.len()
+        && match one.len() {
+            2..4 => ends_equal::<2>(one, other),
+            4..8 => ends_equal::<4>(one, other),
+            8..=16 => ends_equal::<8>(one, other),
+            _ => one == other,
+        }
+}
+
+/// Finds the first occurrence of any of the ASCII `needles`, eight bytes at a time.
+#[inline(always)]
+pub(crate) fn find_any<const N: usize>(needles: [u8; N], bytes: &[u8]) -> Option<usize> {
+    const ONES: u64 = u64::from_le_bytes([1; 8]);
+    let find_in = |word: &[u8; 8]| {
+        // XOR turns matching bytes into zero. Subtracting 1 then sets the top bit of the first one.
+        let word = u64::from_le_bytes(*word);
+        let marks = needles.iter().fold(0, |marks, needle| {
+            marks | (word ^ (ONES * u64::from(*needle))).wrapping_sub(ONES)
+        });
+        let matches = marks & !word & (ONES << 7);
+        (matches != 0).then(|| matches.trailing_zeros() as usize / 8)
+    };
+    for (index, word) in bytes.as_chunks().0.iter().enumerate() {
+        if let Some(offset) = find_in(word) {
+            return Some(index * 8 + offset);
+        }
+    }
+    match bytes.last_chunk() {
+        Some(word) => Some(bytes.len() - 8 + find_in(word)?),
+        None => bytes.iter().position(|byte| needles.contains(byte)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{bytes_equal, find_any};
+
+    #[test]
+    fn find_any_agrees_with_memchr() {
+        for filler in 0..=u8::MAX {
+            for byte in *b"\n:#a" {
+                for index in 0..19 {
+                    let mut bytes = [filler; 19];
+                    bytes[index] = byte;
+                    for bytes in [&bytes[..], &bytes[..5]] {
+                        assert_eq!(
+                            find_any(*b"\n:#", bytes),
+                            memchr::memchr3(b'\n', b':', b'#', bytes)
+                        );
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_byte_is_compared() {
+        for length in 0..20 {
+            let original = vec![b'a'; length];
+            assert!(bytes_equal(&original, &original.clone()));
+            assert!(!bytes_equal(&original, &vec![b'a'; length + 1]));
+            for index in 0..length {
+                let mut changed = original.clone();
+                changed[index] = b'b';
+                assert!(!bytes_equal(&original, &changed), "{index} of {length}");
+            }
+        }
+    }
+}
