@@ -62,7 +62,7 @@ pub(crate) fn describe_cause(
         }
         UpdateCause::Missing(Absence::Filtered(filter)) => {
             format!(
-                "{it}counts as missing, because it {}",
+                "{it}counts as missing from the profile (it {})",
                 context.describe_filter(filter)
             )
         }
@@ -79,7 +79,7 @@ pub(crate) fn describe_missing_upgrade_path(fault: UpdateFailure, names: QuoteSt
             "the profile has no newer patch, minor or major version to update to".to_owned()
         }
         UpdateFailure::CannotForce => format!(
-            "the profile has no newer eligible version (update strategy {} has no fallback)",
+            "the profile has no newer version that is eligible under update strategy {}",
             names.format_name("major")
         ),
         UpdateFailure::NoNextMinor => {
@@ -135,16 +135,19 @@ impl PoolContext<'_, '_> {
                 "has no flavor compatible with machine type {}",
                 names.format_name(pool.machine_type)
             ),
-            ImageFilter::Cri => format!("does not list {}", names.format_name(pool.cri)),
+            ImageFilter::Cri => format!(
+                "does not support the pool's container runtime interface {}",
+                names.format_name(pool.cri)
+            ),
             ImageFilter::ContainerRuntimes(lacking) => format!(
-                "lists {} without {}",
+                "supports {} but not {}, which the pool needs",
                 names.format_name(pool.cri),
                 names.format_list(lacking)
             ),
             ImageFilter::Kubelet(constraint) => {
                 let kubelet = pool.kubernetes.unwrap_or(self.kubernetes);
                 format!(
-                    "requires kubelet {}, not {}",
+                    "requires kubelet {}, but the pool runs {}",
                     names.format_name(constraint),
                     names.format_name(kubelet)
                 )

@@ -46,9 +46,9 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         name.kind.as_str(),
         messages::quoted(name.name),
         if !is_checked {
-            "none of them, because several conflicting ones are equally close"
+            "none of them, because the closest ones have different specs"
         } else if tied {
-            "the first of those nearest to its file"
+            "the first of several that are equally close to the Shoot's file"
         } else {
             "the one in the nearest directory"
         }
@@ -66,7 +66,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         .also_in(
             place(usable.item),
             if is_checked {
-                "cpcap used this one"
+                "cpcap used this profile"
             } else {
                 "candidate"
             },
@@ -80,7 +80,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         report = report.also_in(
             place(other),
             if is_checked {
-                "not used"
+                "cpcap ignored this profile"
             } else {
                 "also a candidate"
             },

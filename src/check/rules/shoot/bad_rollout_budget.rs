@@ -26,7 +26,7 @@ pub(in crate::check::rules) fn report(
             "write at most `100%`",
         ),
         RolloutBudgetError::Manual => (
-            format!("{pool} is updated manually, so `{name}` has no effect"),
+            format!("{pool} is updated manually, so `{name}` is not allowed"),
             "remove `maxSurge` and `maxUnavailable`, or use `AutoInPlaceUpdate`",
         ),
         RolloutBudgetError::BothZero => (
@@ -34,7 +34,7 @@ pub(in crate::check::rules) fn report(
                 "`maxSurge` and `maxUnavailable` of {pool} are both zero, so no node could ever \
                  be replaced"
             ),
-            "set at least one of them to 1 or more; the defaults are `maxSurge: 1` and \
+            "set at least one of them to 1 or more; rolling updates default to `maxSurge: 1` and \
              `maxUnavailable: 0`",
         ),
     };

@@ -48,9 +48,6 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         FindingBuilder::new(name.span, "spec.cloudProfileName", message)
             .value(name_text)
             .also(reference.name.span, "this profile is used")
-            .help(
-                "remove `cloudProfileName`: `cloudProfile` replaces it, and Kubernetes 1.34 \
-                 forbids it",
-            ),
+            .help("remove `cloudProfileName`, which is forbidden in Kubernetes 1.34 and later"),
     );
 }

@@ -75,7 +75,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(view.label_in_profile(
             report,
             version.version.version().span,
-            "deprecated",
+            "this version is deprecated",
         ));
     }
 }

@@ -17,7 +17,7 @@ pub(in crate::check::rules) fn report(
         "{} uses in-place updates, but the feature gate `InPlaceNodeUpdates` is disabled",
         view.describe_pool(fault)
     );
-    let help = "use `AutoRollingUpdate`; if the gate is on in your landscape, pass \
-        `--feature-gate InPlaceNodeUpdates=true`";
+    let help = "use `AutoRollingUpdate`. If your Gardener installation enables the gate, pass \
+                `--feature-gate InPlaceNodeUpdates=true`";
     ShootView::report(fault, message).help(help)
 }

@@ -22,7 +22,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             upgrade_path_help(*fault),
         );
         let message = format!(
-            "the next maintenance window will fail to update {} from {}: {}, and {way}",
+            "the next maintenance window will fail to update {} from {}. This version must be \
+             replaced because {}, but {way}",
             moving.describe_component(),
             moving.version(),
             moving.describe_cause(cause)
@@ -31,7 +32,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let others = if candidates.is_empty() {
             String::new()
         } else {
-            format!("; excluded versions: {}", candidates.join("; "))
+            format!(". Excluded versions: {}", candidates.join("; "))
         };
         let mut report = moving.report(message).help(format!("{help}{others}"));
         if let Some(listed) = moving.listed(moving.index) {

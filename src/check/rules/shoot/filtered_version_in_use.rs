@@ -24,16 +24,16 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             ", although automatic updates are off"
         };
         let message = format!(
-            "the next maintenance window force-updates {} from {} to {}{although}: the current \
-             version {}, so maintenance treats it as missing from the profile",
+            "the next maintenance window force-updates {} from {} to {}{although}. The current \
+             version {}",
             moving.describe_component(),
             moving.version(),
             messages::quoted(to.to),
             moving.filtered(filter)
         );
         let mut report = moving.report(message).help(
-            "correct the profile if this is a mistake; otherwise plan the update before \
-             maintenance forces it",
+            "if the current version does support this pool, correct its entry in the profile. \
+             Otherwise, update the pool before the next maintenance window",
         );
         if let Some(listed) = moving.listed(moving.index) {
             report = moving.in_profile(report, listed.version.span, "the version in use");

@@ -20,11 +20,11 @@ pub(in crate::check::rules) fn report(
     let (message, help) = match why {
         ProfileSwitchError::Family { kind, old } => (
             format!(
-                "a Shoot can only switch between a CloudProfile and its NamespacedCloudProfiles, \
-                 but {new} is unrelated to {kind} {}",
+                "the Shoot cannot switch to {new}, which is unrelated to its previous {kind} {}",
                 messages::quoted(old)
             ),
-            "use a profile based on the same CloudProfile, or create a new Shoot",
+            "switch only among one CloudProfile and its NamespacedCloudProfiles, or create a new \
+             Shoot",
         ),
         ProfileSwitchError::UnknownFamily { old } => (
             format!(
@@ -41,7 +41,7 @@ pub(in crate::check::rules) fn report(
             version,
         } => (
             format!(
-                "the Shoot cannot switch to {new}: it has no {}, which pool {} uses",
+                "the Shoot cannot switch to {new}: that profile has no {}, which pool {} uses",
                 VersionOwner::Image(image).version(version),
                 messages::quoted(pool)
             ),
@@ -50,7 +50,8 @@ pub(in crate::check::rules) fn report(
         ),
         ProfileSwitchError::MachineType { pool, machine_type } => (
             format!(
-                "the Shoot cannot switch to {new}: it has no machine type {}, which pool {} uses",
+                "the Shoot cannot switch to {new}: that profile has no machine type {}, which \
+                 pool {} uses",
                 messages::quoted(machine_type),
                 messages::quoted(pool)
             ),
@@ -58,7 +59,8 @@ pub(in crate::check::rules) fn report(
         ),
         ProfileSwitchError::VolumeType { pool, volume_type } => (
             format!(
-                "the Shoot cannot switch to {new}: it has no volume type {}, which pool {} uses",
+                "the Shoot cannot switch to {new}: that profile has no volume type {}, which pool \
+                 {} uses",
                 messages::quoted(volume_type),
                 messages::quoted(pool)
             ),

@@ -25,7 +25,7 @@ pub(in crate::check::rules) fn report(
     };
     let (because, help) = match why {
         ImmutabilityReason::Always => (
-            "it determines where the Shoot runs",
+            "this field determines where the Shoot runs",
             "create a new Shoot and migrate the workload",
         ),
         ImmutabilityReason::Strategy => (

@@ -36,11 +36,11 @@ pub(in crate::check::rules) fn report(
     let mut help = versions::describe_available(supported, preview);
     if view.old.is_none() {
         help.push_str(
-            ". An existing Shoot can keep its version; to check an update, pass the stored object \
-             with `--old`",
+            ". If the Shoot already exists, it can keep its version: pass the stored Shoot with \
+             `--old`",
         );
     }
     let report = ShootView::report(fault, message).help(help);
-    let report = view.label_in_profile(report, at, format!("{state} here"));
+    let report = view.label_in_profile(report, at, format!("this makes the version {state}"));
     Some(report)
 }

@@ -75,7 +75,10 @@ pub(in crate::check::rules) fn report(
         report = view.label_in_profile(
             report,
             clash.machine.span,
-            format!("its {} values", messages::quoted(clash.capability)),
+            format!(
+                "the machine type's {} values",
+                messages::quoted(clash.capability)
+            ),
         );
         report = view.label_in_profile(report, clash.flavor.span, "the flavor's values");
     }

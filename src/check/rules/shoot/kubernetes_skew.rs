@@ -27,7 +27,8 @@ pub(in crate::check::rules) fn skew(
             format!(
                 "{pool} has Kubernetes {own}, which is newer than the control plane ({theirs})"
             ),
-            "upgrade the control plane first; a pool without its own version follows it",
+            "upgrade the control plane first, or remove the pool's `kubernetes.version` to use \
+             the control plane's version",
         )
     } else {
         (
@@ -35,7 +36,8 @@ pub(in crate::check::rules) fn skew(
                 "{pool} has Kubernetes {own}, more than three minor versions behind the control \
                  plane ({theirs})"
             ),
-            "upgrade the pool first; a kubelet may be at most three minor versions older",
+            "upgrade the pool first; a kubelet may be at most three minor versions older than the \
+             control plane",
         )
     };
     ShootView::report(fault, message)

@@ -25,7 +25,7 @@ pub(in crate::check::rules) fn report(
     let (new, old) = (messages::quoted(fault.value), messages::quoted(old));
     let (message, help) = if down {
         let with = if follows {
-            ", because it follows the control plane"
+            " (the pool inherits the control plane's version)"
         } else {
             ""
         };

@@ -24,11 +24,14 @@ pub(in crate::check::rules) fn lowered(
         fault,
         format!(
             "{pool} uses in-place updates, so its image cannot be downgraded from {old} to {new} \
-             (since Gardener {})",
+             in Gardener {} and later",
             Behavior::NoInPlaceImageDowngrade.since()
         ),
     )
-    .help("keep the version, or add a pool with a different name")
+    .help(
+        "keep the current version, or create a new pool with a different name for the older \
+         version",
+    )
 }
 
 pub(in crate::check::rules) fn unreadable(

@@ -37,7 +37,7 @@ pub(in crate::check::rules) fn value(fault: &ShootError<'_>, why: &NameFault) ->
     )
     .help(
         "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or \
-         digit, or leave it empty",
+         digit. An empty value is also valid",
     )
 }
 

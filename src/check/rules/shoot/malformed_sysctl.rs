@@ -22,5 +22,5 @@ pub(in crate::check::rules) fn report(fault: &ShootError<'_>, why: SysctlError) 
         messages::quoted(&key)
     );
     ShootView::report(fault, message)
-        .help("write it as `sysctl -a` prints it, such as `net.core.somaxconn`")
+        .help("write the name as `sysctl -a` prints it, such as `net.core.somaxconn`")
 }

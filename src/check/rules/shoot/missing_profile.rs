@@ -17,7 +17,7 @@ pub(in crate::check::rules) fn report(fault: &ShootError<'_>, retired: bool) -> 
             .follows()
             .help("move the name to `cloudProfile.name`");
     }
-    let message = "the Shoot references no profile, which is required to validate its versions, \
-         machine types and zones";
+    let message = "the Shoot references no profile, but the API server needs one to validate \
+                   versions, machine types and zones";
     ShootView::report(fault, message).help("add `cloudProfile: {kind: CloudProfile, name: ...}`")
 }

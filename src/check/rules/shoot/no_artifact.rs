@@ -31,7 +31,7 @@ pub(in crate::check::rules) fn report(
         artifacts::describe_lookup_failure(why),
     );
     let message = if refused {
-        format!("{what}. The extension's webhook rejects the Shoot")
+        format!("{what}. The provider's webhook rejects the Shoot")
     } else {
         format!("{what}. The API server admits the Shoot, but machine creation fails")
     };

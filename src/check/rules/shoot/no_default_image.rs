@@ -52,7 +52,7 @@ pub(in crate::check::rules) fn report(
                 messages::quoted(fault.value)
             ),
             format!(
-                "{}available: {}",
+                "{}available images: {}",
                 messages::did_you_mean(messages::closest_match(fault.value, names())),
                 messages::quoted_list(names())
             ),
@@ -113,7 +113,8 @@ pub(in crate::check::rules) fn report(
         }
     };
     let message = format!(
-        "cannot default the machine image of {}, so the API server rejects the Shoot: {because}",
+        "the API server cannot choose a default image version for {} and rejects the Shoot: \
+         {because}",
         view.describe_pool(fault)
     );
     let machine = offer

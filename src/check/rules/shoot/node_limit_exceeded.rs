@@ -21,8 +21,8 @@ pub(in crate::check::rules) fn report(
         "the pool minimums add up to {minimum} nodes, but {} allows {limit} per Shoot",
         view.profile_name()
     );
-    let help = "lower the `minimum` of pools; only the minimums count, so a `maximum` may exceed the \
-         limit";
+    let help = "lower the `minimum` of one or more pools; their `maximum` values do not count \
+                towards the limit";
     let report = ShootView::report(fault, message).help(help);
     view.label_in_profile(report, at, "the limit")
 }

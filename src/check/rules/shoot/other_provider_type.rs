@@ -17,13 +17,14 @@ pub(in crate::check::rules) fn report(
     at: Span,
 ) -> FindingBuilder {
     let message = format!(
-        "the Shoot has provider {}, but {} has {}; cpcap did not check the worker pools",
+        "the Shoot has provider type {}, but {} has type {}; cpcap did not check the worker pools \
+         against the profile",
         messages::quoted(fault.value),
         view.profile_name(),
         messages::quoted(profile)
     );
     let report = ShootView::report(fault, message).help(format!(
-        "write `type: {profile}`, or refer to a profile for the other provider"
+        "write `type: {profile}`, or refer to a profile with the Shoot's provider type"
     ));
     let report = view.suggest_value(report, fault, Some(profile));
     view.label_in_profile(report, at, "the profile's provider type")

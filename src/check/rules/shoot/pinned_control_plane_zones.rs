@@ -27,7 +27,7 @@ pub(in crate::check::rules) fn report(
         .filter(|offer| offer.profile().allow_zone_pinning.is_some())
         .map(|_| at);
     match at {
-        Some(at) => view.label_in_profile(report, at, "forbidden here"),
+        Some(at) => view.label_in_profile(report, at, "zone pinning is disabled here"),
         None => report,
     }
 }

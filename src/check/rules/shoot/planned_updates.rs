@@ -249,9 +249,12 @@ pub(super) fn upgrade_path_help(fault: UpdateFailure) -> &'static str {
         UpdateFailure::NoHigherMinor => {
             "add a newer version with the same major version to the profile"
         }
-        UpdateFailure::NoHigherMajor => "add a higher version to the profile, or change the pool",
+        UpdateFailure::NoHigherMajor => {
+            "add a higher version to the profile, or switch the pool to a different image"
+        }
         UpdateFailure::CannotForce => {
-            "add a newer compatible version to the profile, or change the pool"
+            "add a newer compatible version to the profile, or switch the pool to a different \
+             image"
         }
         UpdateFailure::NoNextMinor => {
             "add a newer patch or a version of the next minor to the profile"

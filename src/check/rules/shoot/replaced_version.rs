@@ -9,8 +9,7 @@ rule!(
     Selection,
     Warning,
     Shoot(check),
-    "The API server silently replaces an unlisted version that has more than three dot-separated \
-     parts."
+    "The API server silently replaces a version that has more than three dot-separated parts."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -43,7 +42,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
                 reporter.report(view.label_in_profile(
                     report(view, path, who, written, taken),
                     listed,
-                    "selected instead",
+                    "the API server selects this version",
                 ));
             }
         };
@@ -104,8 +103,8 @@ fn report(
     taken: &str,
 ) -> FindingBuilder {
     let message = format!(
-        "{who} resolves to version {} instead of {}, which {} does not list. If a version has \
-         more than three parts, the API server uses only the major version",
+        "{who} resolves to version {} instead of {}. The requested version has more than three \
+         dot-separated parts, so the API server looks up only its major number in {}",
         messages::quoted(taken),
         messages::quoted(*written),
         view.profile_name(),

@@ -27,11 +27,12 @@ pub(in crate::check::rules) fn report(
         messages::quoted(*worker.machine_type),
         messages::quoted(machine)
     );
-    let help = "lower `kubelet.kubeReserved`, or choose a larger machine type; a pool without \
-         kubelet settings inherits those of an earlier pool";
+    let help = "lower `kubelet.kubeReserved`, or choose a larger machine type. A pool without \
+                `kubelet` settings is validated with those of a preceding pool, or else with \
+                `spec.kubernetes.kubelet`";
     Some(view.label_in_profile(
         ShootView::report(fault, message).help(help),
         at,
-        format!("the machine type's {what}"),
+        format!("the machine type's `{what}` capacity"),
     ))
 }

@@ -50,13 +50,19 @@ pub(in crate::check::rules) fn report(
                     "it does not support the pool's architecture {} (supported: {has})",
                     messages::quoted(pool)
                 ));
-                places.push((version.version.architectures.span, "its architectures"));
+                places.push((
+                    version.version.architectures.span,
+                    "the version's architectures",
+                ));
             }
             ImageCause::InPlace => {
                 clauses.push(
                     "it does not support in-place updates, which the pool asks for".to_owned(),
                 );
-                places.push((expirable.at, "without `inPlaceUpdates.supported: true`"));
+                places.push((
+                    expirable.at,
+                    "this version lacks `inPlaceUpdates.supported: true`",
+                ));
             }
             ImageCause::MinVersion { current, least } => {
                 let current = current.map_or_else(|| "no version".to_owned(), messages::quoted);
@@ -116,8 +122,8 @@ pub(in crate::check::rules) fn report(
             .any(|cause| matches!(cause, ImageCause::Inactive(_)))
     {
         help.push_str(
-            ". An existing pool can keep its version; to check an update, pass the stored object \
-             with `--old`",
+            ". If the pool already exists, it can keep its version: pass the stored Shoot with \
+             `--old`",
         );
     }
     let mut report = ShootView::report(fault, message).help(help);

@@ -42,27 +42,33 @@ pub(in crate::check::rules) fn report(
                     ),
                     None => "choose another machine type".to_owned(),
                 });
-                places.push((*at, "its architecture".to_owned()));
+                places.push((*at, "the machine type's architecture".to_owned()));
             }
             MachineTypeCause::Unusable(at) => {
                 clauses.push("the profile marks it as unusable".to_owned());
                 advice.push(
-                    "choose a different machine type; existing pools can keep this one".to_owned(),
+                    "choose a different machine type; only pools that already use this type can \
+                     keep it"
+                        .to_owned(),
                 );
-                places.push((*at, "unusable".to_owned()));
+                places.push((*at, "the machine type is marked unusable".to_owned()));
             }
             MachineTypeCause::Zones(zones) => {
                 let names = messages::quoted_list(zones.iter().map(|(zone, _)| *zone));
                 let plural = if zones.len() == 1 { "zone" } else { "zones" };
                 clauses.push(format!("it is unavailable in {plural} {names}"));
                 advice.push(format!(
-                    "remove {plural} {names}, or choose another machine type"
+                    "remove {plural} {names} from the pool, or choose another machine type"
                 ));
-                places.extend(
-                    zones.iter().map(|(zone, at)| {
-                        (*at, format!("unavailable in {}", messages::quoted(zone)))
-                    }),
-                );
+                places.extend(zones.iter().map(|(zone, at)| {
+                    (
+                        *at,
+                        format!(
+                            "the machine type is unavailable in {}",
+                            messages::quoted(zone)
+                        ),
+                    )
+                }));
             }
         }
     }
@@ -78,7 +84,7 @@ pub(in crate::check::rules) fn report(
     }
     if let Some(worker) = view.worker(fault).filter(|worker| worker.zones.len() > 1) {
         for zone in worker.zones.iter().filter(|zone| lacks(causes, zone.value)) {
-            report = report.also(zone.span, "this zone");
+            report = report.also(zone.span, "the pool uses this zone");
         }
     }
     report

@@ -35,18 +35,21 @@ pub(in crate::check::rules) fn report(
         clauses.join("; ")
     );
     let mut report = ShootView::report(fault, message).help(if unusable.is_some() {
-        "choose a different volume type; existing pools can keep this one"
+        "choose a different volume type; only pools that already use this type can keep it"
     } else {
         "choose another volume type, or remove the zones that lack it"
     });
     if let Some(at) = unusable {
-        report = view.label_in_profile(report, at, "unusable");
+        report = view.label_in_profile(report, at, "the volume type is marked unusable");
     }
     for (zone, at) in zones {
         report = view.label_in_profile(
             report,
             *at,
-            format!("unavailable in {}", messages::quoted(zone)),
+            format!(
+                "the volume type is unavailable in {}",
+                messages::quoted(zone)
+            ),
         );
     }
     report

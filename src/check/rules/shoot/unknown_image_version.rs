@@ -54,7 +54,8 @@ pub(in crate::check::rules) fn report(
             "the image currently has no version compatible with this pool".to_owned()
         } else {
             format!(
-                "{}compatible with this pool: {fit}; a major or major.minor prefix also works",
+                "{}versions compatible with this pool: {fit}. You can also give only the major or \
+                 major.minor version",
                 messages::did_you_mean(meant)
             )
         }

@@ -38,7 +38,7 @@ pub(in crate::check::rules) fn report(
         format!("{near}no machine type is available for the pool's architecture and zones")
     } else {
         format!(
-            "{near}available for the pool's architecture and zones: {}",
+            "{near}machine types available for the pool's architecture and zones: {}",
             messages::quoted_short_list(fit.iter().copied(), SHOWN)
         )
     };

@@ -78,8 +78,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let of_kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
     let kind = of_kind.as_str();
     let message = format!(
-        "the {kind} {} {why}, so cpcap did not check the Shoot against its versions, machine \
-         types, images, zones and limits",
+        "the {kind} {} {why}, so cpcap did not check the Shoot against the profile's versions, \
+         machine types, images, zones and limits",
         messages::quoted(*reference.name)
     );
     let report =
@@ -102,8 +102,9 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let elsewhere = messages::quoted(*other.object.meta.namespace);
         return reporter.report(report.also_in(place, format!("the {kind} with this name in \
             namespace {elsewhere}")).help(format!(
-            "the profile in namespace {elsewhere} cannot be used by a Shoot in {}: move both \
-             into the same namespace; if the Shoot's namespace has its own, {pass}",
+            "the profile in namespace {elsewhere} cannot be used by a Shoot in {}. Move both into \
+             the same namespace. If the Shoot's namespace already has a profile with this name, \
+             {pass}",
             messages::quoted(namespace)
         )));
     }

@@ -28,7 +28,7 @@ pub(in crate::check::rules) fn report(
         let near =
             messages::did_you_mean(messages::closest_match(fault.value, usable.iter().copied()));
         format!(
-            "{near}usable in all zones of the pool: {}",
+            "{near}volume types usable in all zones of the pool: {}",
             messages::quoted_list(usable.iter().copied())
         )
     };

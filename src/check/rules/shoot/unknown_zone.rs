@@ -52,7 +52,7 @@ pub(in crate::check::rules) fn report(
                 messages::quoted(fault.value)
             ),
             format!(
-                "{}its zones are {}",
+                "{}the region's zones are {}",
                 messages::did_you_mean(meant),
                 messages::quoted_list(zones.iter().copied())
             ),

@@ -25,7 +25,7 @@ pub(in crate::check::rules) fn report(
         .worker(fault)
         .is_some_and(|worker| worker.kubernetes_version().is_none());
     let whose = if follows {
-        "the pool follows the control plane, which has"
+        "the pool inherits the control plane's version,"
     } else {
         "the pool has"
     };

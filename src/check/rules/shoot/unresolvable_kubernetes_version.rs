@@ -20,8 +20,8 @@ pub(in crate::check::rules) fn report(
         format!("{written} is neither a Kubernetes version nor a version prefix")
     } else {
         format!(
-            "no supported version in {} matches the prefix {written}; prefixes resolve only to \
-             supported versions",
+            "no supported version in {} matches the prefix {written}; a prefix never resolves to \
+             a preview, deprecated or expired version",
             view.profile_name()
         )
     };
@@ -37,7 +37,7 @@ pub(in crate::check::rules) fn report(
     let help = if supported.is_empty() {
         "write a full version, such as `1.33.1`; the profile has no supported one".to_owned()
     } else {
-        format!("use a full version, or a prefix of a supported version: {supported}")
+        format!("use a full version, or a prefix of a supported version (supported: {supported})")
     };
     ShootView::report(fault, message).help(help)
 }

@@ -66,17 +66,16 @@ fn report(
         view.describe_pool(fault)
     );
     let help = if offered.is_empty() {
-        "remove the runtime, or choose an image version that offers it; this version offers none"
-            .to_owned()
+        "remove the runtime from the pool, or choose an image version that offers it".to_owned()
     } else {
         format!(
-            "choose an image version that offers it, or use one of: {}",
+            "choose an image version that offers the runtime, or use one of: {}",
             messages::quoted_list(offered)
         )
     };
     view.label_in_profile(
         ShootView::report(fault, message).help(help),
         version.version.cri.span,
-        "supported by this version",
+        "the runtimes that this version supports",
     )
 }
