@@ -21,28 +21,32 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
     let meta = &first.object.meta;
     if let Some(beside) = ambiguous.beside {
         let message = format!(
-            "{} is defined in two files in this directory; the other one matches the stored \
+            "{} is defined in two files in this directory. The other definition matches the stored \
              object, so cpcap validates this one without stored state",
             messages::describe_object(first),
         );
         let report = FindingBuilder::new(meta.name.span, "metadata.name", message)
-            .also_in(beside.name_at(), "the other one")
+            .also_in(
+                beside.name_at(),
+                "this definition matches the stored object",
+            )
             .help("keep one of them");
         reporter.report(report);
         return;
     }
     let message = format!(
-        "{} in the input and {} in the stored state all define {}. cpcap cannot pair them, so it \
-         validates them without stored state",
+        "{} in the input and {} in the stored state all define {}. cpcap cannot tell which \
+         replaces which, so it validates the input without stored state",
         pluralize(ambiguous.new.len(), "object"),
         ambiguous.old.len(),
         messages::describe_object(first),
     );
     let mut report = FindingBuilder::new(meta.name.span, "metadata.name", message).help(
         if AmbiguousPairing::new(ambiguous).share_a_file() {
-            "keep one in each file"
+            "keep one definition in each file"
         } else {
-            "use the same relative paths in both directories, or compare the files one by one"
+            "use the same relative paths in the old and new directories, or compare the files one \
+             by one"
         },
     );
     let stored = ambiguous.old.iter().map(|item| (item, "stored here"));

@@ -28,9 +28,10 @@ pub(crate) fn report(
     };
     let steps: Vec<String> = steps.iter().zip(1..).map(describe).collect();
     let help = if waits_for_status {
-        "wait until the NamespacedCloudProfile's status is updated before applying its Shoots, or apply everything again after a rejection"
+        "Shoots are validated against the NamespacedCloudProfile's status, so wait until Gardener \
+         has updated it. If a Shoot is rejected, apply everything again"
     } else {
-        "in another order, the first `kubectl apply` fails and has to be repeated"
+        "if you use a different order, the first `kubectl apply` fails and has to be repeated"
     };
     let report = FindingBuilder::new(
         dependent.name_at().span,

@@ -49,7 +49,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(
             users::label_references(report, &users, "already defined here").help(
                 "first remove the image from the NamespacedCloudProfile, or use a different name \
-             here; adding versions to an already shared image is allowed",
+             here",
             ),
         );
     }

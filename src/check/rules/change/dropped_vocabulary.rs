@@ -45,8 +45,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             "the stored definitions",
         )
         .help(format!(
-            "keep the definitions of {}; to return to the legacy format, remove flavors and \
-             capabilities here too",
+            "keep the definitions of {}. If you want to match by architecture only, remove any \
+             `capabilityFlavors` and `capabilities` from the manifest too",
             messages::quoted_list(vocabulary.iter().map(|definition| *definition.name))
         )),
     );

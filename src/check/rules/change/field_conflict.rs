@@ -20,11 +20,12 @@ pub(crate) fn report(
 ) {
     let stored = quoted(stored);
     let message = format!(
-        "server-side apply fails with a conflict: the manifest sets {}, but another field manager, usually maintenance, has set {stored}",
+        "server-side apply fails with a conflict: the manifest sets {}, but another field manager, \
+         usually Gardener's Shoot maintenance, has set {stored}",
         quoted(*field.version)
     );
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(field.managed_path())
-        .help(format!("set the version to {stored} or omit it; to overwrite it, apply with `--force-conflicts`"));
+        .help(format!("set the version to {stored} or omit the field. To overwrite the stored version, apply with `--force-conflicts`"));
     RULE.reporter_of(shoot, out).report(report);
 }

@@ -42,7 +42,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             view.written.machine_capabilities.span,
             spec.field("machineCapabilities"),
             format!(
-                "the update adds `machineCapabilities` to a stored legacy CloudProfile. The API \
+                "the update adds `machineCapabilities` to a CloudProfile that had none. The API \
                  server converts the profile: {what}"
             ),
         )
@@ -51,11 +51,11 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                 file: old.item.file,
                 span: old.profile.at,
             },
-            "stored in the legacy format",
+            "the stored profile has no `machineCapabilities`",
         )
         .help(
-            "write out the flavors and capabilities, so that the file equals the stored object \
-             and also works for a new landscape",
+            "add the flavors and capabilities to the manifest, so that it matches the converted \
+             profile and also works in a new Gardener installation",
         ),
     );
 }

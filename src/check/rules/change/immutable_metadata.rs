@@ -57,14 +57,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let compared = if same {
         "the stored object".to_owned()
     } else {
-        format!("compared with the only stored {kind}")
+        format!("the manifest was compared with the only stored {kind}")
     };
     for field in changed.into_iter().filter(|field| field.new != field.old) {
         let name = field.name;
         let (from, to) = (messages::quoted(&field.old), messages::quoted(&field.new));
         let help = match name {
             "name" | "namespace" => {
-                format!("keep `{name}`; changing it would create a second object")
+                format!(
+                    "keep the stored `{name}`. With a different one, `kubectl apply` creates a second object instead of updating this one"
+                )
             }
             _ => format!("remove `{name}`: the API server sets it"),
         };

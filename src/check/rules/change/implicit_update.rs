@@ -19,7 +19,8 @@ pub(crate) fn report(
     out: &mut Vec<Finding>,
 ) {
     let message = format!(
-        "the next apply of {} changes {field} from {} to {}, outside the maintenance window, because the partial version {} is resolved on every apply",
+        "the next apply of {} changes {field} from {} to {}, outside the maintenance window. The \
+         manifest sets the partial version {}, which the API server resolves on every apply",
         messages::describe_object(shoot),
         quoted(stored),
         quoted(resolved),
@@ -28,7 +29,7 @@ pub(crate) fn report(
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(resolved)
         .help(format!(
-            "to stay on the current version, set it to {}",
+            "to stay on the current version, set {} in the manifest",
             quoted(stored)
         ));
     RULE.reporter_of(shoot, out).report(report);
@@ -39,7 +40,9 @@ pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings
     for finding in findings {
         if finding.error_type.is_some() && finding.place.span == field.version.span {
             finding.help = Some(format!(
-                "{} is resolved again on every apply, so every apply of this Shoot is rejected; set the full version {} first",
+                "the manifest sets the partial version {}, which the API server resolves again on \
+                 every apply. Even an unchanged manifest is therefore rejected. First pin the \
+                 Shoot to its current version, {}",
                 quoted(*field.version),
                 quoted(stored)
             ));

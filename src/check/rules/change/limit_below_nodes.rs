@@ -31,7 +31,8 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             .unwrap_or(*limit);
         if !view.stored.release().has(Behavior::LimitBelowPoolMaximum) {
             let message = format!(
-                "the node limit becomes {limit}, but {} can reach {most}; ignoring pool maximums {}",
+                "the node limit becomes {limit}, but {} can reach {most} nodes. A limit below the \
+                 pool maximums {}",
                 users::format_users(&users),
                 Behavior::LimitBelowPoolMaximum.requirement()
             );
@@ -44,7 +45,11 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             .help(format!(
                 "set the limit to at least {most}, or shrink the pools first"
             ));
-            reporter.report(users::label_references(report, &users, "these pools"));
+            reporter.report(users::label_references(
+                report,
+                &users,
+                "these pools exceed the limit",
+            ));
             continue;
         }
         let (verb, have) = if users.len() == 1 {
@@ -66,7 +71,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         )
         .value(limit);
         reporter.report(
-            users::label_references(report, &users, "these pools").help(format!(
+            users::label_references(report, &users, "these pools exceed the limit").help(format!(
                 "set the limit to at least {most}, or first lower the pool minimums; maximums may \
                  exceed the limit"
             )),

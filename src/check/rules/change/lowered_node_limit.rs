@@ -26,8 +26,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             new.span,
             spec.field("limits").field("maxNodesTotal"),
             format!(
-                "the update lowers the node limit from {from} to {to}, but it can only be \
-                 raised: Shoots may already have more nodes"
+                "the update lowers the node limit from {from} to {to}, but the limit can only be \
+                 raised, because Shoots may already have more than {to} nodes"
             ),
         )
         .error(ErrorType::Invalid)

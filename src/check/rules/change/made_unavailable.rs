@@ -45,16 +45,17 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             )
             .error(ErrorType::Forbidden)
             .value(*version.version)
-            .also(version.because(), "starts in the future")
+            .also(version.because(), "the first stage starts in the future")
             .also_in(
                 Place {
                     file: old.item.file,
                     span: before.because(),
                 },
-                format!("{was} in the stored profile"),
+                format!("the version is classified as {was} in the stored profile"),
             )
             .help(
-                "keep the start of its first stage in the past; to withdraw a version, classify \
+                "keep the start of the first lifecycle stage in the past. To withdraw a version, \
+                 classify \
                  it as `deprecated` or let it expire",
             ),
         );

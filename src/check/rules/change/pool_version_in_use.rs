@@ -20,8 +20,8 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         };
         let is_certain = pools.iter().all(|pool| pool.written.is_none());
         let message = format!(
-            "Kubernetes version {} is removed but {} by {}; the API server does not check worker \
-             pool versions",
+            "Kubernetes version {} is removed but {} by {}. The API server accepts the removal, \
+             because it does not check worker pool versions",
             messages::quoted(version),
             if is_certain {
                 "still used"

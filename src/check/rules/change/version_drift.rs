@@ -23,13 +23,13 @@ pub(crate) fn report_actual(
 ) {
     let version = quoted(*stored.version);
     let message = format!(
-        "the stored Shoot runs {field} at version {version}, and applying the manifest tries to set it to {}",
+        "the stored Shoot runs {field} at version {version}, but the manifest sets {}",
         quoted(*field.version)
     );
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(*stored.version)
         .also_in(Place { file: export.file, span: stored.version.span }, "stored version")
-        .help(format!("if maintenance made this update, set {version} in the manifest so that it is not undone"));
+        .help(format!("if Gardener updated the Shoot during maintenance, set {version} in the manifest to keep that update"));
     RULE.reporter_of(shoot, out).report(report);
 }
 

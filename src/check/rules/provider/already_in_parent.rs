@@ -27,7 +27,8 @@ pub(super) fn version(
         names::version(key),
         names::parent(view)
     );
-    let help = "remove the entry; an expiration date override needs no mapping";
+    let help = "remove this `providerConfig` entry. You do not need one to override the version's \
+                expiration date";
     let other = compared.parent(key).map(|version| version.version().span);
     also(names::report(view, fault, message).help(help), other)
 }
@@ -56,7 +57,7 @@ pub(super) fn machine_type(
 
 fn also(report: FindingBuilder, other: Option<Span>) -> FindingBuilder {
     match other {
-        Some(span) => report.also(span, "in the parent"),
+        Some(span) => report.also(span, "the parent defines it here"),
         None => report,
     }
 }

@@ -98,22 +98,24 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             };
             let effect = match view.provided.provider.lookup.judges_shoots {
                 true => {
-                    "its webhook accepts the profile but rejects every Shoot that uses the version"
+                    "Its webhook accepts the profile but rejects every Shoot that uses the version"
                 }
-                false => "machine creation fails although admission succeeds",
+                false => "Shoots that use the version are admitted, but machine creation fails",
             };
             let message = format!(
                 "version {} of image {} has {} provider images for the same machine types{place}. \
-                 The {} extension cannot choose between them, and {effect}",
+                 The {} extension cannot choose between the images. {effect}",
                 messages::quoted(*version.version),
                 messages::quoted(*image.name),
                 if several { "several" } else { "two" },
                 view.title()
             );
-            let mut report = FindingBuilder::new(second, entry_path(at, index), message)
-                .also(first, "identical after defaulting");
+            let mut report = FindingBuilder::new(second, entry_path(at, index), message).also(
+                first,
+                "this provider image has the same capabilities after defaulting",
+            );
             for (_, other) in found.keys().skip(1).take(MORE) {
-                report = report.also(*other, "matches equally well, too");
+                report = report.also(*other, "this provider image matches equally well");
             }
             reporter.report(report.help(unregistered(catalog.vocabulary(), view)));
         }
@@ -121,7 +123,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProviderConfigView<'_>) -> String {
-    let general = "add the capability that distinguishes them, or keep only one";
+    let general = "add the capability that distinguishes the provider images, or keep only one \
+                   image";
     let provider = view.provided.provider;
     match provider
         .lookup
@@ -131,7 +134,8 @@ fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProviderConfigView<'_>) -> S
     {
         Some((name, values)) if !view.vocabulary.is_empty() => {
             format!(
-                "{general}; if they differ in `{name}`, define it in `spec.machineCapabilities` \
+                "{general}. If the images differ in `{name}`, define that capability in \
+                 `spec.machineCapabilities` \
                  with {}",
                 messages::quoted_list(values.iter().copied())
             )

@@ -23,7 +23,8 @@ pub(super) fn both(
 ) -> FindingBuilder {
     let LegacyFields { fields, misnomer } = legacy(view, fault);
     let message = format!(
-        "{} has both {fields} and `capabilityFlavors`: a version uses only one format{misnomer}",
+        "{} has both {fields} and `capabilityFlavors`: a version must use either the legacy fields \
+         or flavors{misnomer}",
         names::version(key)
     );
     let help = format!("move {fields} into a flavor");
@@ -71,7 +72,7 @@ pub(super) fn architecture(
 
 fn with_flavors(report: FindingBuilder, version: Option<&ProviderVersion<'_>>) -> FindingBuilder {
     match version {
-        Some(version) => report.also(version.flavors.span, "the flavors"),
+        Some(version) => report.also(version.flavors.span, "the flavors are listed here"),
         None => report,
     }
 }

@@ -23,7 +23,7 @@ pub(super) fn isolation(
     );
     names::report(view, fault, message)
         .value(partition)
-        .help("keep it as stored")
+        .help("restore the partition's `networkIsolation`")
 }
 
 pub(super) fn count(

@@ -94,7 +94,7 @@ fn report(fault: &ShootError<'_>, why: &str) -> FindingBuilder {
 
 fn allows(allowed: &[&str]) -> String {
     if allowed.is_empty() {
-        "remove it, or allow it in the profile's `providerConfig`".to_owned()
+        "remove the value, or allow it in the profile's `providerConfig`".to_owned()
     } else {
         let mut seen = BTreeSet::new();
         format!(

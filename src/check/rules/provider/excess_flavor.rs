@@ -29,10 +29,8 @@ pub(super) fn flavor<'a>(
         names::extension(view),
         names::kind(view)
     );
-    let report = names::report(view, fault, message).help(
-        "list a flavor with the same values of each capability in `spec.machineImages`, or \
-            remove it here",
-    );
+    let report = names::report(view, fault, message)
+        .help("add an identical flavor to `spec.machineImages`, or remove this flavor");
     match compared.nearest_core(key, flavor) {
         Some((nearest, difference)) => {
             report.also(nearest.at, format!("closest match: {difference}"))
@@ -54,14 +52,14 @@ pub(super) fn architecture<'a>(
         format!(" in region {}", messages::quoted(region))
     });
     let message = format!(
-        "`providerConfig` has a provider image of {}{place} for architecture {name}",
+        "`providerConfig` maps {}{place} for architecture {name}",
         names::version(key)
     );
     let core = compared.core(key);
     let report = |message: String| names::report(view, fault, message).value(architecture);
     let Some(version) = core else {
         return report(format!(
-            "{message}, a version that `spec.machineImages` does not list"
+            "{message}, but `spec.machineImages` does not list this version"
         ))
         .help("add the version to `spec.machineImages`, or remove the entry");
     };
@@ -71,7 +69,10 @@ pub(super) fn architecture<'a>(
             "{message}, but the version lists no architectures. In a NamespacedCloudProfile, \
              `architectures` has no default"
         ))
-        .also(version.version().span, "without `architectures`")
+        .also(
+            version.version().span,
+            "this version does not set `architectures`",
+        )
         .help(format!(
             "set `architectures: [{architecture}]` on the version in `spec.machineImages`"
         ));

@@ -41,13 +41,13 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                     .field("capabilities");
                 let report = FindingBuilder::new(listed.capabilities.span, path, message)
                     .help(format!(
-                        "add `architecture: [{}]` to its capabilities",
+                        "add `architecture: [{}]` to the flavor's `capabilities`",
                         single.value
                     ))
                     .also(
                         single.span,
-                        "the only architecture, but the extension's controller does not default \
-                         to it",
+                        "the profile has only this architecture, but the extension does not use it \
+                         as a default",
                     );
                 reporter.report(report);
             }

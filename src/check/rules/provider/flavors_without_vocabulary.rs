@@ -22,8 +22,8 @@ pub(super) fn report(
     };
     let report = |definer: String| {
         let message = format!(
-            "{} has `capabilityFlavors` in `providerConfig`, but {definer} no capabilities to \
-             choose between them",
+            "{} has `capabilityFlavors` in `providerConfig`, but {definer} no capabilities, so no \
+             flavor can be selected",
             names::version(key)
         );
         names::report(view, fault, message)

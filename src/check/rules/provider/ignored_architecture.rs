@@ -100,7 +100,8 @@ fn versions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 message,
             );
             reporter.report(report.value(architecture.value).help(
-                "remove it, or describe the provider images with `machineCapabilities` and flavors",
+                "list only `amd64`, or describe the provider images with `machineCapabilities` and \
+                 flavors",
             ));
         }
     }

@@ -101,18 +101,18 @@ fn report_child_losses(view: &ProviderConfigView<'_>, all: &[LostEntry<'_, '_>])
     let version = VersionOwner::Image(*lost.image.name).version(*lost.version.version);
     let why = match lost.kept {
         Some(_) => {
-            "the parent's `providerConfig` also has the image, so only the last entry of each \
+            "Both profiles have the image in `providerConfig`, so only the last entry of each \
              version is kept"
         }
-        None => "this `providerConfig` lists the image twice, and only the last entry is kept",
+        None => "This `providerConfig` lists the image twice, and only the last entry is kept",
     };
     let (entries, whose) = if all.len() == 1 {
-        ("this entry", "its")
+        ("this entry", "the dropped entry's")
     } else {
-        ("these entries", "their")
+        ("these entries", "the dropped entries'")
     };
     let message = format!(
-        "merging with the parent drops {entries} of {version}: {why}. Shoots that use this \
+        "merging with the parent drops {entries} of {version}. {why}. Shoots that use this \
          NamespacedCloudProfile cannot find {whose} provider images{}",
         architectures(view, all)
     );
@@ -121,7 +121,7 @@ fn report_child_losses(view: &ProviderConfigView<'_>, all: &[LostEntry<'_, '_>])
         FindingBuilder::new(lost.version.version.span, entry_path(image, entry), message)
             .value(*lost.version.version);
     for other in &all[1..] {
-        report = report.also(other.version.version.span, "also dropped");
+        report = report.also(other.version.version.span, "this entry is also dropped");
     }
     label_kept_entry(view, report, lost).help(match lost.kept {
         Some(_) => single_entry_help(view),
@@ -157,7 +157,7 @@ fn report_parent_losses(
     };
     let message = format!(
         "merging drops the parent's entries for version{} {} of image {}: {why}. Shoots that use \
-         this NamespacedCloudProfile cannot find their provider images{}",
+         this NamespacedCloudProfile cannot find the dropped provider images{}",
         if names.len() == 1 { "" } else { "s" },
         messages::quoted_short_list(names.iter().copied(), NAMED),
         messages::quoted(image),
@@ -178,7 +178,7 @@ fn report_parent_losses(
     };
     let report = label_kept_entry(
         view,
-        report.also(first.version.version.span, "dropped from the parent"),
+        report.also(first.version.version.span, "this parent entry is dropped"),
         first,
     );
     report.help(match (first.kept, own) {
@@ -208,7 +208,7 @@ fn label_kept_entry(
         .map(|kept| kept.version.span)
         .or_else(|| image().map(|image| image.name.span))
     {
-        Some(span) => report.also(span, "kept"),
+        Some(span) => report.also(span, "this entry is kept"),
         None => report,
     }
 }

@@ -50,7 +50,8 @@ pub(super) fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) ->
         ("", format!("{header} and `kind: {CONFIG_KIND}`"))
     };
     let message = format!(
-        "{extension} requires `spec.providerConfig`{maps}: the {kind} is rejected without it"
+        "{extension} requires `spec.providerConfig`{maps}. The {kind} is rejected without this \
+         field"
     );
     names::report(view, fault, message).help(format!("add `spec.providerConfig` with {fields}"))
 }

@@ -39,18 +39,20 @@ pub(super) fn report(
     let names = messages::quoted_list_with_rest(&regions.first, regions.more);
     let message = format!(
         "{subject} of {} has no provider image in region{} {names}, unlike other variants of \
-         this version: {} requires the same regions for all of them",
+         this version: {} requires every variant to cover the same regions",
         names::version(key),
         if several { "s" } else { "" },
         names::extension(view)
     );
     let help = if several {
-        "add its provider images for these regions to `providerConfig`, or remove the regions \
+        "add the missing provider images for these regions to `providerConfig`, or remove the \
+         regions \
          from the other variants"
             .to_owned()
     } else {
         format!(
-            "add its provider image for {} to `providerConfig`, or remove the region from the \
+            "add the missing provider image for {} to `providerConfig`, or remove the region from \
+             the \
              other variants",
             messages::quoted(region)
         )

@@ -71,7 +71,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     );
     let report = FindingBuilder::new(span, path, message)
         .help(format!(
-            "define `{{name: {NETWORKING}, values: [accelerated, basic]}}`, and set `[basic]` on \
+            "define `{{name: {NETWORKING}, values: [accelerated, basic]}}`, and set the capability \
+             to `[basic]` on \
              machine types that do not support acceleration"
         ))
         .also(

@@ -197,7 +197,7 @@ fn report(
         .into_iter()
         .find(|entry| *entry.version == *first.version.version())
     {
-        report = report.also(entry.version.span, "its provider images");
+        report = report.also(entry.version.span, "the version is mapped here");
     }
     if let Some(region) = view
         .whole
@@ -205,7 +205,10 @@ fn report(
         .iter()
         .find(|region| regions.first() == Some(&*region.name))
     {
-        report = report.also(region.name.span, "the region");
+        report = report.also(
+            region.name.span,
+            "the provider image is missing in this region",
+        );
     }
     report
 }
@@ -236,11 +239,15 @@ fn describe_cause(
     cause: LookupFailureKind,
     is_single: bool,
 ) -> String {
-    let it = if is_single { "it" } else { "them" };
+    let it = if is_single {
+        "the version"
+    } else {
+        "the versions"
+    };
     match cause {
         LookupFailureKind::Absent => format!("`providerConfig` does not have {it}"),
         LookupFailureKind::Unnamed => messages::artifacts::describe_unlisted(it),
-        LookupFailureKind::Region => format!("`providerConfig` has {it} in other regions only"),
+        LookupFailureKind::Region => format!("`providerConfig` maps {it} only in other regions"),
         LookupFailureKind::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
             "no `providerConfig` entry has the right architecture".to_owned()
         }

@@ -87,8 +87,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             artifacts::describe_lookup_failure(&why)
         );
         let help = if text == written {
-            "add the provider image, or choose a machine type and an image version in \
-             `spec.bastion` that have one in every region"
+            "add the provider image, or set `spec.bastion` to a machine type and image version \
+             that have a provider image in every region"
                 .to_owned()
         } else {
             format!(
@@ -104,7 +104,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .find(|region| catalog.is_regional() && answer.regions.first() == Some(&region.value))
         {
-            report = report.also(region.span, "the region");
+            report = report.also(region.span, "no bastion can start in this region");
         }
         if let Some(place) = why.place() {
             report = report.also(
@@ -115,6 +115,6 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 },
             );
         }
-        reporter.report(report.also(name.span, "the machine type"));
+        reporter.report(report.also(name.span, "the bastion uses this machine type"));
     }
 }

@@ -8,7 +8,8 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "The provider extension rejects a `providerConfig` entry that the CloudProfile does not list."
+    "A kubevirt or vsphere `providerConfig` refers to an image, version or machine type that the \
+     CloudProfile does not offer."
 );
 
 pub(super) fn report(

@@ -31,11 +31,12 @@ pub(super) fn report(
     let architectures = view.vocabulary.architectures();
     let all = messages::quoted_list(architectures.iter().map(|value| value.value));
     let message = format!(
-        "a flavor{} {says}: it represents one provider image, so it must have exactly one of {all}",
+        "a flavor{} {says}. Each flavor represents one provider image, so it must have exactly one \
+         of {all}",
         at.owner_suffix()
     );
     let help = if count == 0 {
-        "add the provider image's `architecture` to its `capabilities`"
+        "add the provider image's `architecture` to the flavor's `capabilities`"
     } else {
         "write one flavor for each architecture, otherwise identical, each with its own provider \
          image"

@@ -18,7 +18,8 @@ pub(super) fn field(
     fault: &WebhookError<'_>,
     field: &str,
 ) -> FindingBuilder {
-    report(view, fault, &messages::quoted(field)).help("remove it here")
+    report(view, fault, &messages::quoted(field))
+        .help("remove the field from the NamespacedCloudProfile")
 }
 
 /// Reports fields other than `machineImages` and those in `allowed`.
@@ -37,7 +38,8 @@ pub(super) fn fields(
 
 fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>, what: &str) -> FindingBuilder {
     let message = format!(
-        "{} reads {what} only from the parent {}: a NamespacedCloudProfile must not set it",
+        "{} reads {what} only from the parent {}: a NamespacedCloudProfile must not override the \
+         parent's settings",
         names::extension(view),
         names::parent(view)
     );

@@ -85,9 +85,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 path.field("capabilityFlavors"),
                 message,
             )
-            .help("write the same flavors here and in `providerConfig`, or leave them out here");
+            .help("write the same flavors here and in `providerConfig`, or omit `capabilityFlavors` here");
             if after.capability_flavors.is_empty() {
-                report = report.also(first.at, "never used");
+                report = report.also(first.at, "this flavor is never used");
             } else {
                 report = differences(&layout, before, after)
                     .into_iter()

@@ -71,7 +71,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             list.lack
         );
         let help = match list.otherwise {
-            Some(field) => format!("add an entry for each region, or set `{field}` for all others"),
+            Some(field) => format!(
+                "add an entry for each region, or set `{field}` as the default for unlisted regions"
+            ),
             None => "add an entry for each region".to_owned(),
         };
         let report = FindingBuilder::new(
@@ -84,7 +86,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 .value(*first.name)
                 .severity(list.severity)
                 .help(help)
-                .also(first.name.span, "a region of the profile"),
+                .also(first.name.span, "this region has no entry"),
         );
     }
 }
@@ -114,7 +116,7 @@ fn check_floating_pools(
                     message,
                 )
                 .value(*region)
-                .also(region.span, "the region")
+                .also(region.span, "this region has no floating pool")
                 .help("add a floating pool for the region, or one without `region`"),
             );
         }

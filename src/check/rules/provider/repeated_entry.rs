@@ -46,7 +46,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         if let Some(first) = seen(&mut images, *image.name, image.name.span).filter(|_| !whole) {
             let message = format!(
                 "`providerConfig` has image {} twice: the webhook compares the profile with the \
-                 last, and {image_counts}",
+                 last entry, and {image_counts}",
                 messages::quoted(*image.name)
             );
             let report =
@@ -151,7 +151,7 @@ fn repeated(
                 )
                 .value(*region.name);
                 reporter.report(report.also(first, "first listed here").help(
-                    "keep one entry, or set `architecture` if they are for different \
+                    "keep one entry, or set `architecture` if the entries are for different \
                          architectures",
                 ));
             }

@@ -50,5 +50,5 @@ pub(super) fn several_defaults(
     );
     names::report(view, fault, message)
         .help(format!("keep one {purpose} class"))
-        .also(first, "the first one")
+        .also(first, "first marked here")
 }

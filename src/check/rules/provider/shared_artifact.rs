@@ -60,7 +60,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                         .value(*artifact)
                         .also(
                             first.1,
-                            format!("for {} machines", messages::quoted(first.0)),
+                            format!(
+                                "the same image is used for {} machines here",
+                                messages::quoted(first.0)
+                            ),
                         )
                         .help("use the image built for each architecture"),
                 );

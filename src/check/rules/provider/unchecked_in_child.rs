@@ -67,7 +67,7 @@ fn mistake(
         {
             (
                 format!(
-                    "`image` of {} has no effect because it has flavors",
+                    "{} has flavors, so its `image` field has no effect",
                     names::version(key)
                 ),
                 "remove `image`",
@@ -75,7 +75,8 @@ fn mistake(
         }
         WebhookErrorKind::ArtifactOutsideFlavors(key) => (
             format!(
-                "`image` of {} becomes a flavor that matches everything, so {} machine types all \
+                "for {}, the `image` field becomes a flavor that matches everything, so {} machine \
+                 types all \
                  get the same container image",
                 names::version(key),
                 messages::quoted_list(

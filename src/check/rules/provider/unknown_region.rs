@@ -186,7 +186,7 @@ fn misspelt_settings(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>)
             )
             .value(name)
             .help(format!(
-                "{}remove the entry, or add the region to the profile",
+                "{}correct the name, remove the entry, or add the region to the profile",
                 messages::did_you_mean(Some(near))
             ));
             let report = edit::write_instead(report, view.item.text, *region, Some(near));
@@ -207,7 +207,7 @@ fn label_region(
         .iter()
         .find(|region| *region.name == near)
     {
-        Some(region) => report.also(region.name.span, "the region of the profile"),
+        Some(region) => report.also(region.name.span, "the profile uses this spelling"),
         None => report,
     }
 }
@@ -246,7 +246,7 @@ fn misspelt_mapping(
     let report = FindingBuilder::new(found.span, &found.path, message)
         .value(name)
         .help(format!(
-            "{}remove the entry, or add the region to the profile",
+            "{}correct the name, remove the entry, or add the region to the profile",
             messages::did_you_mean(Some(near))
         ));
     let report = if found.count == 1 {

@@ -51,7 +51,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     };
     let message = match ours {
         Some(ours) => format!(
-            "{message}, though its `apiVersion` is that of {}",
+            "{message}. The `apiVersion` in `providerConfig` belongs to type {}",
             messages::quoted(ours.name)
         ),
         None => message,
@@ -59,9 +59,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let report = FindingBuilder::new(provider_type.span, "spec.type", message)
         .severity(severity)
         .value(*provider_type)
-        .also(part.at(), "not checked")
+        .also(part.at(), "this section was not checked")
         .help(format!(
-            "{}the types are {}. If a known extension is registered under a custom type, select \
+            "{}the known types are {}. If a known extension is registered under a custom type, \
+             select \
              its rules with `--provider-rules TYPE`",
             messages::did_you_mean(near),
             messages::quoted_list(names())

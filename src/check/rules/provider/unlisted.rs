@@ -76,7 +76,7 @@ pub(super) fn report(
     let report = names::report(view, fault, message)
         .value(value)
         .help(format!(
-            "{}add it to `{}`, or remove the entry",
+            "{}add a matching entry to `{}`, or remove this entry",
             messages::did_you_mean(near),
             entry.list()
         ));
@@ -87,7 +87,7 @@ pub(super) fn report(
             .and_then(image)
             .map(|image| (image, "similarly named image")),
         UnlistedEntry::Version(key) => {
-            image(key.image).map(|image| (image, "the image in `spec.machineImages`"))
+            image(key.image).map(|image| (image, "this image does not list the version"))
         }
         UnlistedEntry::MachineType(_) => None,
     };

@@ -36,16 +36,15 @@ pub(super) fn flavor<'a>(
         " (implied because the version lists no flavors)"
     };
     let message = format!(
-        "{} of {} has no exact match in `providerConfig`{without}: a flavor with additional \
-         values does not count{}",
+        "{} of {} has no exact match in `providerConfig`{without}{}",
         names::flavor(flavor),
         names::version(key),
         names::index_note(&fault.field)
     );
     let report = names::report(view, fault, message);
     let entries = compared.entries(key);
-    let add = "every flavor needs a `providerConfig` flavor with identical capability values and \
-         an image reference";
+    let add = "every flavor needs a `providerConfig` flavor that has an image reference and \
+               identical capability values, with no additional values";
     if !compared.explains_one_more() {
         return Some(report.help(add));
     }
@@ -60,13 +59,13 @@ pub(super) fn flavor<'a>(
         Some((nearest, difference)) => report
             .also(nearest.at, format!("closest match: {difference}"))
             .help(format!(
-                "{add}; add such a flavor, or correct the closest match"
+                "{add}. Add such a flavor, or correct the closest match"
             )),
         None => match entries.last() {
             Some(entry) => report
                 .also(entry.version.span, "this entry has no flavors")
-                .help(format!("{add}; add it here")),
-            None => report.help(format!("{add}; add it")),
+                .help(format!("{add}. Add such a flavor to the version's entry")),
+            None => report.help(format!("{add}. Add such a flavor")),
         },
     })
 }
@@ -106,11 +105,16 @@ pub(super) fn architecture<'a>(
     let known = if has.is_empty() {
         String::new()
     } else {
-        format!("; it has one for {}", messages::quoted_list(has))
+        format!(
+            ". The version has provider images for {}",
+            messages::quoted_list(has)
+        )
     };
     let add = match fields.architecture {
         ArchitectureAt::Nowhere => {
-            "add a flavor for it: provider images outside flavors are for `amd64`".to_owned()
+            "add a flavor for the architecture (provider images outside flavors are for \
+             `amd64`)"
+                .to_owned()
         }
         _ => format!(
             "add a provider image with `architecture: {architecture}` (the default is `amd64`)"

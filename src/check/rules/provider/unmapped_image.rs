@@ -50,9 +50,9 @@ pub(super) fn report(
     };
     let near = messages::closest_unused_match(key.image, compared.image_names(), has);
     let mapped = match compared.image_names().next() {
-        None => "it has no images yet".to_owned(),
+        None => "that list has no images yet".to_owned(),
         Some(_) => format!(
-            "it maps {}",
+            "that list maps {}",
             messages::quoted_short_list(compared.image_names(), 5)
         ),
     };

@@ -33,7 +33,7 @@ pub(super) fn several(
     Some(
         names::report(view, fault, message)
             .value(versions.first.join(", "))
-            .help("add them, each with its provider image"),
+            .help("add the missing versions, each with its provider image"),
     )
 }
 
@@ -88,7 +88,10 @@ fn report(
     if let Some(respelt) = compared.equivalent_version(image, key.version) {
         let written = messages::quoted(*respelt.version);
         let report = report
-            .also(respelt.version.span, "mapped under this spelling")
+            .also(
+                respelt.version.span,
+                "the version is mapped under this spelling",
+            )
             .help(format!(
                 "use the same spelling in both places: {written} has a mapping, but versions \
                  must match exactly"

@@ -29,11 +29,14 @@ pub(in crate::check::rules) fn zones(
     let (pool, policy) = (view.describe_pool(fault), messages::quoted(fault.value));
     report(
         fault,
-        &format!("{pool} is in {zones} zones, but the extension allows only one with server group policy {policy}"),
+        &format!("{pool} is in {zones} zones, but the extension allows only one zone with server group policy {policy}"),
     )
     .help("create a pool for each zone, or choose another policy")
 }
 
 fn report(fault: &ShootError<'_>, why: &str) -> FindingBuilder {
-    ShootView::report(fault, format!("{why}; its webhook rejects the Shoot"))
+    ShootView::report(
+        fault,
+        format!("{why}. The extension's webhook rejects the Shoot"),
+    )
 }

@@ -179,6 +179,6 @@ fn report(
     reporter.report(
         FindingBuilder::new(first.span, path, message)
             .value(first.value)
-            .help("remove it, or add it to the profile"),
+            .help("remove unused settings, or add the missing region, zone or machine type to the profile"),
     );
 }

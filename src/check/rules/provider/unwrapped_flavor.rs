@@ -53,8 +53,8 @@ fn report(
                 .field("capabilities"),
         )
         .help(format!(
-            "write `- capabilities: {{{shown}: […]}}` with the image reference here, and `- \
-             {shown}: […]` in `spec.machineImages`"
+            "write `- capabilities: {{{shown}: […]}}` here, next to the image reference. Use `- \
+             {shown}: […]` only in `spec.machineImages`"
         ));
     match flavor_of(view, &first.field).and_then(|flavor| wrap(tree, text, flavor, problems)) {
         Some(edits) => report.safe_fix("wrap them in `capabilities`", edits),

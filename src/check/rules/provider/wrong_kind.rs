@@ -64,7 +64,8 @@ fn other_version(
         None => format!("apiVersion {} is unknown", messages::quoted(version)),
     };
     let message = format!(
-        "{problem}, but {} handles this profile and cannot decode it, so cpcap skipped its content",
+        "{problem}, but {} handles this profile and cannot decode the section. cpcap skipped its \
+         other `providerConfig` checks",
         names::extension(view)
     );
     let type_span = view.parent.map_or(view.core.provider_type.span, |parent| {

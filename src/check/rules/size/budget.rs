@@ -42,7 +42,7 @@ pub(crate) fn add_size_budgets(findings: &mut [Finding], snapshot: &Snapshot<'_>
             .and_then(|(profile, size)| describe_budget(profile, size, now))
         {
             finding.help = Some(format!(
-                "{budget}. In general, {}",
+                "{budget}. To keep a profile small, {}",
                 finding.help.as_deref().unwrap_or_default()
             ));
         }
@@ -118,20 +118,20 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
         number => format!("about {number} more image versions"),
     };
     let cleanup = match (removable, profile.shoots.is_empty()) {
-        (0, _) => "there are no expired, unused versions to remove".to_owned(),
+        (0, _) => "No version is currently both expired and unused".to_owned(),
         (_, true) => format!(
-            "removing {} would free up to {} (pass the Shoots to see which are unused)",
+            "Removing {} would free up to {} (pass the Shoots to see which are unused)",
             pluralize(removable, "expired version"),
             ByteSize(freed)
         ),
         (_, false) => format!(
-            "removing {} would free about {}",
+            "Removing {} would free about {}",
             pluralize(removable, "expired, unused version"),
             ByteSize(freed)
         ),
     };
     Some(format!(
-        "{capacity} like {image} {version} ({}) would fit; {cleanup}",
+        "{capacity} like {image} {version} ({}) would fit. {cleanup}",
         ByteSize(each)
     ))
 }

@@ -39,8 +39,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         FindingBuilder::new(measured.at(), measured.field(), message)
             .value(needed)
             .help(
-                "use `kubectl apply --server-side`, or `kubectl create` and `kubectl replace`, \
-                 which keep no copy; the object itself is small enough",
+                "use `kubectl apply --server-side`, or `kubectl create` and `kubectl replace`. \
+                 These commands keep no copy, and the object itself is small enough for etcd",
             ),
     );
 }

@@ -48,7 +48,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     );
     let report = if size > LIMIT {
         let message = format!(
-            "{whole}, which exceeds the etcd limit of {}: the status cannot be written, so no Shoot can use the profile",
+            "{whole}, which exceeds the etcd limit of {}. The status cannot be written, so no \
+             Shoot can use the profile",
             ByteSize(LIMIT)
         );
         FindingBuilder::new(
@@ -74,10 +75,10 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .value(size)
             .also(
                 parent.object.meta.name.span.elsewhere(),
-                format!("the parent is {}", ByteSize(parent.size())),
+                format!("the status contains a copy of this parent, which is {} before defaults are added", ByteSize(parent.size())),
             )
             .help(format!(
-                "remove unused entries from `{name}`, then from this object: a \
+                "remove unused entries from the parent `{name}` first, then from this object. A \
                  NamespacedCloudProfile is at least as large as its parent"
             )),
     );

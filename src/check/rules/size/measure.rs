@@ -139,7 +139,7 @@ impl SizeBreakdown {
         if parts.is_empty() {
             String::new()
         } else {
-            format!("; the largest parts are {}", parts.join(", "))
+            format!(". Largest parts of the manifest: {}", parts.join(", "))
         }
     }
 

@@ -14,8 +14,8 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(fault) = &view.silence.fault else {
         return;
     };
-    let form = "write `# cpcap: ignore[group/name] reason` on the line or before it, or `# cpcap: \
-        ignore-file[group/name] reason`";
+    let form = "write `# cpcap: ignore[group/name] reason` on the reported line or the line above. \
+                For the whole file, write `# cpcap: ignore-file[group/name] reason`";
     let (what, help) = match fault {
         DirectiveError::Word(word, meant) => (
             format!("`{word}` is not a known directive"),

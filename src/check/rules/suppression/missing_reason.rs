@@ -21,6 +21,6 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let message = "the suppression has no reason, so it is unclear when it can be removed";
     reporter.report(
         FindingBuilder::new(silence.place.span, "", message)
-            .help("write the reason after the bracket"),
+            .help("write the reason after the closing bracket"),
     );
 }
