@@ -23,7 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 capabilities.span,
                 path.field("capabilities"),
                 format!(
-                    "must not provide capabilities without global definition: machine type {} \
+                    "must not provide capabilities without global definition. Machine type {} \
                      sets {}, but `spec.machineCapabilities` is not defined",
                     messages::quoted(*machine_type.name),
                     messages::quoted_list(capabilities.iter().map(|capability| *capability.name))

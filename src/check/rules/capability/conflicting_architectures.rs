@@ -45,8 +45,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .collect();
         let by_flavors: Vec<&str> = named.iter().copied().collect();
         let message = format!(
-            "architecture field values set ({}) conflict with the capability architectures ({}): \
-             `architectures` lists {} for version {} of image {}, but the flavors do not",
+            "architecture field values set ({}) conflict with the capability architectures ({}). \
+             `architectures` lists {}, but version {} of image {} has no flavor with that \
+             architecture",
             listed.join(","),
             by_flavors.join(","),
             messages::quoted(stray.value),
@@ -62,7 +63,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(stray.span, path.field("architectures"), message)
                 .error(ErrorType::Invalid)
                 .value(listed.join(", "))
-                .also(flavors, "the effective architectures")
+                .also(flavors, "the version's architectures come from here")
                 .help(
                     "remove the legacy `architectures` field, which the API server derives from \
                      the flavors, or add the missing flavor",

@@ -33,7 +33,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             path.field("architecture"),
             format!(
                 "machine type architecture ({legacy}) conflicts with the capability architecture \
-                 ({}): machine type {} can only have one of them",
+                 ({}). Machine type {} can have only one architecture",
                 single.value,
                 messages::quoted(*machine_type.name)
             ),

@@ -23,14 +23,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             definitions.span,
             spec.field("machineCapabilities"),
             "machineCapabilities are not allowed with disabled CloudProfileCapabilities feature \
-             gate: this API server knows only the legacy format",
+             gate. The API server supports capabilities only if the gate is enabled",
         )
         .error(ErrorType::Forbidden)
         .help(
-            "enable the gate on gardener-apiserver (it is on by default from Gardener 1.146) and \
-             pass `--feature-gate CloudProfileCapabilities=true` or `--gardener-version`. Without \
-             the gate, remove the field, and use `architectures` on image versions and \
-             `architecture` on machine types",
+            "enable the gate on gardener-apiserver (the default since Gardener 1.146), and tell \
+             cpcap with `--feature-gate CloudProfileCapabilities=true` or `--gardener-version`. \
+             Without the gate, remove `machineCapabilities` and use `architectures` on image \
+             versions and `architecture` on machine types",
         ),
     );
 }

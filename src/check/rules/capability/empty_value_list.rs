@@ -62,14 +62,13 @@ fn check_capabilities<'a, 't: 'a>(
             capability.values.span,
             path,
             format!(
-                "the value list of {} is empty, which means that no value is supported: \
-                 {consequence}",
+                "the value list of {} is empty, so {consequence}",
                 messages::quoted(name)
             ),
         )
         .also(definition.values_at, "defined values")
         .help(format!(
-            "leave the capability out to support all of its values, or list some of {all}"
+            "list at least one of {all}, or omit the capability to support all values"
         ));
         // Do not remove the map's only entry.
         if let Some(edit) = remove_entry_at(

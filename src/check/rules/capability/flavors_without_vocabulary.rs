@@ -24,8 +24,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 flavors.span,
                 path.field("capabilityFlavors"),
                 format!(
-                    "must not provide capabilities without global definition: version {} of \
-                     image {} has {}, but `spec.machineCapabilities` is not defined",
+                    "must not provide capabilities without global definition. Version {} of image \
+                     {} has {}, but `spec.machineCapabilities` is not defined",
                     messages::quoted(*version.version()),
                     messages::quoted(image),
                     messages::pluralize(flavors.len(), "flavor")

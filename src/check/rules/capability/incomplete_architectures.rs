@@ -9,7 +9,7 @@ rule!(
     Documented,
     Warning,
     Effective(check),
-    "An image version's `architectures` omits an architecture of its flavors."
+    "A flavor's architecture is missing from the image version's `architectures` field."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -35,8 +35,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         let message = format!(
-            "`architectures` of version {} of image {} omits {}, which its flavors support: the \
-             API server accepts this, but clients that read the legacy field miss {}",
+            "`architectures` of version {} of image {} omits {}, which the version's flavors \
+             support. The API server accepts this, but clients that read the legacy field miss \
+             {}",
             messages::quoted(*version.version()),
             messages::quoted(image),
             messages::quoted_list(missing.iter().copied()),
@@ -48,10 +49,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 path.field("architectures"),
                 message,
             )
-            .also(version.capability_flavors.span, "the flavors")
+            .also(
+                version.capability_flavors.span,
+                "the flavors are listed here",
+            )
             .help(
-                "remove `architectures`, which the API server derives from the flavors, or list \
-                 all of them",
+                "remove `architectures`, which the API server derives from the flavors, or add \
+                 the missing architectures",
             ),
         );
     });

@@ -37,10 +37,7 @@ fn name(definition: &Definition<'_>, at: usize, path: &Path<'_>, reporter: &mut 
                 .help("set `name`"),
         );
     } else if let Some(fault) = unprefixed_fault(*name) {
-        let message = format!(
-            "invalid capability name {}: {fault}",
-            messages::quoted(*name)
-        );
+        let message = format!("capability name {} {fault}", messages::quoted(*name));
         reporter.report(
             FindingBuilder::new(name.span, path, message)
                 .error(ErrorType::Invalid)
@@ -53,8 +50,10 @@ fn name(definition: &Definition<'_>, at: usize, path: &Path<'_>, reporter: &mut 
 fn values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
     let name = messages::quoted(*definition.name);
     if definition.values.is_empty() {
-        let message =
-            format!("capability {name} has no values, so nothing could ever be compatible");
+        let message = format!(
+            "capability {name} has no values, so no image can be compatible with any \
+             machine type"
+        );
         reporter.report(
             FindingBuilder::new(definition.values_at, path, message)
                 .error(ErrorType::Required)
@@ -74,7 +73,7 @@ fn values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Reporter<
             );
         } else if let Some(fault) = unprefixed_fault(value.value) {
             let message = format!(
-                "{} cannot be a value of capability {name}: {fault}",
+                "value {} of capability {name} {fault}",
                 messages::quoted(value.value)
             );
             reporter.report(

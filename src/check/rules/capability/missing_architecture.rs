@@ -24,8 +24,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut report = FindingBuilder::new(
         view.profile.machine_capabilities.span,
         spec.field("machineCapabilities").field(ARCHITECTURE),
-        "architecture capability is required: without it, images of any architecture would be \
-         compatible with every machine type",
+        "architecture capability is required. Without this capability, images of any architecture \
+         would be compatible with every machine type",
     )
     .error(ErrorType::Required);
     report = match near.and_then(|near| vocabulary.get(near)) {
@@ -38,8 +38,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             Some(ARCHITECTURE),
         ),
         None => report.help(
-            "add a definition `name: architecture` with the architectures in use as values, \
-             `[amd64]`, `[arm64]` or `[amd64, arm64]`",
+            "add an entry with `name: architecture`, and set its `values` to `[amd64]`, `[arm64]` \
+             or `[amd64, arm64]`",
         ),
     };
     reporter.report(missing_definition(report, view));

@@ -34,7 +34,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 key.map_or(flavor.at, |key| key.values.span),
                 path.field(ARCHITECTURE),
                 "must specify one architecture explicitly as multiple architectures are defined \
-                 in spec.machineCapabilities: a provider image runs on only one of them",
+                 in spec.machineCapabilities. This flavor has no architecture",
             )
             .error(ErrorType::Required)
             .also(

@@ -37,8 +37,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         if view.old.is_none() && matches!(view.part, ValidatedPart::CloudProfile) {
             help.push_str(
-                ". The API server does this automatically when you update a legacy CloudProfile. \
-                 To validate that update, pass the stored profile with `--old`",
+                ". The API server creates the flavors automatically when an update first adds \
+                 `machineCapabilities`. To validate that update, pass the stored profile with \
+                 `--old`",
             );
         }
         reporter.report(
@@ -47,8 +48,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 path.field("capabilityFlavors"),
                 format!(
                     "must provide at least one image flavor when multiple architectures are \
-                     defined in spec.machineCapabilities: version {} of image {} would otherwise \
-                     claim to run on all of them",
+                     defined in spec.machineCapabilities. Version {} of image {} has no flavors",
                     messages::quoted(*version.version()),
                     messages::quoted(image)
                 ),

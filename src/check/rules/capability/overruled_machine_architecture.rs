@@ -41,10 +41,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 ),
             )
             .value(legacy)
-            .also(only.span, "the only architecture")
+            .also(only.span, "the only defined architecture")
             .help(format!(
-                "add `{legacy}` to the definition and declare `architecture` \
-                everywhere, or set the field to `{}`",
+                "add `{legacy}` to `spec.machineCapabilities` and set the `architecture` \
+                 capability on every machine type and flavor. Alternatively, change this field to \
+                 `{}`",
                 only.value
             )),
         );

@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
             .value(value.value)
             .also(earlier, "first listed here")
-            .help("remove this one");
+            .help("remove the duplicate value");
             if let Some(edit) = remove_list_item(view.item.text, &spans, k) {
                 report = report.safe_fix("remove the repeated value", vec![edit]);
             }

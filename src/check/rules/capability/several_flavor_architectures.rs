@@ -26,16 +26,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 first.span.to(last.span),
                 path.field(ARCHITECTURE),
                 format!(
-                    "must not define more than one architecture within an image flavor: a flavor \
-                     represents one provider image, which cannot run on {}",
+                    "must not define more than one architecture within an image flavor. This \
+                     flavor lists {}, but a provider image is built for one architecture",
                     messages::quoted_list(names())
                 ),
             )
             .error(ErrorType::Invalid)
             .value(names().collect::<Vec<_>>().join(", "))
             .help(
-                "write one flavor for each architecture, otherwise identical; `providerConfig` \
-                 also needs an entry for each",
+                "split this flavor into one flavor per architecture, each with its own entry in \
+                 `providerConfig`",
             ),
         );
     });

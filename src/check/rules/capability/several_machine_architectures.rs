@@ -26,8 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 first.span.to(last.span),
                 path.field("capabilities").field(ARCHITECTURE),
                 format!(
-                    "machine type {} has several architectures, {}, but a machine boots exactly \
-                     one",
+                    "machine type {} has several architectures ({}), but must have exactly one",
                     messages::quoted(*machine_type.name),
                     messages::quoted_list(names())
                 ),

@@ -36,15 +36,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .filter(|legacy| !legacy.is_empty());
         let consequence = match legacy {
             Some(_) => {
-                "so it matches images of every architecture despite the legacy field \
+                "The machine type matches images of every architecture despite the legacy field \
                  `architecture`"
             }
             None => {
-                "so it matches images of every architecture, and its worker pools count as amd64"
+                "The machine type matches images of every architecture, and its worker pools \
+                 default to amd64"
             }
         };
         let message = format!(
-            "machine type {} declares no architecture although the profile defines several, \
+            "machine type {} declares no architecture although the profile defines several. \
              {consequence}",
             messages::quoted(*machine_type.name)
         );

@@ -41,14 +41,14 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
     let name = messages::quoted(*definition.name);
     let answers = !definition.values.is_empty()
         && definition.values.iter().all(|value| is_answer(value.value));
-    let why = "an image or machine type that works either way must list both values, and a third \
-         option cannot be added";
+    let why = "An image or machine type that works either way must list both values, and a third \
+     option cannot be added";
     let (span, path, message) = if answers {
         let values = messages::quoted_list(definition.values.iter().map(|value| value.value));
         (
             definition.values.first()?.span,
             FieldPath::from(path.field("values")),
-            format!("capability {name} is a yes/no flag with the values {values}: {why}"),
+            format!("capability {name} is a yes/no flag with the values {values}. {why}"),
         )
     } else if let Some(value) = definition
         .values
@@ -59,7 +59,7 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
             value.span,
             FieldPath::from(path.field("values")),
             format!(
-                "capability {name} has the negated value {}: {why}",
+                "capability {name} has the negated value {}. {why}",
                 messages::quoted(value.value)
             ),
         )
@@ -71,14 +71,14 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
             definition.name.span,
             path.field("name").into(),
             format!(
-                "capability {name} looks like a yes/no flag because it starts with `{question}`: \
+                "capability {name} looks like a yes/no flag because it starts with `{question}`. \
                  {why}"
             ),
         )
     };
     Some(FindingBuilder::new(span, path, message).value(*definition.name).help(
-        "name the feature and list the supported values in order of preference: `storageAccess: \
-         [NVMe, SCSI]` rather than `supportsNVMe: [true, false]`",
+        "name the feature and list the supported values in order of preference. For example, \
+         write `storageAccess: [NVMe, SCSI]` rather than `supportsNVMe: [true, false]`",
     ))
 }
 

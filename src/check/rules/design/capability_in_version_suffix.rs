@@ -90,19 +90,19 @@ fn report(
     );
     let help = if view.vocabulary.is_empty() {
         format!(
-            "define a capability in `spec.machineCapabilities` with the values {traits}, and \
+            "define a capability in `spec.machineCapabilities` whose values include {traits}, and \
              turn the variants into flavors of one version without a suffix"
         )
     } else {
-        "turn the variants into flavors of one version without a suffix; the capability then \
-         selects the right flavor for each machine type"
+        "turn the variants into flavors of one version without a suffix. Gardener then selects \
+         the right flavor for each machine type"
             .to_owned()
     };
     let mut report = FindingBuilder::new(first.version().span, &found.path, message)
         .value(*first.version())
         .help(help);
     if let Some(second) = found.versions.get(1) {
-        report = report.also(second.version().span, "and here");
+        report = report.also(second.version().span, "this version is also affected");
     }
     Some(report)
 }

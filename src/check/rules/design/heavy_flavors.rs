@@ -71,7 +71,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     );
     reporter.report(FindingBuilder::new(span, path, message).value(bytes).help(
         "list only values that affect compatibility, omit capabilities that list all values, and \
-         replace long feature lists with one value per hardware class; YAML anchors do not \
-         reduce the stored size",
+         replace long feature lists with one value per hardware class. YAML anchors do not reduce \
+         the stored size",
     ));
 }

@@ -111,7 +111,7 @@ fn report(view: &ProfileView<'_>, image: &str, found: RedundantLists<'_>) -> Fin
     let (lists, they) = if found.lists == 1 {
         (
             format!("a flavor of image {} lists", messages::quoted(image)),
-            "it",
+            "The list",
         )
     } else {
         (
@@ -120,11 +120,11 @@ fn report(view: &ProfileView<'_>, image: &str, found: RedundantLists<'_>) -> Fin
                 found.lists,
                 messages::quoted(image)
             ),
-            "they",
+            "The lists",
         )
     };
     let message = format!(
-        "{lists} all values of {names}, which is the same as omitting {}: {they} waste{} {}",
+        "{lists} all values of {names}, which is the same as omitting {}. {they} waste{} {}",
         if found.lists == 1 { "it" } else { "them" },
         if found.lists == 1 { "s" } else { "" },
         ByteSize(found.bytes)
@@ -132,15 +132,15 @@ fn report(view: &ProfileView<'_>, image: &str, found: RedundantLists<'_>) -> Fin
     let mut report = FindingBuilder::new(found.at, found.path, message)
         .value(found.lists)
         .help(
-            "omit the capability here and in `providerConfig`; values added to the definition \
-             later will then apply automatically",
+            "omit the capability here and in `providerConfig`. The flavor will then also support \
+             any value that you add to the definition later",
         );
     if let Some(definition) = found
         .capabilities
         .first()
         .and_then(|name| view.vocabulary.get(name))
     {
-        report = report.also(definition.name.span, "defined here");
+        report = report.also(definition.name.span, "the capability is defined here");
     }
     let edits = edit::sorted(found.edits);
     if edits.is_empty() {

@@ -32,7 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let name = messages::quoted(*definition.name);
         let message = format!(
             "capability {name} has the single value {}, so it restricts nothing: every machine \
-             type and flavor has it",
+             type and flavor has that value",
             messages::quoted(first.value)
         );
         reporter.report(

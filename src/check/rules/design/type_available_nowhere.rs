@@ -82,7 +82,10 @@ fn report_if_unavailable<'z, 't: 'z>(
     reporter.report(
         FindingBuilder::new(name.span, path.field("name"), message)
             .value(name.value)
-            .also(first.span, "one of the zones")
+            .also(
+                first.span,
+                "one of the zones that mark the type as unavailable",
+            )
             .help(format!("remove the {what}, set `usable: false`, or {zone}")),
     );
 }

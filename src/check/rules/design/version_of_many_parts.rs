@@ -40,9 +40,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let path = list.index(index);
         let path = path.field("versions");
         let message = format!(
-            "more than three parts in version{} {} of image {}. If a Shoot requests such a \
-             version and the profile does not list it exactly, the Shoot can silently get a \
-             different {major}.x version",
+            "there are more than three dot-separated parts in version{} {} of image {}. If a \
+             Shoot requests such a version and the profile does not list it exactly, the Shoot \
+             can silently get a different {major}.x version",
             if long.len() == 1 { "" } else { "s" },
             messages::quoted_short_list(long.iter().map(|(_, version)| *version.version()), NAMED),
             messages::quoted(*image.name),
@@ -56,7 +56,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     messages::quoted(&short(*written))
                 ));
         if let Some((_, second)) = long.get(1) {
-            report = report.also(second.version().span, "and here");
+            report = report.also(second.version().span, "this version is also affected");
         }
         reporter.report(report);
     }

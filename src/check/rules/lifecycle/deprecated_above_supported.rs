@@ -74,8 +74,8 @@ fn report(
     let mut report = FindingBuilder::new(to.version.span, path, message)
         .value(*to.version)
         .help(
-            "add a newer supported version, or expire this one: automatic updates skip expired \
-             versions",
+            "add a newer supported version, or expire the deprecated version so that automatic \
+             updates skip it",
         );
     for version in from.iter().take(NAMED) {
         report = report.also(

@@ -31,8 +31,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
             .error(ErrorType::Forbidden)
             .help(
-                "write `classification` and `expirationDate` instead; if the gate is on in your \
-                 landscape (it is off by default), pass `--feature-gate \
+                "write `classification` and `expirationDate` instead. The gate is disabled by \
+                 default. If your landscape enables it, pass `--feature-gate \
                  VersionClassificationLifecycle=true`",
             ),
         );

@@ -38,7 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .value(*word)
                 .also(before.classification.span, "previous stage")
                 .help(format!(
-                    "list the stages in the order {}; you can leave out any of them",
+                    "list the stages in the order {}. Each stage is optional",
                     messages::quoted_list(WRITABLE)
                 )),
             );

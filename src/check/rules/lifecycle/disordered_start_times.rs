@@ -54,7 +54,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                  it is not stored"
             });
             if !before.span.is_empty() {
-                report = report.also(before.span, "the earlier stage starts here");
+                report = report.also(before.span, "this stage is listed earlier but starts later");
             }
             reporter.report(report);
         }

@@ -45,8 +45,8 @@ fn report(view: &ProfileView<'_>, dropped: &DroppedVersion<'_, '_>) -> FindingBu
         Operation::Update => "the API server silently drops it on create, but keeps it on update",
     };
     versions::report_dropped(dropped, how, view.settings.now).help(
-        "remove or extend the version before creating a new landscape from this file; an \
-         existing CloudProfile needs no change",
+        "remove the version or change its dates before you create a new landscape from this file. \
+         An existing CloudProfile needs no change",
     )
 }
 
@@ -80,8 +80,8 @@ fn emptied(
     );
     let now = view.settings.now.date();
     let message = format!(
-        "no version of {what} is active as of {now}: creating the profile drops {names} and then \
-         fails because none is left"
+        "no version of {what} is active as of {now}. On create, the API server drops {names} and \
+         then rejects the profile because no version is left"
     );
     reporter.report(
         FindingBuilder::new(span, version_list(image), message)

@@ -26,8 +26,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     stage.at,
                     lifecycle.index(k),
                     format!(
-                        "stage {} of {} has no `startTime`: it counts as started and hides every \
-                         stage before it",
+                        "stage {} of {} has no `startTime`, so the stage would count as already \
+                         started and override all earlier stages",
                         messages::quoted(*stage.classification),
                         owner.version(*version.version)
                     ),

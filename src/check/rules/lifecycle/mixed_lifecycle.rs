@@ -36,20 +36,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 *span,
                 path,
                 format!(
-                    "{} has a `lifecycle` and also {}, which could contradict it",
+                    "{} has a `lifecycle`, which cannot be combined with {}",
                     owner.version(*version.version),
                     messages::quoted_list(older.iter().map(|(name, _)| *name))
                 ),
             )
             .error(ErrorType::Forbidden)
-            .also(version.lifecycle.span, "takes precedence")
+            .also(version.lifecycle.span, "`lifecycle` is set here")
             .help(
                 if version.lifecycle.span.is_elsewhere() && !span.is_elsewhere() {
                     "remove this override: the version's expiration is set by its `lifecycle`, \
                      which only the parent can change"
                 } else {
-                    "keep one of the two: the stages of `lifecycle`, or `classification` and \
-                 `expirationDate`"
+                    "either remove `lifecycle`, or remove `classification` and `expirationDate`"
                 },
             ),
         );

@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         } else if end < now {
             format!("every version of image {name} has been expired since {end}")
         } else {
-            format!("every version of image {name} is expired after {end}")
+            format!("every version of image {name} will have expired after {end}")
         };
         // Expiration dates are often set years ahead, so a distant one is only a note.
         let is_far = end.unix() > now.unix().saturating_add(SOON);
@@ -51,8 +51,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 last.because(),
                 images.index(i).field("versions"),
                 format!(
-                    "{when}: new worker pools cannot use it{then}, and maintenance of existing \
-                     ones fails"
+                    "{when}. New worker pools cannot use the image{then}, and maintenance of \
+                     existing pools fails"
                 ),
             )
             .severity(severity)

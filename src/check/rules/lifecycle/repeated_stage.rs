@@ -38,7 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .error(ErrorType::Duplicate)
                 .value(*word)
                 .also(at, "first listed here")
-                .help("keep one of them"),
+                .help("remove one of the two stages"),
             );
         }
     });

@@ -85,8 +85,8 @@ fn report(
     let why = if all_staged {
         "The API server checks for overlaps only if `classification` is set"
     } else {
-        "A version without `classification` counts as supported, and the API server accepts \
-         several of them"
+        "A version without `classification` counts as supported, but is exempt from the API \
+         server's limit of one supported version per minor"
     };
     let mut newest_first = versions.values().rev();
     let (index, newest) = newest_first
@@ -103,7 +103,7 @@ fn report(
     )
     .help("classify all but the newest as `deprecated`");
     for (_, version) in newest_first.take(NAMED - 1) {
-        report = report.also(version.version.span, "also supported");
+        report = report.also(version.version.span, "this version is also supported");
     }
     report
 }

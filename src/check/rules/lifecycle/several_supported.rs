@@ -13,7 +13,7 @@ rule!(
     "Two patch versions of the same minor version are `supported` at the same time."
 );
 
-const HELP: &str = "classify the older one as `deprecated`";
+const HELP: &str = "classify the older version as `deprecated`";
 const HELP_OF_MANY: &str = "classify all but the newest as `deprecated`";
 
 /// The API server reports every pair. Above this many overlaps, a version gets one combined
@@ -103,9 +103,9 @@ fn report(
         .also(
             peer.version.span,
             if count == 0 {
-                "the other one"
+                "the other supported version"
             } else {
-                "one of the others"
+                "another supported version"
             },
         )
         .help(if count == 0 { HELP } else { HELP_OF_MANY })

@@ -82,11 +82,13 @@ fn describe(
         .into_inner();
     let message = if !release.is_newer_than_known() {
         format!(
-            "Gardener {release} cannot run Kubernetes 1.{minor}: it supports 1.{oldest} to 1.{newest}"
+            "Gardener {release} cannot run Kubernetes 1.{minor}: that release supports 1.{oldest} \
+             to 1.{newest}"
         )
     } else if minor < oldest {
         format!(
-            "Gardener {release} cannot run Kubernetes 1.{minor}: it requires at least 1.{oldest}"
+            "Gardener {release} cannot run Kubernetes 1.{minor}: that release requires at least \
+             1.{oldest}"
         )
     } else {
         format!(
@@ -96,7 +98,8 @@ fn describe(
     let help = if minor < oldest {
         "upgrade the Shoots and expire the version, or set --gardener-version if you run an older release"
     } else {
-        "use it only with a Gardener release that supports it, or the cluster will not come up"
+        "use a Gardener release that supports this Kubernetes version. Otherwise, the cluster \
+         will not start"
     };
     Some(
         FindingBuilder::new(version.span, path(), message)

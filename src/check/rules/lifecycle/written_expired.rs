@@ -38,11 +38,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         report = if version.expiration_date.is_set() {
             report
                 .also(version.expiration_date.span, "the expiration date")
-                .help("classify it as `deprecated`; the date makes it expire")
+                .help(
+                    "classify the version as `deprecated`. It expires automatically on its \
+                 `expirationDate`",
+                )
         } else {
             report.help(
-                "classify it as `deprecated` and set `expirationDate` to the time when it expires \
-                 or expired",
+                "classify the version as `deprecated` and set `expirationDate`, which may be in \
+                 the past",
             )
         };
         reporter.report(report);

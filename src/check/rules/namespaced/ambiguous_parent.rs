@@ -36,16 +36,16 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         name.span,
         parent.field("name"),
         format!(
-            "{} CloudProfiles in the input are named {}: cpcap checked this object against {}",
+            "{} CloudProfiles in the input are named {}. cpcap {}",
             found.candidates.len(),
             messages::quoted(*name),
             if is_open {
-                "none of them, because several different profiles are equally close in the \
-                 directory tree"
+                "skipped the checks that need the parent, because several different profiles are \
+                 equally close in the directory tree"
             } else if found.tied {
-                "the first of the closest ones"
+                "used the first of the closest profiles as the parent"
             } else {
-                "the one in the nearest directory"
+                "used the profile in the nearest directory as the parent"
             }
         ),
     )
@@ -58,9 +58,9 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     .also_in(
         place(used),
         if is_open {
-            "candidate"
+            "a possible parent"
         } else {
-            "cpcap used this one"
+            "cpcap used this profile"
         },
     )
     .help(if others().any(|other| other.item.file == used.file) {
@@ -70,9 +70,9 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     });
     for other in others().take(SHOWN) {
         let says = if is_open {
-            "also a candidate"
+            "another possible parent"
         } else {
-            "not used"
+            "cpcap did not use this profile"
         };
         report = report.also_in(place(other.item), says);
     }

@@ -35,8 +35,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 version.version().span,
                 path.field("versions").index(fault.version),
                 format!(
-                    "{} changes in {}. The parent also defines this version, so an update may \
-                     only change its expiration date",
+                    "{} differs from the stored entry in {}. The parent also defines this \
+                     version, so an update may only change its expiration date",
                     VersionOwner::Image(*image.name).version(*version.version()),
                     messages::quoted_list(fields.iter().copied())
                 ),
@@ -51,8 +51,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 "stored entry",
             )
             .help(
-                "keep everything but `expirationDate` as stored (absent and empty lists \
-                differ), or remove the entry",
+                "revert all changes except to `expirationDate`, or remove the entry. Replacing an \
+                 omitted list with `[]`, or the reverse, counts as a change",
             ),
         );
     }

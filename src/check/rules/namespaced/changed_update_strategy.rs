@@ -35,8 +35,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 image.update_strategy.span,
                 images.index(fault.image).field("updateStrategy"),
                 format!(
-                    "the update strategy of image {} changes from {} to {}, but the parent has \
-                     this image, so the strategy cannot change",
+                    "the update strategy of image {} changes from {} to {}. The strategy is \
+                     immutable because the parent also defines this image",
                     messages::quoted(*image.name),
                     shown(old.value),
                     shown(image.update_strategy.value)

@@ -24,8 +24,8 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
                 version.classification.span,
                 list.index(index).field("classification"),
                 format!(
-                    "Kubernetes version {} has a classification here, but only the CloudProfile \
-                     may set it: a project may only change the expiration date",
+                    "Kubernetes version {} sets `classification`, but a NamespacedCloudProfile \
+                     can override only the expiration date",
                     messages::quoted(*version.version)
                 ),
             )

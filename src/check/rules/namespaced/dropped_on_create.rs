@@ -67,12 +67,12 @@ fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> Findin
             help.to_owned(),
         ),
         (Operation::Update, false) if state == Classification::Expired => (
-            "it is silently dropped unless it is already stored. For a stored override of a \
-             parent version, changing the date to a past date is rejected",
-            format!("{help}; pass the stored object with `--old` to see which case applies"),
+            "the API server silently drops the version unless it is already stored. An update \
+             that moves a stored override's expiration date into the past is rejected",
+            format!("{help}. To validate an update, pass the stored object with `--old`"),
         ),
         (Operation::Update, false) => (
-            "it is silently dropped unless it is already stored",
+            "the API server silently drops the version unless it is already stored",
             help.to_owned(),
         ),
     };

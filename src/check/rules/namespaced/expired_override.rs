@@ -74,8 +74,8 @@ fn report(
         version.expiration_date.span,
         path.field("expirationDate"),
         format!(
-            "{} would already be expired as of {}, because this entry sets {} instead of {}. An \
-             update cannot expire a version retroactively",
+            "{0} would already be expired as of {1}, because this entry changes the expiration \
+             from {3} to {2}. An update cannot expire a version retroactively",
             owner.version(*version.version),
             view.own.settings.now,
             shown(*version.expiration_date),

@@ -44,8 +44,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             first.span,
             path,
             format!(
-                "{} because the parent {parent} defines no capabilities: the API server keeps \
-                 only the architecture, and matches images by that alone",
+                "{} because the parent {parent} defines no capabilities. Images are matched to \
+                 machine types by architecture only",
                 if names.len() == 1 {
                     format!(
                         "{} is dropped",

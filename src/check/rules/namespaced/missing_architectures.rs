@@ -21,14 +21,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     version.version().span,
                     path.field("architectures"),
                     format!(
-                        "version {} of image {} has no `architectures`, which is not defaulted \
-                         in a NamespacedCloudProfile",
+                        "version {} of image {} has no `architectures`, which has no default in a \
+                         NamespacedCloudProfile",
                         messages::quoted(*version.version()),
                         messages::quoted(image)
                     ),
                 )
                 .error(ErrorType::Required)
-                .help("add `architectures: [amd64]`, or the architectures of the image"),
+                .help(
+                    "list the architectures that the version supports, such as `architectures: \
+                 [amd64]`",
+                ),
             );
         }
     });

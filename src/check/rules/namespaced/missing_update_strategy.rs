@@ -21,15 +21,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     image.name.span,
                     path.field("updateStrategy"),
                     format!(
-                        "image {} has no `updateStrategy`, which is not defaulted in a \
+                        "image {} has no `updateStrategy`, which has no default in a \
                          NamespacedCloudProfile",
                         messages::quoted(*image.name)
                     ),
                 )
                 .error(ErrorType::Required)
                 .help(
-                    "set `updateStrategy` to `patch`, `minor` or `major`; in a CloudProfile the \
-                     default is `major`",
+                    "set `updateStrategy` to `patch`, `minor` or `major` (the default in a \
+                     CloudProfile)",
                 ),
             );
         }

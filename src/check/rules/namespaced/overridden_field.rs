@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An override of a parent's image version sets more than the expiration date."
+    "A new override of a parent's image version sets more than the expiration date."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -36,11 +36,11 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let message = if derived {
             format!(
                 "{version_name} is inherited, but `architectures` implicitly sets \
-                 `capabilityFlavors`: an override can set only the expiration date"
+                 `capabilityFlavors`. A new override can set only the expiration date"
             )
         } else {
             format!(
-                "{version_name} is inherited, but this entry sets {}: an override can set only \
+                "{version_name} is inherited, but this entry sets {}. A new override can set only \
                  the expiration date",
                 messages::quoted(name)
             )

@@ -87,8 +87,8 @@ fn check_override(
     if own == theirs {
         let what = owner.version(*version.version);
         let message = format!(
-            "{what} already expires on {own} in the parent: the override has no effect now, but \
-             would pin the date if the parent changes"
+            "{what} already expires on {own} in the parent. The override has no effect now, but \
+             would keep this date if the parent's date changes"
         );
         reporter.report(
             FindingBuilder::new(
@@ -98,7 +98,7 @@ fn check_override(
             )
             .value(own)
             .also(before.expiration_date.span, "the parent's date")
-            .help("set another date, or remove the version here"),
+            .help("set another date, or remove the override"),
         );
     }
 }

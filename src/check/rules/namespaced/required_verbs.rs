@@ -46,7 +46,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         verbs().collect::<Vec<_>>().join(", ")
     ));
     for span in needed.iter().skip(1).filter_map(|verb| key(verb.field)) {
-        report = report.also(span, "also requires a verb");
+        report = report.also(span, "this field also requires a verb");
     }
     reporter.report(report);
 }

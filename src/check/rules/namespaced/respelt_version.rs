@@ -54,8 +54,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             };
             let message = format!(
-                "version {} of image {} equals the parent's {} but is spelled differently, so it \
-                 is added as a separate version instead of overriding it",
+                "version {} of image {} equals the parent's {} but is spelled differently. The \
+                 entry adds a separate version instead of overriding the parent's version",
                 messages::quoted(*version),
                 messages::quoted(*image.name),
                 messages::quoted(**theirs)

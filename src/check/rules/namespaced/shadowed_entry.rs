@@ -246,23 +246,26 @@ fn report(
         .collect();
     let are = if lost.len() == 1 { "is" } else { "are" };
     let effect = match (lost.is_empty(), other.is_empty()) {
-        (true, true) => ", with identical values".to_owned(),
-        (true, false) => format!(", with a different {}", all(&other)),
-        (false, true) => format!(", and {} {are} lost", all(&lost)),
+        (true, true) => ". The parent's values are unchanged".to_owned(),
+        (true, false) => format!(". The entries differ in {}", all(&other)),
+        (false, true) => format!(". The parent's {} {are} lost", all(&lost)),
         (false, false) => format!(
-            ", with a different {}, and {} {are} lost",
+            ". The entries differ in {}, and the parent's {} {are} lost",
             all(&other),
             all(&lost)
         ),
     };
     let message = format!(
-        "{what} shadows the parent's entry: it replaces the entire entry of {}{effect}",
+        "{what} completely replaces the entry in the parent {}{effect}",
         messages::quoted(*parent.object.meta.name)
     );
     let report = FindingBuilder::new(own.span, path, message)
         .value(*own)
         .also(before.span, "the parent's entry")
-        .help("remove the entry to keep the parent's, or repeat the fields that you want to keep");
+        .help(
+            "remove this entry to inherit the parent's entry, or copy the fields that you want \
+         to keep",
+        );
     if lost.is_empty() {
         report.severity(Severity::Note)
     } else {

@@ -21,14 +21,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if !merge::run_together(before, added) {
         return;
     }
-    let message = "this bundle is appended to the parent's, which has no trailing newline: the \
-         END and BEGIN lines are joined, so neither certificate can be parsed";
+    let message = "this bundle is appended to the parent's bundle, which has no trailing newline. \
+     The END and BEGIN lines are joined, so neither certificate can be parsed";
     reporter.report(
         FindingBuilder::new(own.span, "spec.caBundle", message)
-            .also(parent.span, "the bundle without a final newline")
+            .also(parent.span, "the parent's bundle has no trailing newline")
             .help(
-                "begin this bundle with an empty line, or write the parent's with `caBundle: |` \
-                 instead of `|-`",
+                "begin this bundle with an empty line, or write the parent's bundle with \
+                 `caBundle: |` instead of `|-`",
             ),
     );
 }

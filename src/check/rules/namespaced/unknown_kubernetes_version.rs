@@ -52,8 +52,9 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 .index(fault.index)
                 .field("version"),
             format!(
-                "the parent does not have Kubernetes version {}: a project can change when the \
-                 versions in {} expire, but cannot add versions",
+                "the parent does not have Kubernetes version {}. A NamespacedCloudProfile can \
+                 override the expiration dates in its parent {}, but cannot add Kubernetes \
+                 versions",
                 messages::quoted(*version.version),
                 messages::quoted(parent)
             ),

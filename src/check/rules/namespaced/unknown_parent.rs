@@ -30,7 +30,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         parent.field("name"),
         format!(
             "the parent {kind} {} is not in the input, so cpcap did not check overrides, \
-             capabilities and the merged result against it",
+             capabilities or the merged result",
             messages::quoted(*name)
         ),
     )

@@ -79,7 +79,7 @@ fn report(
     )
     .also(
         names::flavor_span(version, first),
-        "has the same values after defaulting",
+        "this flavor has the same values after defaulting",
     )
     .help(
         "add the capability that distinguishes the provider images (define it in \
@@ -87,10 +87,13 @@ fn report(
          does not help",
     );
     if let Some(machine) = machines.first() {
-        report = report.also(machine.machine_type.name.span, "compatible with both");
+        report = report.also(
+            machine.machine_type.name.span,
+            "this machine type matches both flavors",
+        );
     }
     report.also(
         view.profile.machine_capabilities.span,
-        "no defined capability distinguishes them",
+        "no defined capability distinguishes the flavors",
     )
 }

@@ -41,7 +41,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .machine
         .map(|chosen| matcher.machines()[chosen.index].machine_type.name.span);
     if let Some(machine) = machine.filter(|machine| *machine != span) {
-        report = report.also(machine, "the machine type");
+        report = report.also(machine, "the bastion's machine type");
     }
     let lists = ["machineTypes", "machineImages", "machineCapabilities"];
     let report = lists
@@ -235,7 +235,8 @@ fn help(
             messages::quoted(*machine.machine_type.name)
         ),
         None if bastion.machine.is_none() => {
-            "set `spec.bastion.machineType`, which Gardener uses even if it is marked as unusable"
+            "set `spec.bastion.machineType`. Gardener uses that machine type even if it has \
+             `usable: false`"
                 .to_owned()
         }
         None => {

@@ -80,8 +80,8 @@ fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Optio
         .collect();
     let first_value = definition.values.get(*first)?;
     let message = format!(
-        "no machine type or flavor lists {} of capability {name}. Entries that omit {name} \
-         support {} by default, but nothing requires {}",
+        "no machine type or flavor lists {} of capability {name}. Machine types and flavors that \
+         omit {name} support {} by default, but nothing requires {}",
         messages::quoted_list(all.iter().map(|value| value.value)),
         if rest.is_empty() { "it" } else { "them" },
         if rest.is_empty() { "it" } else { "them" },

@@ -149,7 +149,7 @@ fn report<'a>(
     let because = match why {
         DefaultingFailure::Capabilities => format!(
             "Gardener selects image {name} because one of its versions supports {architecture}, \
-             but none has compatible capabilities"
+             but no version of that image has compatible capabilities"
         ),
         DefaultingFailure::Architecture if matcher.vocabulary().is_empty() => {
             format!(
@@ -160,12 +160,12 @@ fn report<'a>(
         DefaultingFailure::Architecture => {
             format!(
                 "Gardener selects image {name} because one of its versions has compatible \
-                 capabilities, but none supports {architecture}"
+                 capabilities, but no version of that image supports {architecture}"
             )
         }
         DefaultingFailure::Preview => format!(
-            "Gardener selects image {name}, but all its compatible versions are in preview, \
-             which is never a default"
+            "Gardener selects image {name}, but all its compatible versions are in preview. \
+             Preview versions are never the default"
         ),
         DefaultingFailure::Inactive(version) => {
             let version = image_versions().find(|other| other.version_index == version)?;
@@ -187,8 +187,8 @@ fn report<'a>(
                 )
             });
             format!(
-                "Gardener selects version {} of image {name}, the highest that is not in \
-                 preview, but it is {state} as of {}{other}",
+                "Gardener selects version {} of image {name}, the highest that is not in preview. \
+                 That version is {state} as of {}{other}",
                 messages::quoted(*version.version.version()),
                 view.settings.now
             )
@@ -216,7 +216,7 @@ fn report<'a>(
     {
         report = report.also(
             version.version.expirable.because(),
-            "inactive because of this",
+            "this makes the version inactive",
         );
     }
     Some(report)
@@ -259,8 +259,8 @@ fn help_for(why: DefaultingFailure, name: &str, alternatives: &str) -> String {
                 .to_owned()
         }
         _ => format!(
-            "move a compatible image such as {alternatives} to the top of `spec.machineImages`, or \
-             add a compatible version to {name}; Gardener tries only the first candidate"
+            "move a compatible image such as {alternatives} to the top of `spec.machineImages`, \
+             or add a compatible version to {name}. Gardener does not fall back to another image"
         ),
     }
 }

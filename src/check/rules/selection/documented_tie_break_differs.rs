@@ -74,6 +74,6 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         names::flavor(duel.loser),
     );
     group
-        .report(kinds, message, "predicted by the operator guide")
+        .report(kinds, message, "the operator guide predicts this flavor")
         .help(help)
 }

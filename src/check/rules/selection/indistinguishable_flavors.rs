@@ -70,8 +70,8 @@ fn report(
         group.last().copied().unwrap_or_default(),
     );
     let message = format!(
-        "{} of {} have the same values. No machine type selects them today, but machine creation \
-         will fail if they become the best match",
+        "{} of {} have the same values. Nothing fails yet, but if these flavors become the best \
+         match for a machine type, its machines cannot be created",
         names::flavors(group),
         names::versions(versions),
     );
@@ -82,14 +82,14 @@ fn report(
     )
     .also(
         names::flavor_span(version, first),
-        "has the same values after defaulting",
+        "this flavor has the same values after defaulting",
     )
     .also(
         view.profile.machine_capabilities.span,
-        "no defined capability distinguishes them",
+        "no defined capability distinguishes the flavors",
     )
     .help(
-        "add the capability that distinguishes the provider images, or keep only one flavor; an \
+        "add the capability that distinguishes the provider images, or keep only one flavor. An \
          omitted capability means all values",
     )
 }

@@ -69,8 +69,8 @@ fn report(
 ) -> FindingBuilder {
     let machine = machines.first().copied().unwrap_or(nearest.machine);
     let message = format!(
-        "no image version is compatible with {}, so the API server rejects every worker pool \
-         that uses {}. The closest is {} of {}: {}",
+        "no image version is compatible with {}, so the API server rejects every worker pool that \
+         uses {}. The closest match is {} of {}: {}",
         names::machine_types(machines),
         if machines.len() == 1 { "it" } else { "them" },
         names::flavor(nearest.flavor),
@@ -90,14 +90,14 @@ fn report(
         report = report
             .also(
                 clash.machine.span,
-                format!("has {}", names::list(&clash.machine)),
+                format!("the machine type has {}", names::list(&clash.machine)),
             )
             .also(
                 clash.flavor.span,
-                format!("requires {}", names::list(&clash.flavor)),
+                format!("the flavor requires {}", names::list(&clash.flavor)),
             );
         if let Some(definition) = kinds.matcher.vocabulary().get(clash.capability) {
-            report = report.also(definition.name.span, "defined here");
+            report = report.also(definition.name.span, "the capability is defined here");
         }
     }
     report

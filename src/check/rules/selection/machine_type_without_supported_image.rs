@@ -82,8 +82,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 version,
                 state(view, version).as_str(),
             );
-            reporter
-                .report(report.also(state_span(version), format!("is {}", state(view, version))));
+            reporter.report(report.also(
+                state_span(version),
+                format!(
+                    "this version's classification is `{}`",
+                    state(view, version)
+                ),
+            ));
         }
     }
 }
@@ -107,11 +112,11 @@ fn report(
     let out_of = if versions.len() == 1 {
         String::new()
     } else {
-        format!(" of {} compatible versions", versions.len())
+        format!(" among {} compatible versions", versions.len())
     };
     let message = format!(
-        "no image version compatible with {} is `supported`: the best{out_of} is {}, which is \
-         {}{consequence}",
+        "no image version compatible with {} is `supported`. The best match{out_of} is {}, \
+         classified as {}{consequence}",
         names::machine_types(machines),
         names::versions(&[best]),
         messages::quoted(state),
@@ -122,8 +127,8 @@ fn report(
         message,
     )
     .help(
-        "offer a supported image version with a flavor for these machine types, or set `usable: \
-         false` on them to retire them",
+        "add a supported image version with a compatible flavor, or retire each affected machine \
+         type with `usable: false`",
     )
 }
 

@@ -70,7 +70,8 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
             "the machine types do"
         };
         format!(
-            ". The selected flavor wins because it lists {} for {}, which {lack} not have",
+            ". The selected flavor wins because it lists {} for {}, although {lack} not support \
+             that value",
             messages::quoted(bit.value),
             messages::quoted(bit.capability)
         )
@@ -83,9 +84,9 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         names::versions(&group.versions),
         names::flavor(duel.loser),
     );
-    group.report(kinds, message, "also compatible").help(
-        "to select the other flavor, remove the machine type's values from the winning flavor. \
-         Gardener ranks compatible flavors by all their values, including values that the \
-         machine type lacks",
+    group.report(kinds, message, "this flavor is also compatible").help(
+        "to select the other flavor, make the winning flavor incompatible by removing the values \
+         that it shares with the machine type for this capability. Gardener ranks compatible \
+         flavors by all their values, including values that the machine type lacks",
     )
 }

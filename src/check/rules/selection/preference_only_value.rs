@@ -65,8 +65,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let message = format!(
-        "no machine type sets the capability {name}, so they all support every value. The \
-         capability affects only flavor preference, not compatibility"
+        "no machine type sets the capability {name}, so all machine types support every value. \
+         The capability affects only flavor preference, not compatibility"
     );
     FindingBuilder::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
@@ -94,7 +94,7 @@ fn values(definition: &Definition<'_>, found: &[usize], path: &Path<'_>) -> Opti
     };
     let message = format!(
         "no machine type lists {} of capability {name}, and every flavor that lists {them} also \
-         has another value: {they} only flavor preference",
+         has another value. As a result, {they} only flavor preference",
         messages::quoted_list(all.iter().map(|value| value.value)),
     );
     let mut report = FindingBuilder::new(
@@ -108,7 +108,7 @@ fn values(definition: &Definition<'_>, found: &[usize], path: &Path<'_>) -> Opti
          and the definition"
     ));
     for value in all.iter().skip(1).take(2) {
-        report = report.also(value.span, "also affects only preference");
+        report = report.also(value.span, "this value also affects only preference");
     }
     Some(report)
 }

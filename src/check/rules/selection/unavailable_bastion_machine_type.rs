@@ -56,8 +56,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "{description}, is not available in any zone of region{s} {what}: no bastion can start there"
         );
-        let report = FindingBuilder::new(name.span, path, message)
-            .also(first.name.span, "unavailable in this region");
+        let report = FindingBuilder::new(name.span, path, message).also(
+            first.name.span,
+            "the machine type is unavailable in this region",
+        );
         reporter.report(
             report
                 .help("use a machine type that is available in at least one zone of every region"),
@@ -65,8 +67,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     if machine.machine_type.usable.value == Some(false) {
         let message = format!(
-            "{description}, is marked as unusable: Gardener still uses it, and fails if the provider no \
-             longer offers it"
+            "{description}, is marked as unusable. Gardener still uses this type for bastions, \
+             which fail if the provider no longer offers it"
         );
         let report = FindingBuilder::new(name.span, path, message).severity(Severity::Note);
         let help = "use a usable machine type, unless this one is reserved for bastions";

@@ -120,7 +120,7 @@ impl<'a> SelectionGroup<'a> {
             });
             report = report.also(
                 machine.machine_type.name.span,
-                format!("is compatible with both flavors{has}"),
+                format!("this machine type matches both flavors{has}"),
             );
         }
         let definition = self

@@ -119,7 +119,7 @@ fn report_incompatible(
             let why = nearest.as_ref().map_or_else(String::new, |nearest| {
                 let name = messages::quoted(*nearest.machine.machine_type.name);
                 format!(
-                    ". The closest is {name}: {}",
+                    ". The closest match is {name}: {}",
                     names::clashes(&nearest.clashes)
                 )
             });
@@ -146,7 +146,7 @@ fn report_incompatible(
                 ),
             );
             if let Some(definition) = kinds.matcher.vocabulary().get(clash.capability) {
-                report = report.also(definition.name.span, "defined here");
+                report = report.also(definition.name.span, "the capability is defined here");
             }
         }
         report
@@ -195,11 +195,14 @@ fn report_never_preferred(
         names::flavor_path(version, flavor),
         message,
     )
-    .also(names::flavor_span(version, winner), "is preferred")
+    .also(
+        names::flavor_span(version, winner),
+        "this flavor is preferred",
+    )
     .help(
-        "remove the unused flavor and its `providerConfig` entry. To use it instead, list fewer \
-         values on the intended machine types or on the preferred flavor, so that they no longer \
-         match",
+        "remove the unused flavor and its `providerConfig` entry. If a machine type should get \
+         this flavor, remove capability values until that machine type no longer matches the \
+         preferred flavor",
     );
     let fitting = version.flavors.get(flavor).and_then(|row| {
         kinds
@@ -208,12 +211,18 @@ fn report_never_preferred(
             .find(|machine| kinds.is_compatible(machine.first, row))
     });
     if let Some(machine) = fitting {
-        report = report.also(machine.first.machine_type.name.span, "compatible with both");
+        report = report.also(
+            machine.first.machine_type.name.span,
+            "this machine type matches both flavors",
+        );
     }
     if let Some(definition) =
         deciding.and_then(|bit| kinds.matcher.vocabulary().get(bit.capability))
     {
-        report = report.also(definition.values_at, "the order of preference");
+        report = report.also(
+            definition.values_at,
+            "the order of preference is defined here",
+        );
     }
     report
 }

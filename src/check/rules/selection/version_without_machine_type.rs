@@ -103,7 +103,7 @@ fn report(
     );
     let name = messages::quoted(*nearest.machine.machine_type.name);
     let nearest_text = format!(
-        "The closest is machine type {name}: {}",
+        "The closest match is machine type {name}: {}",
         names::clashes(&nearest.clashes)
     );
     let (message, help) = match unusable {
@@ -113,8 +113,8 @@ fn report(
                  {nearest_text}",
                 if versions.len() == 1 { "it" } else { "them" }
             ),
-            "add the intended machine types, correct its flavors, or remove the version and its \
-             entry in `providerConfig`",
+            "add the intended machine types, correct the version's flavors, or remove the version \
+             and its entry in `providerConfig`",
         ),
         Some(machine) => (
             format!(
@@ -135,7 +135,7 @@ fn report(
         report = report
             .also(
                 clash.flavor.span,
-                format!("requires {}", names::list(&clash.flavor)),
+                format!("the flavor requires {}", names::list(&clash.flavor)),
             )
             .also(
                 clash.machine.span,
@@ -145,7 +145,7 @@ fn report(
                 ),
             );
         if let Some(definition) = kinds.matcher.vocabulary().get(clash.capability) {
-            report = report.also(definition.name.span, "defined here");
+            report = report.also(definition.name.span, "the capability is defined here");
         }
     }
     if unusable.is_some() {
