@@ -30,8 +30,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(storage.at, path.field("storage"), message)
             .error(ErrorType::Invalid)
             .help(
-                "keep `size` for a disk that comes with the machine type, or `minSize` for one \
-                whose size the worker pool chooses",
+                "set only `size` if the disk size is fixed, or only `minSize` if worker pools \
+                 choose the size",
             );
         reporter.report(if storage.has_size {
             report

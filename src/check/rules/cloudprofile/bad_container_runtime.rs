@@ -45,8 +45,8 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &DecodedObject<'_>, reporter: 
                 .error(ErrorType::Invalid)
                 .value(runtime.value)
                 .help(
-                    "use the type that its extension registers, such as `gvisor`: up to 63 \
-                     letters, digits, `-`, `_` and `.`",
+                    "use the type that the runtime's extension registers, such as `gvisor`: up \
+                     to 63 letters, digits, `-`, `_` and `.`",
                 ),
         );
     }

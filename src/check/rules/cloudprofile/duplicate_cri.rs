@@ -16,8 +16,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let cri = path.field("cri");
         for repeated in duplicates::find(version.cri.iter().map(|cri| cri.name)) {
             let message = format!(
-                "`{}` is listed twice for version `{}` of `{}`, and the API server uses only one \
-                 of the two lists of container runtimes",
+                "`{}` is listed twice for version `{}` of `{}`, but each `cri` name must be \
+                 unique",
                 *repeated.name,
                 *version.version(),
                 image

@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "two machine images without a name count as the same image".to_owned()
         } else {
             format!(
-                "machine image `{}` is listed twice, and lookups by name find only one of the two",
+                "machine image `{}` is listed twice, but names must be unique",
                 *repeated.name
             )
         };
@@ -32,8 +32,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .value(*repeated.name)
                 .also(repeated.first.span, "first listed here")
                 .help(
-                    "move all versions into one entry and remove the other, or give one of them \
-                    another name",
+                    "move all versions into one entry and remove the other, or rename one of the \
+                     images",
                 ),
         );
     }

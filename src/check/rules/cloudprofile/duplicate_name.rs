@@ -31,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let path = machine_types.index(repeated.index);
         reporter.report(
             report(view, "machine type", &repeated, &path)
-                .help("remove one of the two, or rename it"),
+                .help("remove or rename one of the two entries"),
         );
     }
     let volume_types = spec.field("volumeTypes");
@@ -49,12 +49,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let unseen = if rest == 0 {
             String::new()
         } else {
-            format!("; the {rest} volume types after it are not validated until then")
+            format!(". Until then, the rest of the list ({rest} more) is not validated")
         };
         let path = volume_types.index(repeated.index);
         reporter.report(
             report(view, "volume type", repeated, &path)
-                .help(format!("remove one of the two, or rename it{unseen}")),
+                .help(format!("remove or rename one of the two entries{unseen}")),
         );
     }
     if !matches!(view.part, ValidatedPart::CloudProfile) {
@@ -74,7 +74,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     {
         let path = regions.index(repeated.index);
         let help = if without_zones.contains(repeated.name.value) {
-            "remove one of the two, or rename it"
+            "remove or rename one of the two entries"
         } else {
             "merge the zones of both into one entry"
         };
@@ -99,9 +99,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let path = zones.index(repeated.index);
             let help = match limited.contains(repeated.name.value) {
                 true => {
-                    "keep one entry, and list in it everything that is unavailable in that zone"
+                    "merge the two entries, including their unavailable machine types and volume \
+                     types"
                 }
-                false => "remove one of the two, or rename it",
+                false => "remove or rename one of the two entries",
             };
             reporter.report(report(view, "zone", repeated, &path).help(help));
         }
@@ -120,10 +121,10 @@ fn report(
 ) -> FindingBuilder {
     let name = repeated.name;
     let message = if name.is_empty() {
-        format!("a second {what} without a name counts as listed twice")
+        format!("two {what}s have no name, so they count as duplicates")
     } else {
         format!(
-            "{what} `{}` is listed twice, and lookups by name find only one of the two",
+            "{what} `{}` is listed twice, but names must be unique",
             *name
         )
     };

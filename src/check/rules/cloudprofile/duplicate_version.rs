@@ -40,7 +40,7 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
         .filter(|repeated| is_kubernetes_version(*repeated.name))
     {
         let message = format!(
-            "Kubernetes version `{}` is listed twice, and only one of the two lifecycles can apply",
+            "Kubernetes version `{}` is listed twice, but versions must be unique",
             *repeated.name
         );
         reporter.report(
@@ -110,10 +110,9 @@ fn explain(key: &str, first_image: &str, image: &str, version: &str) -> (String,
         };
         return (
             format!(
-                "{what} is listed twice for machine image `{image}`, and lookups find only one \
-                 of the two"
+                "{what} is listed twice for machine image `{image}`, but versions must be unique"
             ),
-            "keep one entry, and merge both into it",
+            "merge the two entries into one",
         );
     }
     (

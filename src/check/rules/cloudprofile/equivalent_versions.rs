@@ -59,8 +59,8 @@ fn check_versions<'t>(
             .or_insert_with(|| (version, BTreeSet::from([version.value])));
         if spellings.insert(version.value) {
             let message = format!(
-                "`{}` and `{}` are the same version of {owner}: neither is newer, but Shoots and \
-                 mappings must use the exact spelling",
+                "`{}` and `{}` are the same version of {owner}, but Gardener treats the two \
+                 spellings as separate entries",
                 version.value, first.value
             );
             reporter.report(

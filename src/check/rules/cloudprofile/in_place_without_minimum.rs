@@ -24,8 +24,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             }
             let message = format!(
                 "version `{}` of `{}` supports in-place updates but has no \
-                 `minVersionForUpdate`: new worker pools can use it, but existing ones cannot \
-                 update to it",
+                 `minVersionForUpdate`: new worker pools can use it, but existing pools cannot \
+                 update to it in place",
                 *version.version(),
                 *image.name
             );
@@ -36,8 +36,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     message,
                 )
                 .help(
-                    "set `minVersionForUpdate` to the oldest version whose nodes can update in \
-                     place to this one",
+                    "set `minVersionForUpdate` to the oldest version from which nodes can update \
+                     in place",
                 ),
             );
         }

@@ -37,8 +37,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              |` with uniform indentation"
         }
         CertificateFault::NotCertificate(_) => {
-            "put a block of type `CERTIFICATE` first; keys and \
-            requests do not belong here"
+            "put a block of type `CERTIFICATE` first; keys and certificate requests do not \
+             belong here"
         }
         CertificateFault::NotX509(_) => {
             "export the certificate again; `openssl x509 -in FILE -noout -text` shows whether it \

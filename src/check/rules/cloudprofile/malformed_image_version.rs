@@ -59,8 +59,8 @@ fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut 
 
 /// Returns help for an invalid version, based on what it most likely is.
 fn advice(version: &str) -> String {
-    const PROVIDER: &str = "belongs in `spec.providerConfig.machineImages`, mapped to a version \
-         number of your choice such as `1.2.3`";
+    const PROVIDER: &str = "belongs in `spec.providerConfig.machineImages`, where you map it to \
+     a version number such as `1.2.3`. Use that number here";
     let (core, suffix) = version
         .split_once(['-', '+'])
         .map_or((version, None), |(core, suffix)| (core, Some(suffix)));
@@ -89,8 +89,8 @@ fn advice(version: &str) -> String {
         )
     } else if numbers.len() > 3 && numbers.iter().all(numeric) {
         format!(
-            "a version has at most three numbers, and this one has {}: join or drop some of them, \
-             and write it the same way in `providerConfig`",
+            "a version has at most three numbers, but this one has {}. Shorten it, and use the \
+             same version in `providerConfig`",
             numbers.len()
         )
     } else if numbers

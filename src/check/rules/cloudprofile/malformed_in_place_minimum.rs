@@ -40,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .value(text)
             .help(
                 "set `inPlaceUpdates.minVersionForUpdate` to the oldest version to update from, \
-                 such as `1.2.3`; only the API server's messages call it \
+                 such as `1.2.3`. The API server's errors call this field \
                  `minVersionForInPlaceUpdate`",
             ),
         );

@@ -90,8 +90,8 @@ fn advice(text: &str, error: &ConstraintError) -> &'static str {
              kubelet version"
         }
         _ => {
-            "write comparisons separated by commas, such as `>= 1.30, < 1.34`, and `||` between \
-             alternatives"
+            "separate comparisons with commas, as in `>= 1.30, < 1.34`, and separate \
+             alternatives with `||`"
         }
     }
 }

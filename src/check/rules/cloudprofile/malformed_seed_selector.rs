@@ -60,7 +60,7 @@ fn expression(
             reporter.report(
                 FindingBuilder::new(values.span, path.field("values"), message)
                     .error(ErrorType::Required)
-                    .also(operator.span, "needs values")
+                    .also(operator.span, "this operator needs values")
                     .help(
                         "list `values`, or use `Exists` or `DoesNotExist` where only the \
                         label's presence matters",
@@ -75,7 +75,7 @@ fn expression(
             reporter.report(
                 FindingBuilder::new(values.span, path.field("values"), message)
                     .error(ErrorType::Forbidden)
-                    .also(operator.span, "takes no values")
+                    .also(operator.span, "this operator takes no values")
                     .help("remove `values`, or use `In` or `NotIn`"),
             );
         }

@@ -38,7 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             message,
         )
         .error(ErrorType::Required)
-        .help("write `amd64` or `arm64`; the default is `amd64`");
+        .help("write `amd64` or `arm64`, or omit the field to default to `amd64`");
         let edit = replace_scalar(view.item.text, Spanned::new("", architecture.span), "amd64");
         reporter.report(match edit {
             Some(edit) => report.unsafe_fix("write `amd64`", vec![edit]),

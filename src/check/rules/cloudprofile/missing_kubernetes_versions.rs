@@ -18,8 +18,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let (message, help) = if dropped > 0 {
         (
             format!(
-                "all {dropped} Kubernetes versions are inactive as of {}, so creating the \
-                 profile drops all of them",
+                "all {dropped} Kubernetes versions are expired or not yet available as of {}, so \
+                 creating the profile drops all of them",
                 view.settings.now.date()
             ),
             "add an unexpired version, or extend an expiration date",

@@ -22,8 +22,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
             .error(ErrorType::Required)
             .help(
-                "list at least one image with a version under `spec.machineImages`, and map it in \
-                 `providerConfig`",
+                "list at least one image with a version under `spec.machineImages`, and map that \
+                 version to a provider image in `providerConfig`",
             ),
         );
     }

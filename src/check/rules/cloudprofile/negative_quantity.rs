@@ -62,7 +62,7 @@ fn check_quantity(
             FindingBuilder::new(quantity.span, path, message)
                 .error(ErrorType::Invalid)
                 .value(value)
-                .help("write the size without the minus sign, or 0 if there is none"),
+                .help("remove the minus sign, or write 0"),
         );
     }
 }

@@ -33,7 +33,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     } else if let Some(bad) = first_unreadable(versions.iter().map(|version| version.version)) {
         let message = format!(
             "the API server cannot determine the latest Kubernetes version because {} is not a \
-             version number, so it skips the checks of the latest version",
+             version number",
             named(*bad)
         );
         reporter.report(report(bad, &kubernetes.field("versions"), message));
@@ -81,7 +81,7 @@ fn report(version: Spanned<&str>, path: &Path<'_>, message: String) -> FindingBu
         .error(ErrorType::Invalid)
         .value(*version)
         .help(
-            "correcting the version also fixes this error, which the API server reports for the \
-             whole list",
+            "correct the invalid version. The API server checks the latest version only if it \
+             can parse the whole list",
         )
 }

@@ -46,7 +46,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .value(*name);
         let report = report
-            .also(images.span, "the machine images")
+            .also(images.span, "the machine images are listed here")
             .help(help)
             .needs(spec.field("machineImages"));
         let meant = messages::unique_closest_match(*name, images.iter().map(|image| *image.name));
@@ -60,15 +60,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let message = format!(
-        "version `{}` of the bastion's machine image is not a version of `{}`, so no bastion can \
-         start",
+        "version `{}` is not listed for the bastion's machine image `{}`, so no bastion can start",
         wanted, *name
     );
     let report = FindingBuilder::new(version.span, path.field("version"), message)
         .error(ErrorType::Invalid)
         .value(wanted);
     let report = report
-        .also(image.versions.span, "the versions")
+        .also(image.versions.span, "the image's versions are listed here")
         .help(advice(image, wanted))
         .needs(spec.field("machineImages"));
     let versions = image.versions.iter().map(|version| *version.version());

@@ -49,7 +49,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let report = FindingBuilder::new(name.span, path.field("name"), message)
         .error(ErrorType::Invalid)
         .value(*name)
-        .also(machine_types.span, "the machine types")
+        .also(machine_types.span, "the machine types are listed here")
         .help(help)
         .needs(spec.field("machineTypes"));
     let names = machine_types.iter().map(|machine_type| *machine_type.name);

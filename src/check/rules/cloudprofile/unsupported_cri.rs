@@ -56,7 +56,7 @@ fn report(
         "docker" => {
             "`docker` is no longer supported; Gardener supports only `containerd`".to_owned()
         }
-        "" => "an entry needs a name; Gardener supports only `containerd`".to_owned(),
+        "" => "this `cri` entry has no name; Gardener supports only `containerd`".to_owned(),
         other => {
             format!(
                 "Gardener does not know the container runtime interface `{}`; it supports only \

@@ -76,18 +76,18 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .value(*name);
     let more = match image.versions.len() - reasons.len() {
         0 => String::new(),
-        more => format!("; and {more} more"),
+        more => format!(". The image has {more} more, also unusable"),
     };
     let help = "use an image that has a compatible version with `classification: supported`, or \
-         classify one of these as supported";
+     classify a version of this image as supported";
     let help = if reasons.is_empty() {
         help.to_owned()
     } else {
-        format!("{}{more}. To fix this, {help}", reasons.join("; "))
+        format!("{}{more}. To fix this, {help}", reasons.join(". "))
     };
     reporter.report(
         report
-            .also(image.versions.span, "its versions")
+            .also(image.versions.span, "the image's versions are listed here")
             .help(help)
             .needs(architecture_source(view)),
     );
@@ -135,11 +135,9 @@ fn explain(
         (BastionImageProblem::Architecture(architecture), None) => {
             format!("it does not support `{architecture}`")
         }
-        (BastionImageProblem::Unclassified, _) => {
-            "it has no `classification`, which does not count as supported for a bastion".to_owned()
-        }
+        (BastionImageProblem::Unclassified, _) => "it has no explicit `classification`".to_owned(),
         (BastionImageProblem::Classified(current), _) => format!(
-            "it is {current} rather than supported as of {}",
+            "it is classified as {current} as of {}",
             view.settings.now.date()
         ),
     }
@@ -153,16 +151,20 @@ fn add_labels(
 ) -> FindingBuilder {
     match fault {
         BastionImageProblem::Architecture(_) => {
-            let report = report.also(version.version().span, "this version");
+            let report = report.also(version.version().span, "the version is defined here");
             match need.machine_type() {
-                Some(machine_type) => report.also(machine_type.name.span, "the machine type"),
+                Some(machine_type) => {
+                    report.also(machine_type.name.span, "the bastion's machine type")
+                }
                 None => report,
             }
         }
         BastionImageProblem::Unclassified => {
-            report.also(version.version().span, "has no classification")
+            report.also(version.version().span, "this version has no classification")
         }
-        BastionImageProblem::Classified(_) => report.also(version.version().span, "this version"),
+        BastionImageProblem::Classified(_) => {
+            report.also(version.version().span, "the version is defined here")
+        }
     }
 }
 
@@ -176,7 +178,8 @@ fn advice(fault: &BastionImageProblem<'_>) -> &'static str {
             "set `classification: supported` on this version, or use a different one"
         }
         BastionImageProblem::Classified(_) => {
-            "use a currently supported version, or omit it to let the provider extension choose"
+            "use a currently supported version, or omit `version` to let the provider extension \
+             choose"
         }
     }
 }

@@ -35,11 +35,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         report = report
             .also(
                 largest.0.span,
-                format!("the largest, {} bytes", size(largest)),
+                format!("the largest annotation has {} bytes", size(largest)),
             )
             .help(if largest.0.value == LAST_APPLIED {
-                "use server-side apply (`kubectl apply --server-side`), which keeps no copy of the \
-             object in this annotation, and remove it"
+                "remove this annotation and use server-side apply (`kubectl apply \
+                 --server-side`), which keeps no copy of the object"
             } else {
                 "keep large data in a ConfigMap or outside of the cluster"
             });

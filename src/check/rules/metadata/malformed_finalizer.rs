@@ -28,8 +28,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 .error(ErrorType::Invalid)
                 .value(finalizer.value)
                 .help(
-                    "controllers set finalizers, so they rarely belong in a file; remove it, or \
-                     write its name as `prefix/name`",
+                    "remove the finalizer, or write it as `prefix/name`. Finalizers are set by \
+                     controllers and rarely belong in a manifest",
                 ),
             );
         }

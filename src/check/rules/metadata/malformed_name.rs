@@ -40,8 +40,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .value(*name)
             .help(
-                "use at most 253 lower-case letters, digits, `-` and `.`, with a letter or digit \
-                 at both ends of each part",
+                "use at most 253 lower-case letters, digits, `-` and `.`, and start and end each \
+                 dot-separated part with a letter or digit",
             );
             reporter.report(match lower(view, name) {
                 Some(edit) => report.unsafe_fix("write it in lower case", vec![edit]),

@@ -40,8 +40,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 .error(ErrorType::Invalid)
                 .value(*part)
                 .help(
-                    "controllers set owner references, so they rarely belong in a file; remove \
-                     it, or set `apiVersion`, `kind`, `name` and `uid`",
+                    "remove the reference, or set `apiVersion`, `kind`, `name` and `uid`. Owner \
+                     references are set by controllers and rarely belong in a manifest",
                 );
                 report_twice_on_update(view, reporter, report);
             }
@@ -50,7 +50,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             let report = FindingBuilder::new(
                 owner.kind.span,
                 owners,
-                "an Event cannot own an object: the object would disappear with it within hours",
+                "an Event cannot own an object: Events expire within hours, which would delete \
+                 the object too",
             )
             .error(ErrorType::Invalid)
             .help("remove the owner reference");
@@ -65,7 +66,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                         "only one owner reference can be the controller",
                     )
                     .error(ErrorType::Invalid)
-                    .also(first, "the first one")
+                    .also(first, "this owner is already the controller")
                     .help("remove `controller: true` from all but one");
                     report_twice_on_update(view, reporter, report);
                 }

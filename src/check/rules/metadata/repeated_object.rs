@@ -19,6 +19,6 @@ fn check(item: &DecodedObject<'_>, last: &DecodedObject<'_>, reporter: &mut Repo
         FindingBuilder::new(item.object.meta.name.span, "metadata.name", message)
             .value(*item.object.meta.name)
             .also(last.object.meta.name.span, "last definition")
-            .help("remove or rename one of them"),
+            .help("remove or rename one of the definitions"),
     );
 }

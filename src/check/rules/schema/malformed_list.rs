@@ -38,8 +38,8 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         ListFault::OtherItems => FindingBuilder::new(
             span,
             "items",
-            "the objects of a List must be under `items`: kubectl does not find them here, and \
-             cpcap checked none",
+            "the objects of a List must be under `items`: kubectl does not find them under this \
+             key, and cpcap did not check them",
         )
         .help("write `items:`"),
         ListFault::NoObject => FindingBuilder::new(
@@ -56,8 +56,8 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         ListFault::NoList => FindingBuilder::new(
             span,
             "",
-            "this looks like a list of objects, but its `apiVersion` and `kind` do not say so: \
-             kubectl rejects the document, and cpcap checked none of its objects",
+            "this looks like a list of objects, but it lacks the `apiVersion` or `kind` of a \
+             List: kubectl rejects the document, and cpcap checked none of its objects",
         )
         .help("write `apiVersion: v1` and `kind: List`"),
         ListFault::Nested => FindingBuilder::new(

@@ -67,7 +67,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 }
             }
             None => {
-                report.help("write a number with a unit such as `8Gi` or `500m`, or without one")
+                report.help("write a number with an optional unit, such as `2`, `8Gi` or `500m`")
             }
         };
         reporter.report(report);

@@ -28,8 +28,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     "a NamespacedCloudProfile has no field `{name}`: it inherits its parent's \
                      capability definitions"
                 ),
-                "define capabilities in `spec.machineCapabilities` of the parent CloudProfile, \
-                 and only use them here"
+                "define capabilities in `spec.machineCapabilities` of the parent CloudProfile. \
+                 This profile can then use them"
                     .to_owned(),
             ),
             CorrectLocation::Parent => (

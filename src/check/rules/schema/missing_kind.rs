@@ -18,8 +18,8 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let foreign = match &other.what {
         OtherKind::Foreign(foreign) if foreign.looks_like_ours || foreign.is_fragment => foreign,
         OtherKind::List(span) => {
-            let message = "the document is a list, which has no `apiVersion` and no `kind`: \
-                 kubectl rejects it; cpcap still checks its objects";
+            let message = "the document is a list without `apiVersion` and `kind`, so kubectl \
+             rejects it. cpcap still checks the objects in the list";
             let help = "put each object into its own document, or write `apiVersion: v1`, `kind: \
                 List`, and the list below `items`";
             return reporter.report(FindingBuilder::new(*span, "", message).help(help));
@@ -52,10 +52,9 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     if !foreign.looks_like_ours {
         let message =
             format!("this document has {missing}, so cpcap skipped it and kubectl rejects it");
-        return reporter
-            .report(FindingBuilder::new(foreign.at, "", message).help(
-                "if it belongs to the object before it, remove the line `---` between them",
-            ));
+        return reporter.report(FindingBuilder::new(foreign.at, "", message).help(
+            "if these fields belong to the previous object, remove the `---` line above them",
+        ));
     }
     let example = if foreign.kind.is_some() {
         String::new()

@@ -47,7 +47,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         // Most machines have no GPU, so 0 is probably intended.
         let report = report
             .severity(Severity::Note)
-            .help("write `gpu: \"0\"` if the machine has none");
+            .help("write `gpu: \"0\"` if the machine has no GPU");
         reporter.report(
             match insert_entry_after(tree, text, node, "cpu", "gpu", "0".into()) {
                 Some(edit) => report.safe_fix("write `gpu: \"0\"`", vec![edit]),

@@ -130,8 +130,8 @@ fn filter_problems<'a>(
 }
 
 /// The API server's handling of an unknown field depends on the client's field validation mode.
-const UNKNOWN_FIELD_OUTCOME: &str = "rejects the object when kubectl sends it, or drops the field if a client does not request \
-     strict validation";
+const UNKNOWN_FIELD_OUTCOME: &str =
+    "rejects the object under strict validation (kubectl's default), or else drops the field";
 
 /// The consequence of a problem: the API server cannot decode the object, or the extension cannot
 /// decode its `providerConfig`.
@@ -145,7 +145,7 @@ fn consequence(view: &ObjectView<'_>, problem: &ShapeProblem, server_outcome: &s
             && matches!(problem.kind, ShapeKind::UnknownField { .. }) =>
         {
             format!(
-                "it may be new in Gardener {}; otherwise the API server {server_outcome}",
+                "the field may be new in Gardener {}. If not, the API server {server_outcome}",
                 view.item.release()
             )
         }

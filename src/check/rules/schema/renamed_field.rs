@@ -36,7 +36,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         if let FieldMigration::Stage(classification) = rename.change {
             let date = view.item.document.tree.raw(problem.node, view.item.text);
             help = format!(
-                "the stage is `{{classification: {classification}, startTime: {date}}}`: {help}"
+                "{help}. This field becomes the stage `{{classification: {classification}, \
+                 startTime: {date}}}`"
             );
         }
         let report = FindingBuilder::new(problem.span, &problem.field, message)

@@ -34,9 +34,10 @@ const MAPPED_VERSION: &[&str] = &["v1alpha1.MachineImageVersion"];
 const KUBERNETES: &[&str] = &["v1beta1.Kubernetes"];
 const API_SERVER: &[&str] = &["v1beta1.KubeAPIServerConfig"];
 const WORKER: &[&str] = &["v1beta1.Worker"];
-const DRAFT_33: &str = "the old name comes from an earlier draft of GEP-33";
-const STAGE: &str = "write `lifecycle`, a list of stages of `classification` and `startTime`; it \
-    needs the feature gate VersionClassificationLifecycle";
+const DRAFT_33: &str =
+    "rename the field. The old name comes from a draft of Gardener enhancement proposal GEP-33";
+const STAGE: &str = "write `lifecycle`, a list of stages that each have a `classification` and a \
+ `startTime`. `lifecycle` needs the feature gate VersionClassificationLifecycle";
 
 static RENAMES: &[RenamedField] = &[
     RenamedField {
@@ -100,22 +101,22 @@ static RENAMES: &[RenamedField] = &[
     RenamedField {
         owners: IMAGE_VERSION,
         old: "minVersionForInPlaceUpdate",
-        now: "is `inPlaceUpdates.minVersionForUpdate`; only the API server's messages use the \
-             other name",
+        now: "exists only in the API server's messages; manifests use \
+         `inPlaceUpdates.minVersionForUpdate`",
         help: "write `inPlaceUpdates: {supported: true, minVersionForUpdate: …}`",
         change: FieldMigration::Under("inPlaceUpdates", "minVersionForUpdate"),
     },
     RenamedField {
         owners: &["v1beta1.Region"],
         old: "region",
-        now: "is called `name`",
+        now: "must be written as `name`",
         help: "write `name`",
         change: FieldMigration::Key("name"),
     },
     RenamedField {
         owners: &["v1beta1.Region"],
         old: "names",
-        now: "is called `zones`, and each zone is an object with a `name`",
+        now: "must be written as `zones`, and each zone is an object with a `name`",
         help: "write `zones: [{name: …}, …]`",
         change: FieldMigration::Zones,
     },
@@ -200,35 +201,35 @@ static RENAMES: &[RenamedField] = &[
     RenamedField {
         owners: WORKER,
         old: "autoScalerMin",
-        now: "is called `minimum`",
+        now: "must be written as `minimum`",
         help: "write `minimum`",
         change: FieldMigration::Key("minimum"),
     },
     RenamedField {
         owners: WORKER,
         old: "autoScalerMax",
-        now: "is called `maximum`",
+        now: "must be written as `maximum`",
         help: "write `maximum`",
         change: FieldMigration::Key("maximum"),
     },
     RenamedField {
         owners: WORKER,
         old: "machineType",
-        now: "is written `machine.type`",
+        now: "must be written as `machine.type`",
         help: "write `machine: {type: …}`",
         change: FieldMigration::Under("machine", "type"),
     },
     RenamedField {
         owners: WORKER,
         old: "volumeType",
-        now: "is written `volume.type`",
+        now: "must be written as `volume.type`",
         help: "write `volume: {type: …}`",
         change: FieldMigration::Under("volume", "type"),
     },
     RenamedField {
         owners: WORKER,
         old: "volumeSize",
-        now: "is written `volume.size`",
+        now: "must be written as `volume.size`",
         help: "write `volume: {size: …}`",
         change: FieldMigration::Under("volume", "size"),
     },

@@ -27,8 +27,8 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
             foreign.at,
             "apiVersion",
             format!(
-                "current Gardener does not serve the group {RETIRED_GROUP}: cpcap skipped this \
-                 {kind}, and every API server rejects it"
+                "current Gardener does not serve the group {RETIRED_GROUP}: the API server \
+                 rejects this {kind}, and cpcap did not check it"
             ),
         )
         .value(version)

@@ -315,8 +315,8 @@ pub fn list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let path = &mismatch.problem.field;
     if path.last_name() == "capabilities" && !path.is_element() || flavor_step(path).is_some() {
         return report.help(
-            "capabilities are a map from name to values here: `architecture: \
-            [amd64]`; only definitions are a list",
+            "map each capability name to its values, as in `architecture: [amd64]`. Only \
+             `spec.machineCapabilities` is a list",
         );
     }
     report.help("write `key: value` lines without `- `")
@@ -337,7 +337,7 @@ pub fn report_generic(
         ExpectedType::Number => ("a number", "write a number"),
         ExpectedType::Quantity => (
             "a quantity",
-            "write a number with a unit, such as `8Gi`, or without one",
+            "write a number with an optional unit, such as `2` or `8Gi`",
         ),
         ExpectedType::Time => (
             "a time",

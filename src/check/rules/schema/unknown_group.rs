@@ -37,9 +37,7 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         _ => return,
     };
     let written = Spanned::new(version, foreign.api_version.span);
-    let message = format!(
-        "{what}: cpcap skipped this {kind} without checking it, and the API server rejects it"
-    );
+    let message = format!("{what}: the API server rejects this {kind}, and cpcap did not check it");
     let report = FindingBuilder::new(written.span, "apiVersion", message)
         .value(version)
         .help(format!("did you mean `{API_VERSION}`?"));

@@ -9,7 +9,7 @@ rule!(
     Decode,
     Error,
     Other(check),
-    "A `core.gardener.cloud` object has an API version other than `v1beta1`.",
+    "A `core.gardener.cloud` object has an API version that Gardener does not serve for its kind.",
     Part
 );
 
@@ -26,13 +26,13 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let message = format!(
-        "the group {GROUP} does not serve profiles and Shoots as `{version}`: cpcap did not check \
-         this object"
+        "the group {GROUP} does not serve this kind as `{version}`, so cpcap did not check this \
+         object"
     );
     let mut report = FindingBuilder::new(unknown.api_version.span, "apiVersion", message)
         .value(version)
         .help(format!(
-            "write `apiVersion: {API_VERSION}`, the only supported version"
+            "write `apiVersion: {API_VERSION}`, the only version for profiles and Shoots"
         ));
     if let Some(edit) = replace_scalar(other.text, unknown.api_version, API_VERSION) {
         report = report.unsafe_fix(format!("write `{API_VERSION}`"), vec![edit]);

@@ -27,8 +27,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
              `providerConfig` flavors nest them under `capabilities`",
         )
         .help(format!(
-            "remove this level: write `- {shown}: […]` here, and `- capabilities: {{{shown}: […]}}` \
-             with the image's id in `providerConfig`"
+            "remove the `capabilities` key and write `- {shown}: […]`. Keep `- capabilities: \
+             {{{shown}: […]}}` only in `providerConfig`"
         ));
         let edits = flavor
             .zip(problem.key)

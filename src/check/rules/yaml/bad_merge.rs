@@ -20,25 +20,22 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             .is_some_and(|raw| raw.starts_with("(("))
         {
             if !std::mem::replace(&mut spiff, true) {
-                let message = "`(( … ))` is spiff's syntax, so this is an unrendered template: \
-                    `<<` has no map to merge in YAML";
-                reporter.report(
-                    FindingBuilder::new(problem.span, "", message).help(
-                        "lint the rendered template, such as `spiff merge FILE | cpcap lint -`",
-                    ),
-                );
+                let message = "`(( … ))` is spiff's syntax, so this is an unrendered template \
+                 and `<<` has no map to merge";
+                reporter.report(FindingBuilder::new(problem.span, "", message).help(
+                    "lint the rendered template, for example with `spiff merge FILE | cpcap \
+                         lint -`",
+                ));
             }
             continue;
         }
         let mut report = FindingBuilder::new(
             problem.span,
             "",
-            "`<<` can only merge a map, an alias of one or a list of these: kubectl rejects the \
-             document",
+            "`<<` can only merge a map or a list of maps: kubectl rejects the document",
         )
         .help(
-            "point the alias at a map; YAML cannot merge a single value or a list, so repeat it \
-             instead",
+            "point the alias at a map; to reuse any other value, write `key: *alias` without `<<`",
         );
         if let Some(key) = problem.related.filter(|key| *key != problem.span) {
             report = report.also(key, "merged here");

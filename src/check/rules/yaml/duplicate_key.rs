@@ -34,7 +34,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let shown = view.text.get(problem.span.range()).unwrap_or(key);
         let message = if *random {
             format!(
-                "`{shown}` and the first key both mean `{key}`: the API server gets one of the \
+                "`{shown}` and an earlier key both mean `{key}`: the API server gets one of the \
                  two values at random"
             )
         } else if view.document.json {

@@ -25,19 +25,19 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = FindingBuilder::new(
             problem.span,
             "",
-            "the document ends before this text, so kubectl silently ignores everything from \
-             here on",
+            "the document ends before this text, so kubectl silently ignores everything up to \
+             the next `---` or the end of the file",
         );
         report = match dots {
             Some(at) => report
-                .also(Span::new(at, at + 3), "ends the document")
+                .also(Span::new(at, at + 3), "the document ends here")
                 .help(
-                    "a line `...` ends a document in YAML; if it marks omitted text, write a \
-                     comment (`# …`). If another document follows, separate it with `---`",
+                    "a `...` line ends a YAML document. To mark omitted text, write a comment \
+                     (`# …`). If another document follows, separate it with `---`",
                 ),
             None => report.help(
-                "indent the text if it belongs to the document, or begin another \
-                one with `---`",
+                "indent the text if it belongs to the document, or begin a new document with \
+                 `---`",
             ),
         };
         reporter.report(report);

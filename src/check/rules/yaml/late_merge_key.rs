@@ -31,7 +31,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         )
         .help("move `<<` to the top of the map, so that the explicit keys win everywhere");
         if let Some(first) = problem.related {
-            report = report.also(first, "overridden");
+            report = report.also(first, "the merge overrides this key");
         }
         reporter.report(report);
     }

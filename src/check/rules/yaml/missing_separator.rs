@@ -32,14 +32,14 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let mut report = FindingBuilder::new(
         first.key,
         "",
-        "a second manifest begins here without a separator: kubectl reads both as one object, \
-         whose later keys replace the earlier ones",
+        "a second manifest begins here without a separator: kubectl reads both as one object and \
+         keeps the last value of each duplicate key",
     )
     .help("add a `---` line between the two manifests")
-    .also(first.earlier, "the first one begins here")
+    .also(first.earlier, "the first manifest begins here")
     .safe_fix("insert the separator", edits);
     for manifest in rest {
-        report = report.also(manifest.key, "another one begins here");
+        report = report.also(manifest.key, "another manifest begins here");
     }
     reporter.report(report);
 }

@@ -27,8 +27,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 "retype the character and save the file as UTF-8",
             ),
             TextError::Utf8 { .. } => (
-                "invalid UTF-8 outside a comment: kubectl would replace it with U+FFFD; the file \
-                 was not validated",
+                "invalid UTF-8 outside a comment: kubectl would replace the invalid bytes with \
+                 U+FFFD. The file was not validated",
                 convert,
             ),
             TextError::Utf16 { .. } => (

@@ -43,7 +43,7 @@ const YAML: &[(&str, &str, &str)] = &[
     (
         "block sequence entries are not allowed",
         "a list cannot begin here",
-        "put the `-` on its own line below the key, with at least its indentation",
+        "put the `-` on its own line below the key, indented at least as far as the key",
     ),
     (
         "\"-\" is only valid inside a block",

@@ -26,7 +26,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         )
         .help("write out the inner value, or move the anchor to the part that you want to repeat");
         if let Some(anchor) = problem.related {
-            report = report.also(anchor, "the anchor");
+            report = report.also(anchor, "the anchor is defined here");
         }
         reporter.report(report);
     }

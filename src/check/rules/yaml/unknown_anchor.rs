@@ -44,14 +44,16 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             anchors.get(name.as_str()),
             near(name, anchors.keys().copied().take(CANDIDATES)),
         ) {
-            (Some(later), _) => report.also(*later, "defined later, here").help(
-                "move the anchor \
+            (Some(later), _) => report
+                .also(*later, "the anchor is defined here, after the alias")
+                .help(
+                    "move the anchor \
                 before its first alias",
-            ),
+                ),
             (None, Some(meant)) => {
                 let place = anchors.get(meant).copied().unwrap_or_default();
                 let report = report
-                    .also(place, "defined here")
+                    .also(place, "a similar anchor is defined here")
                     .help(format!("did you mean `*{meant}`?"));
                 let is_literal = view.text.get(problem.span.range()) == Some(&*format!("*{name}"));
                 let others = anchors.keys().copied().take(CANDIDATES);
@@ -67,8 +69,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 }
             }
             (None, None) => report.help(
-                "define the anchor in the same document, or put the text in quotes if \
-                    the `*` is part of it; anchors of other documents do not count",
+                "define the anchor in the same document, or put the text in quotes if it is a \
+                 string that starts with `*`",
             ),
         };
         reporter.report(report);

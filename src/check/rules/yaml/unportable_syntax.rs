@@ -28,8 +28,10 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         if stops_at_tab && raw == "\t" {
             continue;
         }
-        let message =
-            format!("{what}: newer YAML readers accept this, but kubectl rejects the document");
+        let message = format!(
+            "kubectl rejects the document because of {what}, although newer YAML parsers \
+             accept this syntax"
+        );
         let mut report = FindingBuilder::new(problem.span, "", message);
         if raw == "\\/" {
             report = report

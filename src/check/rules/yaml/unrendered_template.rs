@@ -31,10 +31,11 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     }
     let render = match engine {
         TemplateEngine::Go => {
-            "lint the rendered template, such as `helm template … | cpcap lint -`"
+            "lint the rendered template, for example with `helm template … | cpcap lint -`"
         }
         TemplateEngine::Shell => {
-            "lint the result of the substitution, such as `envsubst < FILE | cpcap lint -`"
+            "lint the result of the substitution, for example with `envsubst < FILE | cpcap lint \
+             -`"
         }
         TemplateEngine::Jinja | TemplateEngine::Erb => {
             "lint the rendered template; cpcap reads standard input: `… | cpcap lint -`"
@@ -55,8 +56,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             template.marker.span,
             "",
             format!(
-                "this is {engine} that was not rendered: kubectl would send the marker itself, and \
-                 cpcap did not check its value{}",
+                "this is {engine} that was not rendered, so kubectl would send the marker as \
+                 literal text. cpcap did not check this value{}",
                 more(template.more, "line")
             ),
         )
@@ -66,8 +67,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         report
             .value(marker.lines().next().unwrap_or_default())
             .help(format!(
-                "{render}; to skip templates, use `exclude:` in .cpcap.yaml, or `overrides:` for \
-                 files that a hook passes explicitly"
+                "{render}. To skip templates, list them under `exclude:` in .cpcap.yaml. For \
+                 files named on the command line, ignore this rule under `overrides:` instead"
             )),
     );
 }
@@ -77,7 +78,7 @@ fn more(number: usize, what: &str) -> String {
     match number {
         0 => String::new(),
         number => format!(
-            ", nor {} with markers",
+            ". Template markers also appear in {}",
             pluralize(number, format!("more {what}"))
         ),
     }
