@@ -21,7 +21,7 @@ pub fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> String {
 pub fn describe_criterion(by: BastionChoiceReason) -> &'static str {
     match by {
         BastionChoiceReason::Name => "the one set in `spec.bastion`",
-        BastionChoiceReason::FirstUsable => "the first usable one",
+        BastionChoiceReason::FirstUsable => "the first usable machine type",
         BastionChoiceReason::FewestCpus => "the one with the fewest CPUs",
         BastionChoiceReason::FirstFitting => "the first one with a compatible supported version",
         BastionChoiceReason::Highest => "the highest compatible supported one",

@@ -40,7 +40,7 @@ impl fmt::Display for DurationError {
             DurationError::UnknownUnit { unit, .. } => {
                 write!(
                     f,
-                    "`{unit}` is not a unit of durations; the units are h, m, s, ms, us, µs and ns"
+                    "`{unit}` is not a valid unit; the units are h, m, s, ms, us, µs and ns"
                 )
             }
             DurationError::TooLong => {

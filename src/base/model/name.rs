@@ -95,8 +95,8 @@ impl fmt::Display for NamePart {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             NamePart::Whole => "",
-            NamePart::Prefix => "has a prefix that ",
-            NamePart::Name => "has a part after `/` that ",
+            NamePart::Prefix => "is invalid because the part before `/` ",
+            NamePart::Name => "is invalid because the part after `/` ",
         })
     }
 }
@@ -131,21 +131,21 @@ impl fmt::Display for NameFault {
             } => {
                 let (what, allowed) = match allowed {
                     Alphabet::Label => ("", "a lower-case letter or a digit"),
-                    Alphabet::Subdomain => (" between its dots", "a lower-case letter or a digit"),
+                    Alphabet::Subdomain => {
+                        ("has a DNS label that ", "a lower-case letter or a digit")
+                    }
                     Alphabet::Qualified => ("", "a letter or a digit"),
                 };
                 write!(
                     f,
-                    "{part}begins or ends{what} with `{found}` instead of {allowed}"
+                    "{part}{what}begins or ends with `{found}` instead of {allowed}"
                 )
             }
             NameFault::EmptyLabel { part } => {
                 write!(f, "{part}has a leading, trailing or repeated dot")
             }
             NameFault::SeveralSlashes => f.write_str("contains more than one `/`"),
-            NameFault::Prefixed => {
-                f.write_str("has a prefix before `/`, which is not possible here")
-            }
+            NameFault::Prefixed => f.write_str("must not contain `/`"),
         }
     }
 }
@@ -338,12 +338,9 @@ mod tests {
         }
         let table = [
             ("", "is empty"),
-            (
-                "example.org/a",
-                "has a prefix before `/`, which is not possible here",
-            ),
-            ("/a", "has a prefix that is empty"),
-            ("a/", "has a part after `/` that is empty"),
+            ("example.org/a", "must not contain `/`"),
+            ("/a", "is invalid because the part before `/` is empty"),
+            ("a/", "is invalid because the part after `/` is empty"),
             ("a/b/c", "contains more than one `/`"),
             (
                 "a b",
@@ -373,7 +370,7 @@ mod tests {
         );
         assert_eq!(
             subdomain_faults("a.-b")[0].to_string(),
-            "begins or ends between its dots with `-` instead of a lower-case letter or a digit"
+            "has a DNS label that begins or ends with `-` instead of a lower-case letter or a digit"
         );
     }
 }

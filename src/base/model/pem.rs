@@ -21,9 +21,7 @@ pub enum CertificateFault {
 impl fmt::Display for CertificateFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            CertificateFault::NoPemBlock => {
-                f.write_str("there is no PEM block from `-----BEGIN CERTIFICATE-----` to its end")
-            }
+            CertificateFault::NoPemBlock => f.write_str("no complete PEM block was found"),
             CertificateFault::NotCertificate(found) => {
                 write!(
                     f,

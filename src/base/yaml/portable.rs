@@ -35,15 +35,12 @@ pub(super) fn scalar(
         }
         Style::Plain if flow && text.starts_with(':') => {
             problems.push(unportable(
-                "unquoted text in a flow collection that begins with `:`",
+                "unquoted text that begins with `:` in a flow collection",
                 span,
             ));
         }
         Style::Plain if flow && text.contains('?') => {
-            problems.push(unportable(
-                "unquoted text in a flow collection that holds `?`",
-                span,
-            ));
+            problems.push(unportable("an unquoted `?` in a flow collection", span));
         }
         _ => {}
     }
@@ -106,7 +103,7 @@ pub(super) fn check_tag(bytes: &[u8], span: Span) -> Option<SyntaxProblem> {
     // The character that follows may have several bytes.
     let is_inside = |at: &usize| bytes.get(*at).is_some_and(|byte| byte & 0xC0 == 0x80);
     let after = (end + 1..).find(|at| !is_inside(at)).unwrap_or(end + 1);
-    (!blank).then(|| unportable("a tag that no blank follows", Span::new(end, after)))
+    (!blank).then(|| unportable("a tag without a space after it", Span::new(end, after)))
 }
 
 /// The root's first key, when it is an empty flow collection.

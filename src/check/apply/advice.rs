@@ -77,7 +77,7 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
             if response.status != ApplyStatus::Rejected && result.pass > 0 {
                 set_help(
                     &mut result.findings,
-                    "move this edit to a second pull request",
+                    "make this profile change in a second pull request",
                 );
                 circular_dependency::report(result.request.manifest, &mut result.findings);
             }

@@ -303,7 +303,7 @@ fn validate_with_parent<'a>(
         &family.new.uniform,
         &family.parent.vocabulary,
         ValidatedPart::Additions(&additions),
-        Some(among.how("added to")),
+        Some(among.how("in this addition to")),
         &mut added,
     );
     run_spec_rules(
@@ -311,7 +311,7 @@ fn validate_with_parent<'a>(
         &family.new.merged.profile,
         &family.parent.vocabulary,
         ValidatedPart::Merged,
-        Some(among.how("merged into")),
+        Some(among.how("after merging with")),
         &mut merged,
     );
     let broken = [item, family.parent.item].map(undecodable_spans);

@@ -139,7 +139,7 @@ pub(super) fn finish(
     }
 }
 
-/// Drops "shadows the parent's entry" findings for entries that admission rejects anyway.
+/// Drops `namespaced/shadowed-entry` findings for entries that admission rejects anyway.
 fn drop_rejected_shadows(findings: &mut Vec<Finding>) {
     let shadows = |finding: &Finding| rules::role(finding.rule) == Some(RuleRole::Shadow);
     let entry = |finding: &Finding| {

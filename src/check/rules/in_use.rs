@@ -42,8 +42,8 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
         "the Shoots"
     };
     let message = format!(
-        "{refer} {}{more} {} to this {kind}: its finalizer blocks deletion until no Shoot \
-         references it",
+        "{refer} {}{more} {} to this {kind}. A finalizer blocks deletion until no Shoot \
+         references the profile",
         if more.is_empty() {
             messages::join_with_and(&names)
         } else {
@@ -53,8 +53,8 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     );
     let metadata = Path::new("metadata");
     let mut report = FindingBuilder::new(meta.name.span, metadata.field("name"), message).help(
-        "switch these Shoots to a related profile before deleting this one; `cpcap uses` lists \
-         what they use",
+        "switch these Shoots to a parent, child or sibling profile before deleting this one. \
+         `cpcap uses` lists what the Shoots use",
     );
     for shoot in shoots.iter().take(SHOWN) {
         report = report.also_in(

@@ -199,7 +199,7 @@ impl<'a> ParentContext<'a> {
         }
     }
 
-    /// Sets the relation for general rules: `added to` or `merged into` the parent.
+    /// Sets the relation for general rules: `in this addition to` or `after merging with` the parent.
     #[must_use]
     pub fn how(self, how: &'static str) -> Self {
         Self {
@@ -231,12 +231,13 @@ impl WebhookMutation {
         let mut remark = String::new();
         if in_images && in_part {
             remark = format!(
-                "; the {title} webhook derives the profile's flavors from this `providerConfig`"
+                ". The finding points at `providerConfig` because the {title} webhook generates \
+                 the flavors in `spec.machineImages` from that section"
             );
         }
         if self.emptied.contains(field) {
             remark += &format!(
-                "; the {title} webhook removed the profile's flavors because `providerConfig` \
+                ". The {title} webhook removed the profile's flavors because `providerConfig` \
                  lists none"
             );
         }
@@ -342,7 +343,7 @@ impl<'a> Reporter<'a> {
         let prefixed = |field: FieldPath| self.prefix.clone().join(&own(field));
         let message = [
             how.map_or_else(String::new, |(how, parent)| {
-                format!("{how} the parent `{parent}`: ")
+                format!("{how} the parent `{parent}`, ")
             }),
             report.message,
             if inherited {

@@ -281,7 +281,7 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
             answer["reason"]
                 .as_str()
                 .unwrap()
-                .starts_with("counts as missing, because it "),
+                .starts_with("counts as missing from the profile (it "),
             "{answer}"
         );
     }
@@ -431,7 +431,7 @@ fn a_missing_upgrade_path_lists_why_each_candidate_was_excluded() {
     let ran = dir.run(&["maintain"]);
     for line in [
         "1592.2.0: does not support amd64, only arm64",
-        "1592.3.0: requires kubelet < 1.30, not 1.33.1",
+        "1592.3.0: requires kubelet < 1.30, but the pool runs 1.33.1",
         "1592.4.0: is in preview",
         "1592.0.0: is older",
     ] {
@@ -609,7 +609,7 @@ fn lint_reports_a_failing_window() {
     );
     assert!(
         all[0].contains(
-            "it has been expired since 2026-01-01T00:00:00Z, and the profile has no newer patch, \
+            "it has been expired since 2026-01-01T00:00:00Z, but the profile has no newer patch, \
              minor or major version"
         ),
         "{all:?}"

@@ -37,7 +37,7 @@ fn template_markers_are_counted_and_hide_no_other_findings() {
         (
             shoot("${R}", "${V}", "${P}"),
             pool.to_vec(),
-            Some(", nor 2 more lines with markers"),
+            Some(". Template markers also appear in 2 more lines"),
         ),
     ] {
         let dir = Dir::with(&[("p.yaml", profile), ("s.yaml", &text)]);
@@ -60,7 +60,7 @@ fn template_markers_are_counted_and_hide_no_other_findings() {
             .iter()
             .map(|of| of["message"].as_str().unwrap())
             .collect();
-        let expected = more.map(|more| format!("did not check its value{more}"));
+        let expected = more.map(|more| format!("did not check this value{more}"));
         assert!(
             match (&markers[..], &expected) {
                 ([], None) => true,

@@ -123,7 +123,7 @@ fn a_misspelt_region_gets_a_suggestion() {
         );
         assert_eq!(
             found[0]["related"][0]["message"],
-            "the region of the profile"
+            "the profile uses this spelling"
         );
         assert_eq!(
             (&found[0]["type"], &found[0]["severity"]),

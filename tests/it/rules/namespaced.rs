@@ -262,11 +262,11 @@ fn entries_are_compared_as_the_server_stores_them() {
     };
     let (same, other) = (said("true"), said("false"));
     assert!(
-        same.starts_with("note: ") && same.ends_with(", with a different `cpu`"),
+        same.starts_with("note: ") && same.ends_with("differ in `cpu`"),
         "{same}"
     );
     assert!(
-        other.starts_with("note: ") && other.ends_with(", with a different `cpu` and `usable`"),
+        other.starts_with("note: ") && other.ends_with("differ in `cpu` and `usable`"),
         "{other}"
     );
 }
@@ -797,7 +797,7 @@ fn help_for_an_inherited_lifecycle_is_actionable_in_the_child() {
         .unwrap();
     let help = mixed["help"].as_str().unwrap();
     assert!(
-        help.contains("which only the parent can change") && !help.contains("keep one"),
+        help.contains("which only the parent can change") && !help.contains("either remove"),
         "{help}"
     );
 }

@@ -280,7 +280,7 @@ fn a_kubernetes_upgrade_rechecks_the_kubelet_constraint() {
     assert_eq!(run.rules(), ["shoot/unmet-kubelet-constraint"]);
     assert!(
         run.text("shoot/unmet-kubelet-constraint")
-            .contains("the pool follows the control plane")
+            .contains("the pool inherits the control plane's version")
     );
 }
 
@@ -388,7 +388,7 @@ fn only_the_sum_of_minimums_counts_against_max_nodes_total() {
     assert_eq!(run.rules(), ["shoot/node-limit-exceeded"]);
     assert!(
         run.text("shoot/node-limit-exceeded")
-            .contains("only the minimums count")
+            .contains("do not count towards the limit")
     );
 }
 

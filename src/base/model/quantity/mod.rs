@@ -76,13 +76,10 @@ impl fmt::Display for QuantityError {
                 }
             }
             QuantityError::UnknownSuffix { suffix, .. } => match self.suggestion() {
-                Some(known) => write!(
-                    f,
-                    "`{suffix}` is not a unit of quantities; did you mean `{known}`?"
-                ),
+                Some(known) => write!(f, "`{suffix}` is not a valid unit; did you mean `{known}`?"),
                 None => write!(
                     f,
-                    "`{suffix}` is not a unit of quantities, such as `Gi`, `M` or `m`"
+                    "`{suffix}` is not a valid unit; valid units include `Gi`, `M` and `m`"
                 ),
             },
             QuantityError::NoDigits => f.write_str("the quantity has no number"),

@@ -257,7 +257,7 @@ impl<'s> TreeBuilder<'s> {
             }
             self.problem(
                 ProblemKind::Unportable(
-                    "an anchor name with other characters than letters, digits, `_` and `-`",
+                    "an anchor name with characters other than letters, digits, `_` and `-`",
                 ),
                 span,
             );

@@ -44,7 +44,10 @@ pub(in crate::check::rules) fn report_dropped(
         message,
     )
     .value(name)
-    .also(version.because(), format!("makes it {current}"))
+    .also(
+        version.because(),
+        format!("this makes the version {current}"),
+    )
 }
 
 /// Lists the available versions, marking previews.

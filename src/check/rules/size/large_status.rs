@@ -42,8 +42,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let path = Path::new("status");
     let name = *parent.object.meta.name;
     let whole = format!(
-        "including its merged status of {}, the object is {} ({size} bytes)",
-        ByteSize(status),
+        "the merged status grows this object from {} to {} ({size} bytes)",
+        ByteSize(own.size()),
         ByteSize(size)
     );
     let report = if size > LIMIT {

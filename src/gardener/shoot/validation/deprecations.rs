@@ -101,7 +101,7 @@ const IN_KUBERNETES: &[RemovedField] = &[
         minor: 35,
         since: Some(Behavior::Kubernetes135Restrictions),
         applies: |_| true,
-        help: "remove it; anonymous access is configured with `structuredAuthentication`",
+        help: "remove the field, and configure anonymous access with `structuredAuthentication`",
         remedy: Some(Remedy::Remove),
     },
 ];
@@ -168,7 +168,7 @@ pub(super) fn warn_about_deprecations(context: &ValidationContext<'_, '_>) {
                 || shoot.defaulted.cloud_profile_name.is_none_or(str::is_empty));
         if !is_blocker && !is_exempt {
             let predicate = format!(
-                "is deprecated, and forbidden from Kubernetes 1.{}",
+                "is deprecated, and is forbidden in Kubernetes 1.{} and later",
                 removed.minor
             );
             field

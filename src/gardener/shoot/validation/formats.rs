@@ -63,7 +63,7 @@ pub(super) const MAINTENANCE_TIME: StringFormat =
     });
 pub(super) const EMAIL_ADDRESS: StringFormat = StringFormat("an email address", is_email_address);
 pub(super) const CRON: StringFormat = StringFormat(
-    "a cron expression such as `0 18 * * 1-5` (weekdays are 0 to 6)",
+    "a cron expression such as `0 18 * * 1-5` (Sunday is 0, not 7)",
     is_cron_expression,
 );
 pub(super) const ISSUER_URL: StringFormat = StringFormat(

@@ -66,8 +66,10 @@ pub(super) fn warn_about_rotation(context: &ValidationContext<'_, '_>) {
         {
             warn(
                 prepared,
-                format!("the `{name}` rotation was prepared over {days} days ago"),
-                "complete the rotation",
+                format!(
+                    "the `{name}` rotation was prepared over {days} days ago but not completed"
+                ),
+                "complete the rotation with the `gardener.cloud/operation` annotation",
             );
         }
     }

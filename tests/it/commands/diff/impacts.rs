@@ -67,7 +67,7 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
         "{told:?}"
     );
     assert!(
-        told[1].contains("`own.large` shadows the parent's entry")
+        told[1].contains("`own.large` completely replaces the entry in the parent")
             && told[1].contains("`storage` are lost"),
         "{told:?}"
     );

@@ -143,9 +143,10 @@ fn a_shared_image_keeps_one_entry_per_version() {
             sorted.sort_unstable();
             assert_eq!(sorted, expected, "{of_type} {vocabulary}");
             assert!(
-                found
+                found.iter().all(|finding| finding
+                    .related
                     .iter()
-                    .all(|finding| finding.related.iter().any(|label| label.text == "kept")),
+                    .any(|label| label.text == "this entry is kept")),
                 "{of_type} {found:#?}"
             );
         }

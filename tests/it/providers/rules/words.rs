@@ -51,10 +51,9 @@ fn a_version_without_images_does_not_mention_other_regions() {
     let found = messages(&legacy, "provider/no-artifact");
     assert!(
         !found.is_empty()
-            && found
-                .iter()
-                .all(|message| message.contains("lists no provider image for it")
-                    && !message.contains("other regions")),
+            && found.iter().all(|message| message
+                .contains("lists no provider image for the version")
+                && !message.contains("other regions")),
         "{found:?}"
     );
     // An error that the extension reports is not repeated.
@@ -94,7 +93,7 @@ fn ambiguous_images_are_one_finding_per_version() {
     );
     assert!(
         found[0].message.ends_with(
-            "its webhook accepts the profile but rejects every Shoot that uses the version"
+            "Its webhook accepts the profile but rejects every Shoot that uses the version"
         ),
         "{}",
         found[0].message
@@ -168,7 +167,7 @@ fn flavors_removed_by_the_webhook_are_reported_as_removed() {
     );
     let found = messages(&text, "capability/missing-flavors");
     assert!(
-        found[0].contains("the OpenStack webhook removed the profile's flavors"),
+        found[0].contains("The OpenStack webhook removed the profile's flavors"),
         "{found:?}"
     );
 }
@@ -204,7 +203,7 @@ fn flavors_of_a_child_are_explained_too() {
     assert!(
         value.iter().any(|finding| finding
             .message
-            .ends_with("derives the profile's flavors from this `providerConfig`")),
+            .ends_with("the flavors in `spec.machineImages` from that section")),
         "{value:#?}"
     );
 }
@@ -287,7 +286,7 @@ fn machine_creation_fails_only_for_providers_without_a_shoot_webhook() {
     );
     assert!(
         aws[0].contains(
-            "in other regions only. As a result, the extension's webhook rejects every Shoot with this \
+            "only in other regions. As a result, the extension's webhook rejects every Shoot with this \
              combination there |"
         ),
         "{aws:?}"
