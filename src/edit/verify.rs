@@ -26,6 +26,10 @@ pub fn is_kept(
         return false;
     }
     let is_complete = count_unparsable(old) == 0;
+    // Several removals together must not leave a key without a value.
+    if is_complete && count_empty_values(&new) > count_empty_values(old) {
+        return false;
+    }
     if !leaves_are_preserved(old, patch, &new, is_complete) {
         return false;
     }
@@ -55,6 +59,13 @@ pub fn is_kept(
                 (a, b) => a == b,
             }
     })
+}
+
+fn count_empty_values(documents: &[YamlDocument<'_>]) -> usize {
+    let trees = documents.iter().map(|document| &document.tree);
+    trees
+        .flat_map(|tree| tree.ids().filter(|id| tree.span(*id).is_empty()))
+        .count()
 }
 
 fn leaf_spans(tree: &Tree<'_>) -> impl Iterator<Item = Span> {
@@ -285,8 +296,6 @@ impl TreeComparison<'_, '_, '_, '_> {
                 true
             }
             (NodeKind::Scalar { .. } | NodeKind::Alias(_), _) => return edited(a),
-            // Several removals together must not leave a key without a value.
-            (NodeKind::Mapping(_), _) if new.span(b).is_empty() => return false,
             _ => false,
         };
         same || (self.changed.contains(&a)

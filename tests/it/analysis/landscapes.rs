@@ -682,7 +682,9 @@ fn removing_a_machine_type_in_use_fails() {
     };
     let (found, output) = lint(&change);
     assert!(
-        found == 1 && output.contains("`m5.large` is removed") && output.contains("(blue, green)"),
+        found == 1
+            && output.contains("`m5.large` is removed")
+            && output.contains("(pools blue, green)"),
         "{output}"
     );
     let (verdict, code, report) = change.verdict(&[], &[]);

@@ -724,7 +724,7 @@ fn harmless_reordering_is_reported_in_one_line() {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         text.contains(
-            "reordered: architecture: amd64; boot: uefi, bios → architecture: amd64; boot: bios, uefi (new.yaml:12:11) effect: none at present"
+            "reordered: boot [uefi, bios] → boot [bios, uefi] (new.yaml:12:11) effect: none at present"
         ),
         "{text}"
     );

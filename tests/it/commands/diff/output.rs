@@ -102,7 +102,7 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
     );
     assert!(
         told.contains(
-            "Shoot `garden-shop/s1` (m5, m4), Shoot `garden-shop/s2` (m5, m4), \
+            "Shoot `garden-shop/s1` (pools m5, m4), Shoot `garden-shop/s2` (pools m5, m4), \
         Shoot `garden-shop/s3`"
         ),
         "{told}"
