@@ -82,6 +82,10 @@ pub struct UnseparatedManifest {
 
 /// The manifests in a document after the first one.
 pub fn unseparated_manifests(document: &YamlDocument<'_>, text: &str) -> Vec<UnseparatedManifest> {
+    // Repeated keys are always recorded as problems.
+    if document.problems.is_empty() {
+        return Vec::new();
+    }
     let tree = &document.tree;
     let Some(NodeKind::Mapping(pairs)) = tree.root().map(|root| tree.node(root).kind) else {
         return Vec::new();

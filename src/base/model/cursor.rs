@@ -181,6 +181,9 @@ impl<'t> Cursor<'t> {
     #[must_use]
     pub fn optional_string(self) -> Spanned<Option<&'t str>> {
         let span = self.span();
+        if let Some(text) = self.node.and_then(|node| self.tree.sure_text(node)) {
+            return Spanned::new(Some(text), span);
+        }
         let value = match self.value() {
             NodeValue::String(text) => Some(text),
             NodeValue::Bool(_) | NodeValue::Int(_) | NodeValue::Float(_) | NodeValue::Invalid => {

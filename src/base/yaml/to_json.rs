@@ -66,15 +66,25 @@ impl Tree<'_> {
     }
 
     /// Calls `met` for each sequence and mapping.
+    #[inline(always)]
     fn size(
         &self,
         id: NodeId,
         known: &mut BTreeMap<NodeId, u64>,
         met: &mut impl FnMut(NodeId, u64),
     ) -> u64 {
-        if let Some(text) = self.sure_text(id) {
-            return string_size(text);
+        match self.sure_text(id) {
+            Some(text) => string_size(text),
+            None => self.size_of_any(id, known, met),
         }
+    }
+
+    fn size_of_any(
+        &self,
+        id: NodeId,
+        known: &mut BTreeMap<NodeId, u64>,
+        met: &mut impl FnMut(NodeId, u64),
+    ) -> u64 {
         let target = self.target(id);
         // Cache only nodes that can be visited again: alias targets and merged values.
         let beside = self.side_tables();

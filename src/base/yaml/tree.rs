@@ -347,7 +347,7 @@ impl<'s> Tree<'s> {
     }
 
     /// Adds a scalar borrowed from the source.
-    #[inline]
+    #[inline(always)]
     pub(super) fn push_written(&mut self, style: Style, span: Span) -> NodeId {
         let length = span.end - span.start;
         if length >= PackedContent::LONG {
@@ -361,6 +361,7 @@ impl<'s> Tree<'s> {
         self.push(PackedContent::source(style, is_text, length), span.start)
     }
 
+    #[cold]
     fn push_own(&mut self, style: Style, text: Option<Box<str>>, span: Span) -> NodeId {
         let end = span.end;
         self.own.push(OwnedScalar { style, text, end });

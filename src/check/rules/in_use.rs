@@ -16,14 +16,12 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     }
     let meta = &view.item.object.meta;
     let kind = view.item.object.kind.as_str();
-    let several = messages::names_in_several_files(
-        shoots
-            .iter()
-            .map(|shoot| (shoot.object.qualified(), shoot.file)),
-    );
     let one = |shoot: &&DecodedObject<'_>| {
         let name = shoot.object.qualified();
-        let file = if several.contains(&name) {
+        let is_ambiguous = shoots
+            .iter()
+            .any(|other| other.file != shoot.file && other.key() == shoot.key());
+        let file = if is_ambiguous {
             format!(" in {}", shoot.source.name())
         } else {
             String::new()

@@ -1,5 +1,5 @@
 use std::collections::hash_map::Entry;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{HashMap, HashSet};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
@@ -30,15 +30,22 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .images
         .iter()
         .flat_map(|image| image.versions.iter());
-    let count = versions.map(|version| version.mappings().count()).sum();
-    let mut by_field: BTreeMap<&str, HashMap<&str, (&str, Span)>> = BTreeMap::new();
+    // Usually no image is listed twice, which a much smaller table can establish.
+    let mut seen = HashSet::with_capacity(
+        versions
+            .clone()
+            .map(|version| version.mappings().count())
+            .sum(),
+    );
+    let mut references = versions.flat_map(|version| image_references(view, version));
+    if references.all(|(_, artifact, _)| seen.insert(*artifact)) {
+        return;
+    }
+    let mut known: HashMap<(&str, &str), (&str, Span)> = HashMap::new();
     for (at, image) in part.config.images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
             for (field, artifact, architecture) in image_references(view, version) {
-                let known = by_field
-                    .entry(field)
-                    .or_insert_with(|| HashMap::with_capacity(count));
-                let first = match known.entry(*artifact) {
+                let first = match known.entry((field, *artifact)) {
                     Entry::Vacant(free) => {
                         free.insert((architecture, artifact.span));
                         continue;

@@ -21,6 +21,9 @@ rule!(
 const CANDIDATES: usize = 100;
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    if view.document.problems.is_empty() {
+        return;
+    }
     let anchors: BTreeMap<&str, Span> = view
         .document
         .tree

@@ -15,7 +15,6 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling;
-use crate::base::short_strings::find_any;
 use crate::base::yaml::{NodeId, NodeValue};
 
 /// Identifies the values of a manifest that could not be read.
@@ -130,7 +129,7 @@ pub(super) struct ShootField<'a> {
 }
 
 impl<'a> ShootField<'a> {
-    #[inline]
+    #[inline(always)]
     fn child(&self, cursor: Cursor<'a>, step: TrailStep) -> Self {
         let mut trail = self.collector.trail.borrow_mut();
         let mut child = Self {
@@ -156,8 +155,17 @@ impl<'a> ShootField<'a> {
     }
 
     /// Follows a dotted path of field names.
+    #[inline(always)] // Lets the compiler split the literal path.
     pub fn get(&self, names: &'static str) -> Self {
-        let (mut cursor, mut rest) = (self.cursor, names);
+        self.follow(names, split_path(names).0.len())
+    }
+
+    fn follow(&self, names: &'static str, first_length: usize) -> Self {
+        let mut rest = names.get(first_length + 1..).unwrap_or_default();
+        let mut cursor = match first_length {
+            0 => self.cursor,
+            _ => self.cursor.field(&names[..first_length]),
+        };
         while cursor.node().is_some() && !rest.is_empty() {
             let (name, tail) = split_path(rest);
             (cursor, rest) = (cursor.field(name), tail);
@@ -166,10 +174,12 @@ impl<'a> ShootField<'a> {
     }
 
     /// Like [`get`](Self::get), but `None` if the field is absent or null.
+    #[inline]
     pub fn find(&self, names: &'static str) -> Option<Self> {
         Some(self.get(names)).filter(Self::is_set)
     }
 
+    #[inline]
     pub fn has(&self, names: &'static str) -> bool {
         self.get(names).is_set()
     }
@@ -454,9 +464,9 @@ impl<'a> ShootField<'a> {
 }
 
 /// Splits a dotted path after its first name.
-#[inline]
+#[inline(always)]
 pub(super) fn split_path(path: &str) -> (&str, &str) {
-    match find_any(*b".", path.as_bytes()) {
+    match path.bytes().position(|byte| byte == b'.') {
         Some(dot) => (&path[..dot], &path[dot + 1..]),
         None => (path, ""),
     }
