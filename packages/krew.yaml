@@ -5,10 +5,10 @@ metadata:
 spec:
   version: {TAG}
   homepage: {REPOSITORY}
-  shortDescription: Check CloudProfiles and Shoots of Gardener offline
+  shortDescription: Validate Gardener CloudProfiles and Shoots offline
   description: |
     {DESCRIPTION}.
-    It reads files and asks no cluster.
+    It reads manifests and needs no cluster access.
   platforms:
   # Repeated for each platform.
   - selector:

@@ -1,5 +1,5 @@
-# A tag builds, checks and publishes a release; started by hand it does the same, but for publishing.
-# tests/it/system/supply runs the scripts that it calls. Actions have tags, and `zizmor --fix` pins them (.github/zizmor.yml).
+# A tag builds, checks and publishes a release. A manual run skips publishing.
+# tests/it/system/supply runs the scripts that it calls. Actions are referenced by tag; `zizmor --fix` pins them (.github/zizmor.yml).
 name: release
 on:
   push:
@@ -13,14 +13,14 @@ concurrency:
   cancel-in-progress: false
 
 env:
-  # Another compiler writes other bytes.
+  # Pinned for reproducible builds.
   RUST: "1.95.0"
   CYCLONEDX: cargo-cyclonedx@0.5.10
   MATURIN: maturin@1.16.0
   CARGO_TERM_COLOR: always
 
 jobs:
-  # Before anything else is done: the tag is the version, and the changelog has a section of it.
+  # Checks that the tag matches the crate version and has a changelog section.
   tag:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
@@ -43,7 +43,7 @@ jobs:
       contents: read
     uses: ./.github/workflows/ci.yml # zizmor: ignore[self-repository]
 
-  # The binaries, once each: archives, wheels and the image have the same bytes.
+  # Builds each binary once, for use in the archives, wheels and image.
   build:
     needs: tag
     strategy:
@@ -95,7 +95,7 @@ jobs:
           path: binary/
           if-no-files-found: error
 
-  # What is packaged, all on one machine: archives, wheels, checksums and the manifest for Krew.
+  # Creates the archives, wheels, checksums and Krew manifest.
   package:
     needs: build
     runs-on: ubuntu-24.04
@@ -145,7 +145,7 @@ jobs:
           path: packages/out/
           if-no-files-found: error
 
-  # Two builds on another machine than the first: three times the same bytes.
+  # Checks that two rebuilds on a different runner are byte-identical to the release.
   reproducible:
     needs: package
     runs-on: ubuntu-24.04
@@ -176,9 +176,9 @@ jobs:
     timeout-minutes: 15
     environment: release
     permissions:
-      attestations: write # the origin of packages
+      attestations: write # package provenance
       contents: write # the release
-      id-token: write # who signs the origin
+      id-token: write # signs the provenance
     steps:
       - uses: actions/checkout@v4
         with:
@@ -204,7 +204,7 @@ jobs:
     timeout-minutes: 15
     environment: pypi
     permissions:
-      id-token: write # instead of a password of PyPI
+      id-token: write # PyPI trusted publishing
     steps:
       - uses: actions/download-artifact@v4
         with:
@@ -221,9 +221,9 @@ jobs:
     timeout-minutes: 15
     environment: release
     permissions:
-      attestations: write # the origin of the image
+      attestations: write # image provenance
       contents: read
-      id-token: write # who signs the origin
+      id-token: write # signs the provenance
       packages: write # the image
     steps:
       - uses: actions/checkout@v4

@@ -2,16 +2,16 @@
 
 import { commands, type ExtensionContext, window, workspace } from "vscode";
 import { LanguageClient } from "vscode-languageclient/node";
-import { faultOf } from "./program";
+import { diagnose } from "./program";
 
 let client: LanguageClient | undefined;
-/** Starts and stops follow each other, however fast settings change. */
+/** Serialises starts and stops. */
 let last: Promise<void> = Promise.resolve();
-/** Nobody wants a start for each key in a setting, or before the server heard of the change. */
+/** Debounces restarts while a setting is being edited, in milliseconds. */
 const PAUSE = 300;
 let soon: NodeJS.Timeout | undefined;
-/** What people edit: other schemes are those of old revisions and other views. */
-const TEXTS = ["file", "untitled"].flatMap((scheme) =>
+/** Editable documents. Other schemes are read-only views, such as old revisions. */
+const DOCUMENTS = ["file", "untitled"].flatMap((scheme) =>
   ["yaml", "json", "jsonc"].map((language) => ({ scheme, language })),
 );
 
@@ -22,9 +22,9 @@ export function activate(context: ExtensionContext): void {
     const settings = workspace.getConfiguration("cpcap");
     const command = settings.get("path", "").trim() || "cpcap";
     const given = settings.get<string[]>("arguments", []);
-    const fault = await faultOf(command, given);
+    const fault = await diagnose(command, given);
     if (fault) {
-      complain(fault);
+      showError(fault);
       return;
     }
     const args = ["lsp", ...given];
@@ -34,14 +34,14 @@ export function activate(context: ExtensionContext): void {
       "cpcap",
       { command, args },
       {
-        documentSelector: TEXTS,
+        documentSelector: DOCUMENTS,
         outputChannel: output,
       },
     );
     await client.start();
   }
 
-  function complain(fault: string): void {
+  function showError(fault: string): void {
     output.error(fault);
     const [settings, show] = ["Open Settings", "Show Output"];
     window.showErrorMessage(fault, settings, show).then((chosen) => {
@@ -57,7 +57,7 @@ export function activate(context: ExtensionContext): void {
     last = last
       .then(stop)
       .then(start)
-      .catch((reason) => complain(`cpcap lsp does not start: ${reason}. The output says more.`));
+      .catch((reason) => showError(`cpcap lsp failed to start: ${reason}. See the output.`));
     return last;
   }
 
@@ -73,7 +73,7 @@ export function activate(context: ExtensionContext): void {
       }
     }),
   );
-  // The editor waits for this function, and need not wait for the program.
+  // Do not block activation on the server.
   void restart();
 }
 
@@ -86,6 +86,6 @@ export function deactivate(): Promise<void> {
 async function stop(): Promise<void> {
   const stopped = client;
   client = undefined;
-  // One that has crashed cannot be stopped, which is no reason not to start another one.
+  // Stopping a crashed server fails, which must not prevent a restart.
   await stopped?.dispose().catch(() => {});
 }

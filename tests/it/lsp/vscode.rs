@@ -138,11 +138,11 @@ fn the_extension_shows_fixes_completes_renames_and_restarts() {
          web.yaml: type: tiny\n\
          restarts by command: 1\n\
          shown: the output\n\
-         shown: cpcap is not in PATH. Install it, or name the program in the setting \"cpcap.path\".\n\
-         shown: /no/such/cpcap does not exist. Mend the setting \"cpcap.path\", or empty it to use the cpcap in PATH.\n\
-         shown: DIR/work cannot be run: it is a directory or not executable. Make it executable, or name the program in the setting \"cpcap.path\".\n\
-         shown: node has no language server: it is too old or not cpcap. Install a newer cpcap, or name the program in the setting \"cpcap.path\".\n\
-         shown: Mend the setting \"cpcap.arguments\": error: unexpected argument '--no-such-option' found.\n\
+         shown: cpcap is not in PATH. Install it, or set \"cpcap.path\".\n\
+         shown: /no/such/cpcap does not exist. Check the setting \"cpcap.path\", or clear it to use the cpcap in PATH.\n\
+         shown: DIR/work cannot be run: it is a directory or not executable. Make it executable, or set \"cpcap.path\".\n\
+         shown: node has no language server: it is too old or not cpcap. Install a newer cpcap, or set \"cpcap.path\".\n\
+         shown: Check the setting \"cpcap.arguments\": error: unexpected argument '--no-such-option' found.\n\
          texts that nobody edits, with findings: 0\n\
          the end\n"
     );
