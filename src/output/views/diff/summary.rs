@@ -170,7 +170,7 @@ fn unknown_reasons(view: DiffView<'_>) -> Vec<String> {
         .filter(|finding| finding.rule == unknown_stored_state::RULE.name)
         .count();
     if without_state > 0 {
-        reasons.push("the stored state is not known".to_owned());
+        reasons.push("the stored state is unknown".to_owned());
     }
     if without_profile > without_state {
         reasons.push(format!(
