@@ -163,7 +163,7 @@ pub struct FindingCause {
 }
 
 /// The message suffix for errors that the API server reports only once earlier errors are fixed.
-const AFTERWARDS: &str = " (the API server reports this once earlier errors are fixed)";
+const AFTERWARDS: &str = " (the API server reports this only after the other errors are fixed)";
 
 /// A problem or observation about a manifest.
 #[derive(Clone, Debug, PartialEq)]

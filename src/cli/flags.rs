@@ -41,7 +41,9 @@ pub(super) struct InputArgs {
 /// Selects a landscape and controls Helm and Kustomize.
 #[derive(Clone, Debug, Default, Args)]
 pub(super) struct LandscapeArgs {
-    /// Use only this landscape from .cpcap.yaml.
+    /// Use only this landscape (environment).
+    ///
+    /// A landscape is one Gardener installation, defined under `landscapes` in .cpcap.yaml.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub landscape: Option<String>,
     /// Build kustomizations before reading them.
@@ -132,7 +134,8 @@ impl PreviewArgs {
 /// The API operation to simulate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(super) enum OperationArg {
-    /// Create the objects. The API server drops expired and unavailable versions first.
+    /// Create the objects. The API server removes expired and not yet available versions from a new
+    /// profile.
     Create,
     /// Update objects that already exist.
     #[default]
@@ -224,7 +227,8 @@ pub(super) struct ApplyModeArgs {
     /// How manifests are applied.
     ///
     /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
-    /// `--force-conflicts`. `replace` replaces all changed objects at once. [default: client]
+    /// `--force-conflicts`. `replace` is a simplified model in which all manifests overwrite their
+    /// objects simultaneously. [default: client]
     #[arg(
         long,
         value_enum,

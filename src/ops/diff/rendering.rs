@@ -62,7 +62,7 @@ impl Diff<'_> {
         self.unchecked.extend(doubtful.map(|finding| Finding {
             rule: "input/not-rendered",
             message: format!(
-                "{}: without the patches, {}",
+                "{}: {}. A Kustomize patch that was not rendered may change this",
                 sources.place_of(finding.place),
                 finding.message
             ),

@@ -159,12 +159,12 @@ pub fn summary(summary: &Summary) -> String {
         messages::pluralize(documents, "document")
     );
     if documents == 0 {
-        line += ": nothing was checked";
+        line += "; no profiles or Shoots were validated";
     }
     if skipped > 0 {
-        line += &format!(" ({skipped} of other kinds skipped)");
+        line += &format!(" ({skipped} skipped)");
         if skipped == documents {
-            line += ": nothing was checked";
+            line += "; no profiles or Shoots were validated";
         }
     }
     if ignored > 0 {

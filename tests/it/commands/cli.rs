@@ -725,7 +725,7 @@ fn a_misspelt_group_is_an_error() {
         assert_eq!(ran.exit.code(), 0, "{version} {kind}");
         assert_eq!(
             ran.stdout,
-            "no findings in 1 file, 1 document (1 of other kinds skipped): nothing was checked\n"
+            "no findings in 1 file, 1 document (1 skipped); no profiles or Shoots were validated\n"
         );
     }
     let retired = lint("garden.sapcloud.io/v1beta1", "Shoot").stdout;
@@ -918,7 +918,7 @@ fn nothing_to_check_is_a_failure() {
         (ran.exit.code(), ran.stdout.as_str()),
         (
             2,
-            "no findings in 0 files, 0 documents: nothing was checked\n"
+            "no findings in 0 files, 0 documents; no profiles or Shoots were validated\n"
         )
     );
     assert!(

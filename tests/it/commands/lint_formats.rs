@@ -24,8 +24,7 @@ fn printed(format: &str) -> String {
     let ran = dir.run(&["lint", "--level", "note", "--format", format, "."]);
     assert_eq!(ran.exit.code(), 1);
     assert!(
-        ran.stderr
-            .contains(" in 4 files, 4 documents (2 of other kinds skipped)"),
+        ran.stderr.contains(" in 4 files, 4 documents (2 skipped)"),
         "{}",
         ran.stderr
     );

@@ -558,7 +558,7 @@ fn a_baseline_in_the_input_is_not_counted_as_a_skipped_document() {
         (&[], ""),
     ] {
         let ran = dir.run(&[&["lint", "--level", "note", "-f", "compact", "sub"], args].concat());
-        let end = format!("in 2 files, 2 documents (1 of other kinds skipped){silenced}\n");
+        let end = format!("in 2 files, 2 documents (1 skipped){silenced}\n");
         assert!(ran.stderr.ends_with(&end), "{}", ran.stderr);
     }
 }

@@ -201,7 +201,7 @@ fn a_shoot_with_many_mistakes_reports_all() {
                 .split_whitespace()
                 .collect::<String>()
                 .replace('│', "")
-                .matches("reportsthisonceearliererrorsarefixed")
+                .matches("reportsthisonlyaftertheothererrorsarefixed")
                 .count()
                 >= marked,
             "{format}: {printed}"

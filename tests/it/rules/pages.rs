@@ -173,3 +173,18 @@ fn rule_names_are_valid_and_unique() {
         );
     }
 }
+
+#[test]
+fn pages_start_with_the_rule_summary() {
+    for rule in cpcap::rules::all() {
+        let path = crate::common::root().join(format!("docs/rules/{}.md", rule.name));
+        let page = std::fs::read_to_string(path).unwrap();
+        let paragraph = page.lines().skip(2).take_while(|line| !line.is_empty());
+        assert_eq!(
+            paragraph.collect::<Vec<_>>().join(" "),
+            rule.summary,
+            "{}",
+            rule.name
+        );
+    }
+}

@@ -41,7 +41,7 @@ pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings
         if finding.error_type.is_some() && finding.place.span == field.version.span {
             finding.help = Some(format!(
                 "the manifest sets the partial version {}, which the API server resolves again on \
-                 every apply. Even an unchanged manifest is therefore rejected. First pin the \
+                 every apply. With the new profile it resolves to a version that is rejected. First pin the \
                  Shoot to its current version, {}",
                 quoted(*field.version),
                 quoted(stored)

@@ -115,7 +115,7 @@ fn report(
         format!(" among {} compatible versions", versions.len())
     };
     let message = format!(
-        "no image version compatible with {} is `supported`. The best match{out_of} is {}, \
+        "there is no `supported` image version for {}. The best match{out_of} is {}, \
          classified as {}{consequence}",
         names::machine_types(machines),
         names::versions(&[best]),

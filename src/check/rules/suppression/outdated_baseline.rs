@@ -16,12 +16,12 @@ fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
         count => format!("{count} findings of `{}`", entry.rule),
     };
     let gone = match rules::find(&entry.rule) {
-        Some(_) => "no longer reported: the entry would hide a recurrence",
+        Some(_) => "fixed. The entry would hide the problem if it returned",
         None => "no longer reported: this rule does not exist",
     };
     let verb = if view.count == 1 { "is" } else { "are" };
     let message = format!(
-        "the baseline accepts {what} in `{}` that {verb} {gone}",
+        "the baseline lists {what} in `{}` that {verb} {gone}",
         entry.file
     );
     reporter.report(

@@ -142,8 +142,8 @@ Exit codes:
   1  The change is rejected, blocks Shoot updates, deletes a profile in use, or matches --deny-*
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
-The API server lets you remove a region, zone or volume type that is in use (in legacy profiles, \
-also a machine type). Existing worker pools are kept; new ones are rejected. Use `--deny-impact \
+The API server lets you remove a region, zone or volume type that is in use. In a profile \
+without capabilities, the same applies to machine types. Existing worker pools are kept; new ones are rejected. Use `--deny-impact \
 impossible` to fail on this.
 
 Examples:

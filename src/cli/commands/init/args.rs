@@ -4,8 +4,8 @@ use clap::Args;
 
 /// Create a .cpcap.yaml in the current directory.
 ///
-/// If the directory has Helm charts or Kustomize overlays, the file proposes `landscapes`. All other
-/// settings are commented out. An existing file is never overwritten.
+/// Any Helm charts and Kustomize overlays in the directory are listed in the `landscapes` setting.
+/// All other settings are commented out. An existing file is never overwritten.
 #[derive(Debug, Args)]
 #[command(after_help = "Examples:\n  cpcap init && $EDITOR .cpcap.yaml")]
 pub(in crate::cli) struct InitArgs {

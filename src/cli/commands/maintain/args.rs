@@ -45,7 +45,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.
     ///
-    /// With `--from` or `--until`, each window starts from the result of the previous one.
+    /// In a timeline, updates also carry over to later dates. Without `--settle`, every date starts
+    /// from the versions in the manifest.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 

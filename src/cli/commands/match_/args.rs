@@ -134,10 +134,10 @@ pub(in crate::cli) enum MatchFormat {
 }
 
 const EXAMPLES: &str = "\
-A machine type and an image version are compatible if their capabilities match (in legacy \
-profiles, their architecture), the machine type is usable, and the version is neither expired nor \
-unavailable. A version with ambiguous flavors counts as compatible and is marked with `!`: \
-admission accepts it, but machine creation fails.
+A machine type and an image version are compatible if their capabilities match and both can be \
+used: the machine type is not marked `usable: false`, and the version is available and has not \
+expired. Profiles without capabilities compare architectures instead. `!` marks a version for which several flavors match equally well, so that machine \
+creation fails. The API server accepts such a version, so it counts as compatible.
 
 A bastion requires a machine type, an image version, and a region that provides both.
 

@@ -42,7 +42,8 @@ pub(in crate::cli) struct MigrateArgs {
     pub capability: Vec<CapabilitySpec>,
     /// Assign a capability value to machine types.
     ///
-    /// Machine types that match no glob support all values. Can be repeated.
+    /// GLOB selects machine types by name. Machine types that are not selected get every value of
+    /// the capability. Can be repeated.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
     /// Add capabilities that cpcap suggests (all, or NAME).

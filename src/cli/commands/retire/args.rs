@@ -21,7 +21,7 @@ use crate::cli::values::{self, TimeArg};
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap retire [OPTIONS] <KIND> <NAME>... [PATH]...")]
-#[command(mut_arg("quiet", |arg| arg.help("Omit other versions and summaries")))]
+#[command(mut_arg("quiet", |arg| arg.help("Omit summaries and the remaining versions")))]
 pub(in crate::cli) struct RetireArgs {
     /// Kind of entry to retire.
     #[arg(value_enum, value_name = "KIND")]
@@ -55,9 +55,9 @@ pub(in crate::cli) struct RetireArgs {
 
     /// Set when the version expires.
     ///
-    /// Takes a date or a duration such as 30d. Even an unused version then gets an expiration date
-    /// instead of being removed. Without this option, a version in use keeps its expiration date,
-    /// or expires in 90 days if it has none.
+    /// Takes a date or a duration such as 30d. The default is the version's current expiration
+    /// date, or 90 days if it has none. Passing this option also prevents the immediate removal of
+    /// an unused version.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub notice: Option<TimeArg>,
     #[command(flatten)]

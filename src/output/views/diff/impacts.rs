@@ -308,10 +308,10 @@ impl ImpactDescription<'_> {
         let conversion = if self.object.state == ChangeState::Same {
             "the parent is migrated to capabilities"
         } else if self.object.lacks_flavors {
-            "the API server converts the stored profile. The manifest has no flavors, so it \
-             cannot be used to create a new profile"
+            "the API server converts the profile's architectures to capabilities. The manifest \
+             has no flavors, so it cannot be used to create the profile again"
         } else {
-            "the API server converts the stored profile; the manifest is also valid as a new profile"
+            "the API server converts the profile's architectures to capabilities"
         };
         let impacts = self.object.impacts.iter();
         match impacts
@@ -472,6 +472,13 @@ impl ImpactDescription<'_> {
     fn lifecycles(&self) -> String {
         let [before, after] = [&self.impact.before, &self.impact.after]
             .map(|stages| stages.as_deref().map(lifecycle));
+        if let Some((before, after)) = before.as_deref().zip(after.as_deref())
+            && let Some(schedule) = after
+                .strip_prefix(before)
+                .and_then(|rest| rest.strip_prefix(" (expires "))
+        {
+            return format!("now expires {}", schedule.trim_end_matches(')'));
+        }
         transition(before.as_deref(), after.as_deref())
     }
 

@@ -72,8 +72,10 @@ fn apply_side_effect(view: DiffView<'_>) -> Option<&'static str> {
             Some("the next apply of the same manifests is rejected")
         } else {
             // Drift that is only likely has no stored version to point to.
-            (note.rule == version_drift::RULE.name && !note.related.is_empty())
-                .then_some("applying it overwrites the stored version of a Shoot")
+            (note.rule == version_drift::RULE.name && !note.related.is_empty()).then_some(
+                "applying it changes the Kubernetes or image version that a Shoot is \
+                 running",
+            )
         }
     })
 }

@@ -276,13 +276,13 @@ fn a_pure_migration_is_reported_as_such() {
     assert_eq!(ran.exit.code(), 0, "{}", ran.stdout);
     let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
-        said.contains("is also valid as a new profile")
-            && !said.contains("from this manifest fails"),
+        said.contains("architectures to capabilities. Compatibility")
+            && !said.contains("has no flavors"),
         "{said}"
     );
     assert!(
         said.contains("provider images are unchanged")
-            && said.matches("converts the stored profile").count() == 1,
+            && said.matches("converts the profile").count() == 1,
         "{said}"
     );
     let several = format!(

@@ -192,7 +192,7 @@ fn the_first_migration_is_accepted_on_update_but_rejected_on_create() {
     let ran = diff(LEGACY, &new, &[], &[]);
     assert!(
         ran.stdout
-            .contains("the API server converts the stored profile. The manifest has no flavors"),
+            .contains("the API server converts the profile's architectures to capabilities"),
         "{}",
         ran.stdout
     );
