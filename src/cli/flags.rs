@@ -134,8 +134,8 @@ impl PreviewArgs {
 /// The API operation to simulate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(super) enum OperationArg {
-    /// Create the objects. The API server removes expired and not yet available versions from a new
-    /// profile.
+    /// Create the objects. A new profile loses the versions that have expired or are not yet
+    /// available.
     Create,
     /// Update objects that already exist.
     #[default]
@@ -227,8 +227,8 @@ pub(super) struct ApplyModeArgs {
     /// How manifests are applied.
     ///
     /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
-    /// `--force-conflicts`. `replace` is a simplified model in which all manifests overwrite their
-    /// objects simultaneously. [default: client]
+    /// `--force-conflicts`. With `replace`, each manifest overwrites the whole live object, and
+    /// cpcap ignores the order in which they are applied. [default: client]
     #[arg(
         long,
         value_enum,

@@ -118,11 +118,11 @@ impl fmt::Display for NameFault {
                     Alphabet::Subdomain => "lower-case letters, digits, `-` and `.`",
                     Alphabet::Qualified => "letters, digits, `-`, `_` and `.`",
                 };
-                write!(
-                    f,
-                    "{part}contains `{}`, but may contain only {allowed}",
-                    found.escape_debug()
-                )
+                let found = match found {
+                    ' ' => "a space".to_owned(),
+                    _ => format!("`{}`", found.escape_debug()),
+                };
+                write!(f, "{part}contains {found}, but may contain only {allowed}")
             }
             NameFault::BadEdge {
                 part,
@@ -344,7 +344,7 @@ mod tests {
             ("a/b/c", "contains more than one `/`"),
             (
                 "a b",
-                "contains ` `, but may contain only letters, digits, `-`, `_` and `.`",
+                "contains a space, but may contain only letters, digits, `-`, `_` and `.`",
             ),
             (
                 "a\n",

@@ -241,15 +241,15 @@ fn the_default_image() {
     says(&all, "A pool without an image gets gardenlinux 1592.9.0.");
     says(
         &all,
-        "image preview-only and no version is rejected: only preview versions are compatible",
+        "image `preview-only` and no version is rejected: only preview versions are compatible",
     );
     says(
         &all,
-        "image deprecated-only and no version gets deprecated-only 3.1.0, which is deprecated",
+        "image `deprecated-only` and no version gets deprecated-only 3.1.0, which is deprecated",
     );
     says(
         &all,
-        "image expired-only and no version gets expired-only 4.0.0, which is expired",
+        "image `expired-only` and no version gets expired-only 4.0.0, which is expired",
     );
     says(
         &ask(&["-m", "m5.large", "-i", "gardenlinux", "--version", "1443"]),

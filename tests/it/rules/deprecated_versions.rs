@@ -182,11 +182,11 @@ fn versions_that_affect_different_pools_are_reported_separately() {
             one,
             vec![
                 (
-                    "from the supported `1.0.0`,",
+                    "from `1.0.0` (supported)",
                     "compatible with pools with machine type `arm`",
                 ),
                 (
-                    "from the supported `1.1.0`,",
+                    "from `1.1.0` (supported)",
                     "there is no newer supported version",
                 ),
             ],
@@ -194,7 +194,7 @@ fn versions_that_affect_different_pools_are_reported_separately() {
         (
             both,
             vec![(
-                "from the supported `1.1.0`,",
+                "from `1.1.0` (supported)",
                 "there is no newer supported version",
             )],
         ),

@@ -6,7 +6,8 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A machine type's legacy `architecture` differs from the only defined architecture."
+    "`spec.machineCapabilities` lists one architecture, but a machine type's `architecture` \
+     field has a different one."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

@@ -68,7 +68,7 @@ fn report(
         )
     };
     let message = format!(
-        "{} is deprecated, but maintenance updates {who} to it from the supported {names}, {why}",
+        "maintenance updates {who} from {names} (supported) to {} (deprecated), {why}",
         owner.version(*to.version)
     );
     let mut report = FindingBuilder::new(to.version.span, path, message)

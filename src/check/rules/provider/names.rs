@@ -246,9 +246,7 @@ pub(super) fn field_name_note(path: &FieldPath, real: &[&str]) -> String {
 pub(super) fn index_note(path: &FieldPath) -> String {
     let below = path.after(["spec", "providerConfig", "machineImages"]);
     if below.is_some_and(|below| !below.is_empty()) {
-        " (the extension's error path names `providerConfig`, but its indices refer to \
-         `spec.machineImages`)"
-            .to_owned()
+        " (the indices in the field path refer to `spec.machineImages`)".to_owned()
     } else {
         String::new()
     }

@@ -10,8 +10,8 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A NamespacedCloudProfile's `providerConfig` maps an image, version or machine type that the \
-     profile does not add."
+    "A NamespacedCloudProfile has a `providerConfig` entry for an image, version or machine type \
+     that is not in its own spec."
 );
 
 pub(super) fn report(

@@ -13,7 +13,8 @@ rule!(
     Selection,
     Error,
     Effective(check),
-    "An image version has identical flavors that no machine type currently selects."
+    "An image version has identical flavors, which are not yet the best match for any machine \
+     type."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

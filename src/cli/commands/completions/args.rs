@@ -27,7 +27,7 @@ Examples:
   elvish      cpcap completions elvish >> ~/.elvish/rc.elv
   powershell  cpcap completions powershell >> $PROFILE
 
-To complete `kubectl cpcap`, link cpcap into your PATH as `kubectl_complete-cpcap`:
+If you run cpcap as a kubectl plugin, create this link in your PATH to get tab completion:
   kubectl     ln -s \"$(command -v cpcap)\" ~/.local/bin/kubectl_complete-cpcap";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

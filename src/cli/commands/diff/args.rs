@@ -31,8 +31,8 @@ const MAX_IMPACTS: usize = 100;
 pub(in crate::cli) struct DiffArgs {
     /// OLD and NEW: files, directories or globs.
     ///
-    /// With `--git`, the paths to compare (default: the whole repository). The rest of the
-    /// repository is used to resolve references.
+    /// With `--git`, paths are optional and limit which files are compared. The rest of the
+    /// repository is still used to resolve references.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     /// Compare git revisions.
@@ -139,12 +139,12 @@ path. `vocabulary` means that machineCapabilities changes. An artifact is a prov
 
 Exit codes:
   0  The API server would accept the change, or the verdict is unknown
-  1  The change is rejected, blocks Shoot updates, deletes a profile in use, or matches --deny-*
+  1  The change is rejected, blocks Shoot edits, deletes a profile in use, or matches --deny-*
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
 The API server lets you remove a region, zone or volume type that is in use. In a profile \
-without capabilities, the same applies to machine types. Existing worker pools are kept; new ones are rejected. Use `--deny-impact \
-impossible` to fail on this.
+without capabilities, the same applies to machine types. Existing worker pools are kept; new ones are rejected. To \
+fail on such a removal, pass `--deny-impact impossible`.
 
 Examples:
   cpcap diff old.yaml new.yaml

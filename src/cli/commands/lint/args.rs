@@ -84,8 +84,8 @@ pub(in crate::cli) struct LintArgs {
 
     /// API operation to simulate.
     ///
-    /// By default, every profile is treated as existing. A Shoot is treated as new unless it was
-    /// exported from a cluster or appears in `--old`.
+    /// By default, profiles are validated as if they were already in the cluster. A Shoot is
+    /// treated as new unless it was exported from a cluster or appears in `--old`.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.

@@ -136,13 +136,13 @@ pub(in crate::cli) enum MatchFormat {
 const EXAMPLES: &str = "\
 A machine type and an image version are compatible if their capabilities match and both can be \
 used: the machine type is not marked `usable: false`, and the version is available and has not \
-expired. Profiles without capabilities compare architectures instead. `!` marks a version for which several flavors match equally well, so that machine \
-creation fails. The API server accepts such a version, so it counts as compatible.
+expired. Profiles without capabilities compare architectures instead. `!` marks a version whose \
+best flavors are tied. Gardener cannot choose between them, so it cannot create machines. The API server accepts such a version, so it counts as compatible.
 
 A bastion requires a machine type, an image version, and a region that provides both.
 
-With `--quiet`, each line is `IMAGE VERSION`, newest first. Lines start with the machine type if \
-you repeat `--machine-type`, give it a glob, or use `--bastion`. If you specify only an image, each line is a machine \
+With `--quiet`, each line is `IMAGE VERSION`, newest first. With several machine types, a glob \
+or `--bastion`, each line is `MACHINE-TYPE IMAGE VERSION`. If you specify only an image, each line is a machine \
 type. With several profiles, lines start with the profile name, or NAME:FILE if names are not \
 unique.
 

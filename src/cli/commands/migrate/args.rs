@@ -64,7 +64,7 @@ pub(in crate::cli) struct MigrateArgs {
     /// Stop after this step.
     ///
     /// Use this to roll out the migration gradually. Each stage is a valid update of the previous
-    /// one.
+    /// one. By default, all stages except `finish` run.
     #[arg(
         long,
         value_enum,

@@ -12,16 +12,16 @@ use crate::cli::values::{self, TimeArg};
 /// Deprecate and remove a version or machine type.
 ///
 /// Plans the removal as a sequence of edits that the API server accepts. Lists the affected Shoots
-/// and their upgrade dates. An unused entry is removed at once. A version that is in use first gets
-/// an expiration date. Run the command again after that date to remove it. A prefix such as 1.32
-/// covers all of its patch versions.
+/// and their upgrade dates. An unused entry is removed at once, unless a Shoot needs it as an
+/// upgrade target. A version that is in use first gets an expiration date. Run the command again
+/// after that date to remove it. A prefix such as 1.32 covers all of its patch versions.
 ///
 /// With `--write`, applies the next edit. This may also modify NamespacedCloudProfiles, including
-/// those read with `--with`. A version that other Shoots need as an upgrade target is not removed.
+/// those read with `--with`.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap retire [OPTIONS] <KIND> <NAME>... [PATH]...")]
-#[command(mut_arg("quiet", |arg| arg.help("Omit summaries and the remaining versions")))]
+#[command(mut_arg("quiet", |arg| arg.help("Omit summaries")))]
 pub(in crate::cli) struct RetireArgs {
     /// Kind of entry to retire.
     #[arg(value_enum, value_name = "KIND")]

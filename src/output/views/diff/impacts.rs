@@ -44,6 +44,7 @@ impl ImpactDescription<'_> {
             (ImpactDetail::Changed, Some(ImpactEntryKind::Zone)) => {
                 format!("zones: {}", self.values())
             }
+            (ImpactDetail::Changed, Some(ImpactEntryKind::AutoUpdate)) => self.automatic_updates(),
             (ImpactDetail::Changed, Some(list)) => {
                 format!("{}: {}", entry_noun(list), self.values())
             }
@@ -156,6 +157,24 @@ impl ImpactDescription<'_> {
             (_, Some(_)) => format!("{entry}: {}", self.values()),
             (None, None) => format!("worker pools can no longer use {pair}"),
         }
+    }
+
+    /// Returns `automatic updates for machine images: on → off`.
+    fn automatic_updates(&self) -> String {
+        let changes = ["Kubernetes version", "machine images"]
+            .into_iter()
+            .filter_map(|component| {
+                let [before, after] =
+                    [&self.impact.before, &self.impact.after].map(|enabled| match enabled {
+                        Some(enabled) if enabled.contains(component) => "on",
+                        _ => "off",
+                    });
+                (before != after).then(|| format!("{component}: {before} → {after}"))
+            });
+        format!(
+            "automatic updates for {}",
+            changes.collect::<Vec<_>>().join("; ")
+        )
     }
 
     fn maintenance(&self) -> String {
@@ -308,8 +327,9 @@ impl ImpactDescription<'_> {
         let conversion = if self.object.state == ChangeState::Same {
             "the parent is migrated to capabilities"
         } else if self.object.lacks_flavors {
-            "the API server converts the profile's architectures to capabilities. The manifest \
-             has no flavors, so it cannot be used to create the profile again"
+            "the API server converts the profile's architectures to capabilities. This happens \
+             only on update: creating the profile would fail, because the manifest has no \
+             flavors"
         } else {
             "the API server converts the profile's architectures to capabilities"
         };
@@ -363,7 +383,8 @@ impl ImpactDescription<'_> {
             ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
             ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => Some(
                 "the API server would reject the maintenance update, because an image's \
-                 `kubeletVersionConstraint` excludes the new Kubernetes version"
+                 `kubeletVersionConstraint` excludes the Kubernetes version that maintenance \
+                  would upgrade to"
                     .to_owned(),
             ),
             ImpactDetail::Maintenance(_) if impact.list() == Some(ImpactEntryKind::MachineType) => {

@@ -297,8 +297,10 @@ pub(super) fn describe_default(
     default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> Option<(MatchStatus, String)> {
     let shoot = match (image, profile.version.filter(|version| !version.is_empty())) {
-        (Some(image), None) => format!("A pool with image {image} and no version"),
-        (Some(image), Some(version)) => format!("A pool with image {image} and version {version}"),
+        (Some(image), None) => format!("A pool with image `{image}` and no version"),
+        (Some(image), Some(version)) => {
+            format!("A pool with image `{image}` and version {version}")
+        }
         (None, None) => "A pool without an image".to_owned(),
         (None, Some(version)) => format!("A pool with version {version} and no image"),
     };

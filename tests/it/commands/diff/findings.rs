@@ -294,7 +294,7 @@ fn a_pure_migration_is_reported_as_such() {
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        said.contains("has no flavors, so it cannot be used to create"),
+        said.contains("would fail, because the manifest has no flavors"),
         "{said}"
     );
 }

@@ -242,13 +242,19 @@ fn gone(before: &[Finding], after: &[Finding], fixed: &[Finding], fail: &mut dyn
             ));
         }
     }
-    // Of those that were found at first; others came to light when these were gone.
+    // Only the original findings count. Later rounds fix findings that these were hiding.
     let first: Vec<Finding> = fixed
         .iter()
         .filter(|finding| before.contains(finding))
         .cloned()
         .collect();
-    let [all, now] = [before, after].map(|findings| count(findings, &|_| true));
+    // Another fix may reveal a finding of the same rule with a different severity.
+    let is_like_fixed = |finding: &Finding| {
+        first
+            .iter()
+            .any(|fixed| (fixed.rule, fixed.severity) == (finding.rule, finding.severity))
+    };
+    let [all, now] = [before, after].map(|findings| count(findings, &is_like_fixed));
     for (place, fixed) in count(&first, &|_| true) {
         let (all, now) = (all[&place], now.get(&place).copied().unwrap_or(0));
         if now + fixed > all {
