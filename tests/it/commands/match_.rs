@@ -236,7 +236,15 @@ fn the_default_image() {
         )
         .stdout
     };
-    let says = |text: &str, wanted: &str| assert!(text.contains(wanted), "{wanted}\n{text}");
+    let says = |text: &str, wanted: &str| {
+        assert!(
+            text.split_whitespace()
+                .collect::<Vec<_>>()
+                .join(" ")
+                .contains(wanted),
+            "{wanted}\n{text}"
+        );
+    };
     let all = ask(&["-m", "m5.large", "-i", "*"]);
     says(&all, "A pool without an image gets gardenlinux 1592.9.0.");
     says(
