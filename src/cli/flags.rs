@@ -227,8 +227,8 @@ pub(super) struct ApplyModeArgs {
     /// How manifests are applied.
     ///
     /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
-    /// `--force-conflicts`. With `replace`, each manifest overwrites the whole live object, and
-    /// cpcap ignores the order in which they are applied. [default: client]
+    /// `--force-conflicts`. With `replace`, each manifest overwrites the whole live object. The
+    /// other modes also check the order in which manifests must be applied. [default: client]
     #[arg(
         long,
         value_enum,

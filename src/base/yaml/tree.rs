@@ -139,7 +139,7 @@ impl PackedContent {
         self.0 & Self::MOST
     }
 
-    /// The style code of a borrowed scalar. Larger than any style code for other nodes.
+    /// The style code of a borrowed scalar. Other nodes yield a value above all style codes.
     fn style_code(self) -> u32 {
         self.0 >> Self::LENGTH_BITS
     }

@@ -51,7 +51,7 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     );
     let metadata = Path::new("metadata");
     let mut report = FindingBuilder::new(meta.name.span, metadata.field("name"), message).help(
-        "switch these Shoots to a parent, child or sibling profile before deleting this one. \
+        "keep this profile until no Shoot references it. \
          `cpcap uses` lists what the Shoots use",
     );
     for shoot in shoots.iter().take(SHOWN) {

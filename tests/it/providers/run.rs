@@ -35,14 +35,14 @@ pub struct Child<'t> {
     pub of_parent: Option<&'t Part<'t>>,
 }
 
-/// Calls `judge` with a CloudProfile. `core` is the content of `spec`, and `config` that of
+/// Calls `check` with a CloudProfile. `core` is the content of `spec`, and `config` that of
 /// `providerConfig` without its header.
 #[track_caller]
 pub fn on_profile<R>(
     provider: &str,
     core: &str,
     config: &str,
-    judge: impl FnOnce(&Profile<'_>) -> R,
+    check: impl FnOnce(&Profile<'_>) -> R,
 ) -> R {
     let mut sources = Sources::default();
     let inputs = [Input {
@@ -58,7 +58,7 @@ pub fn on_profile<R>(
     };
     let provider = cpcap::provider::find(provider).unwrap();
     let part = Part::read(&item.document.tree, item.text, item.object.node, provider);
-    judge(&Profile {
+    check(&Profile {
         provider,
         text: item.text,
         written,

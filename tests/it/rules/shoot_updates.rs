@@ -119,11 +119,11 @@ fn messages(findings: &[Value], rule: &str) -> Vec<String> {
         .collect()
 }
 
-/// Calls `judge` for both profile formats, with references to the profile and to its child.
-fn each_profile(mut judge: impl FnMut(&[&str], &str)) {
+/// Calls `check` for both profile formats, with references to the profile and to its child.
+fn each_profile(mut check: impl FnMut(&[&str], &str)) {
     for profile in [LEGACY.to_owned(), with_vocabulary()] {
-        judge(&[&profile, CHILD], PROFILE);
-        judge(&[&profile, CHILD], OWN);
+        check(&[&profile, CHILD], PROFILE);
+        check(&[&profile, CHILD], OWN);
     }
 }
 

@@ -78,7 +78,7 @@ pub(crate) fn doubt_expired_overrides<'a>(
         let report = FindingBuilder::new(
             rejection.place.span,
             field,
-            "this override has already expired, and cpcap cannot tell whether the API server ever stored it. If the override is stored, the new date is rejected; otherwise the date is ignored",
+            "this override has already expired, and cpcap cannot tell whether the API server ever stored it. If the live object has the override, the new date is rejected. Otherwise it is ignored",
         );
         RULE.reporter_of(new, findings).report(
             report.help("remove the override, or supply the live objects with `--stored FILE`"),
@@ -105,7 +105,7 @@ pub(crate) fn doubt_failure_tolerance<'a>(
     let is_export = old.cursor().field("status").is_set();
     if !before.is_empty() && *before != *after && !is_export && lacks_seed(old) && lacks_seed(new) {
         let message = format!(
-            "the failure tolerance was {}. The API server rejects this change if the Shoot has been scheduled, as every running Shoot has",
+            "the failure tolerance was {}. The API server rejects this change once the Shoot is scheduled, and every running Shoot is scheduled",
             messages::quoted(*before)
         );
         let report = FindingBuilder::new(after.span, FIELD, message)

@@ -30,7 +30,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .images
         .iter()
         .flat_map(|image| image.versions.iter());
-    // Usually no image is listed twice, which a much smaller table can establish.
+    // Duplicates are rare, so look for one with a small set before building the full map.
     let mut seen = HashSet::with_capacity(
         versions
             .clone()

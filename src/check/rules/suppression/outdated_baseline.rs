@@ -16,7 +16,7 @@ fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
         count => format!("{count} findings of `{}`", entry.rule),
     };
     let gone = match rules::find(&entry.rule) {
-        Some(_) => "fixed. The entry would hide the problem if it returned",
+        Some(_) => "no longer detected. The entry would hide the problem if it returned",
         None => "no longer reported: this rule does not exist",
     };
     let verb = if view.count == 1 { "is" } else { "are" };

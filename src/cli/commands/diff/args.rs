@@ -37,7 +37,7 @@ pub(in crate::cli) struct DiffArgs {
     pub paths: Vec<PathBuf>,
     /// Compare git revisions.
     ///
-    /// BASE compares that revision with the working tree, including untracked files that git does
+    /// `--git BASE` compares BASE with the working tree, including untracked files that git does
     /// not ignore. BASE..HEAD compares two revisions. BASE...HEAD compares HEAD with the merge
     /// base.
     #[arg(long, value_name = "BASE[..HEAD]", help_heading = "Input")]

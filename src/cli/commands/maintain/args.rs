@@ -45,8 +45,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.
     ///
-    /// Also makes a timeline cumulative. Without this option, each date of a timeline starts from
-    /// the versions in the manifest.
+    /// In a timeline, each date starts from the versions reached on the previous date. Without this
+    /// option, each date starts from the versions in the manifest.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 

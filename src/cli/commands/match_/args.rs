@@ -137,7 +137,7 @@ const EXAMPLES: &str = "\
 A machine type and an image version are compatible if their capabilities match and both can be \
 used: the machine type is not marked `usable: false`, and the version is available and has not \
 expired. Profiles without capabilities compare architectures instead. `!` marks a version whose \
-best flavors are tied. Gardener cannot choose between them, so it cannot create machines. The API server accepts such a version, so it counts as compatible.
+best flavors are tied. Gardener cannot choose between them, so it cannot create machines. The version still counts as compatible, because the API server accepts it.
 
 A bastion requires a machine type, an image version, and a region that provides both.
 

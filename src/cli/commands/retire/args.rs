@@ -55,9 +55,9 @@ pub(in crate::cli) struct RetireArgs {
 
     /// Set when the version expires.
     ///
-    /// Takes a date or a duration such as 30d. The default is the version's current expiration
-    /// date, or 90 days if it has none. Passing this option also prevents the immediate removal of
-    /// an unused version.
+    /// Takes a date or a duration such as 30d. By default, an existing expiration date is kept, and
+    /// a version without one expires in 90 days. Passing this option also prevents the immediate
+    /// removal of an unused version.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub notice: Option<TimeArg>,
     #[command(flatten)]
