@@ -36,6 +36,10 @@ const STYLES: Styles = Styles::styled()
 ///
 /// Reports API server validation errors with field path and line, plus problems that the API server
 /// does not catch.
+///
+/// A Shoot is a Kubernetes cluster. A CloudProfile lists the versions, machine images and machine
+/// types that Shoots can use. A NamespacedCloudProfile extends a parent CloudProfile for one project.
+/// An image version can have several flavors, each built for different hardware.
 #[derive(Debug, Parser)]
 #[command(name = "cpcap", version, styles = STYLES, propagate_version = true, max_term_width = 100)]
 #[command(after_help = EXAMPLES)]

@@ -30,8 +30,9 @@ pub(super) struct InputArgs {
     pub file: ConfigFileArgs,
     /// Skip file arguments that are excluded or unrelated.
     ///
-    /// Applies the `exclude` setting to files named on the command line. Also ignores syntax errors
-    /// in files that contain no Gardener objects. Intended for pre-commit hooks.
+    /// Files named on the command line are normally read even if they match the `exclude` setting.
+    /// This option skips them. It also ignores syntax errors in files that contain no Gardener
+    /// objects. Intended for pre-commit hooks.
     #[arg(long, help_heading = "Input")]
     pub skip_unrelated: bool,
     #[command(flatten)]
@@ -48,7 +49,8 @@ pub(super) struct LandscapeArgs {
     pub landscape: Option<String>,
     /// Build kustomizations before reading them.
     ///
-    /// Builds each top-level kustomization. Configured landscapes are always rendered.
+    /// Builds each top-level kustomization. You do not need this option if .cpcap.yaml defines
+    /// `landscapes`.
     #[arg(long, help_heading = "Input")]
     pub render: bool,
     /// Let Kustomize download remote bases.
@@ -134,8 +136,8 @@ impl PreviewArgs {
 /// The API operation to simulate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(super) enum OperationArg {
-    /// Create the objects. A new profile loses the versions that have expired or are not yet
-    /// available.
+    /// Create the objects. The API server drops expired and not yet available versions from a new
+    /// profile.
     Create,
     /// Update objects that already exist.
     #[default]
@@ -227,8 +229,9 @@ pub(super) struct ApplyModeArgs {
     /// How manifests are applied.
     ///
     /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
-    /// `--force-conflicts`. With `replace`, each manifest overwrites the whole live object. The
-    /// other modes also check the order in which manifests must be applied. [default: client]
+    /// `--force-conflicts`. With `replace`, each manifest overwrites the whole live object. In
+    /// every mode except `replace`, cpcap also checks the order in which manifests must be applied.
+    /// [default: client]
     #[arg(
         long,
         value_enum,
@@ -256,8 +259,9 @@ pub(super) struct ApplyArgs {
     pub mode: ApplyModeArgs,
     /// Read the live objects from an export.
     ///
-    /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`. It
-    /// supplies Shoots that have no manifest, and reveals drift. Can be repeated.
+    /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`.
+    /// Use it to include Shoots that exist only in the cluster, and to find manifests that are out
+    /// of date. Can be repeated.
     #[arg(long, value_name = "FILE", help_heading = "Input")]
     pub stored: Vec<PathBuf>,
 }

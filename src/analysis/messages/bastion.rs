@@ -24,7 +24,7 @@ pub fn describe_criterion(by: BastionChoiceReason) -> &'static str {
         BastionChoiceReason::FirstUsable => "the first usable machine type",
         BastionChoiceReason::FewestCpus => "the one with the fewest CPUs",
         BastionChoiceReason::FirstFitting => "the first one with a compatible supported version",
-        BastionChoiceReason::Highest => "the highest compatible supported one",
+        BastionChoiceReason::Highest => "the highest supported version that is compatible",
     }
 }
 

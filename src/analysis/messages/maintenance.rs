@@ -83,8 +83,7 @@ pub(crate) fn describe_missing_upgrade_path(fault: UpdateFailure, names: QuoteSt
             names.format_name("major")
         ),
         UpdateFailure::NoNextMinor => {
-            "the profile has no newer patch and no version of the next minor to update to"
-                .to_owned()
+            "the profile offers neither a newer patch version nor the next minor version".to_owned()
         }
         UpdateFailure::NotAVersion => "it is not a valid version".to_owned(),
     }

@@ -168,7 +168,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], sto
                     && let Some(fields) = stale.get(entry)
                 {
                     finding.help = Some(format!(
-                        "`kubectl apply` keeps stored values that the manifest omits; set {}",
+                        "set {}. If the manifest omits a field, `kubectl apply` keeps its stored value",
                         messages::join_truncated(fields, 3, 3)
                     ));
                 }

@@ -201,7 +201,7 @@ pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], st
                     }
                     None => {
                         *text += &format!(
-                            ": the omitted version is assumed to be {version}; confirm with `--stored`"
+                            ". The manifest omits the version, so cpcap assumes {version}; confirm with `--stored`"
                         );
                     }
                 }

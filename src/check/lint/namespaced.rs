@@ -303,7 +303,7 @@ fn validate_with_parent<'a>(
         &family.new.uniform,
         &family.parent.vocabulary,
         ValidatedPart::Additions(&additions),
-        Some(among.how("in this addition to")),
+        Some(among.how("")),
         &mut added,
     );
     run_spec_rules(

@@ -199,7 +199,8 @@ impl<'a> ParentContext<'a> {
         }
     }
 
-    /// Sets the relation for general rules: `in this addition to` or `after merging with` the parent.
+    /// Reports the findings of general rules as admission errors. Unless `how` is empty, their
+    /// messages start with it, as in "after merging with the parent".
     #[must_use]
     pub fn how(self, how: &'static str) -> Self {
         Self {
@@ -342,9 +343,10 @@ impl<'a> Reporter<'a> {
         // Paths of List items start at the document root.
         let prefixed = |field: FieldPath| self.prefix.clone().join(&own(field));
         let message = [
-            how.map_or_else(String::new, |(how, parent)| {
-                format!("{how} the parent `{parent}`, ")
-            }),
+            how.filter(|(how, _)| !how.is_empty())
+                .map_or_else(String::new, |(how, parent)| {
+                    format!("{how} the parent `{parent}`, ")
+                }),
             report.message,
             if inherited {
                 "; inherited from the parent".to_owned()

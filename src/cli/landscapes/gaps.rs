@@ -13,7 +13,7 @@ use crate::cli::repository::{FileTree, is_manifest_name, is_within};
 use crate::cli::settings::relative_path;
 
 const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
-const CONFIGURE_HELM: &str = "add the chart and its values files to `landscapes`";
+const CONFIGURE_HELM: &str = "add the chart and its values files to the `landscapes` setting";
 
 /// How the manifests were loaded.
 #[derive(Clone, Copy, PartialEq, Eq)]

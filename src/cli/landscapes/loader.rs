@@ -221,7 +221,7 @@ impl<'a> ManifestLoader<'a> {
                 file: self.sources.add(source),
                 code,
                 message: format!("{name} {problem}"),
-                help: format!("{help}; if it is unrelated, add it to `exclude` in {NAME}"),
+                help: format!("{help}. To ignore this file, add it to `exclude` in {NAME}"),
                 is_blocking: false,
                 unreliable_paths: Vec::new(),
             });

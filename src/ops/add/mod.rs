@@ -40,7 +40,7 @@ pub struct AddRequest<'r> {
     pub entry: EntryKey<'r>,
     /// The version to copy. If empty, the nearest lower version is used.
     pub like: &'r str,
-    /// Defaults to preview if the copied version is in preview, and to supported otherwise.
+    /// Defaults to `supported`. A copy of a preview version defaults to `preview`.
     pub classification: Option<Classification>,
     /// The profile's name. Required if several list the copied version.
     pub profile: Option<&'r str>,

@@ -30,7 +30,7 @@ help: did you mean `	%0A`? the values of `50%: a,b\u{d}
 ::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}` are `	%0A` and `{0} [x](1)`. To use another value, add it to `spec.machineCapabilities`</failure>
     </testcase>
     <testcase name="schema/unknown-field at 31:5" classname="a%,:ü.yaml">
-      <failure type="error" message="`spec.machineTypes[]` has no field `größe`: the API server rejects the object under strict validation (kubectl's default), or else drops the field">a%,:ü.yaml:31:5: error[schema/unknown-field] spec.machineTypes[0].größe: `spec.machineTypes[]` has no field `größe`: the API server rejects the object under strict validation (kubectl's default), or else drops the field
+      <failure type="error" message="`spec.machineTypes[]` has no field `größe`: the API server rejects the object under strict validation (kubectl's default). Without strict validation, it drops the field">a%,:ü.yaml:31:5: error[schema/unknown-field] spec.machineTypes[0].größe: `spec.machineTypes[]` has no field `größe`: the API server rejects the object under strict validation (kubectl's default). Without strict validation, it drops the field
 help: valid fields here: `cpu`, `gpu`, `memory`, `name`, `storage`, `usable`, `architecture`, `capabilities` and `machineControllerManager`</failure>
     </testcase>
   </testsuite>

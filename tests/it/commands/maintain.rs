@@ -609,7 +609,7 @@ fn lint_reports_a_failing_window() {
     );
     assert!(
         all[0].contains(
-            "it has been expired since 2026-01-01T00:00:00Z, but the profile has no newer patch, \
+            "it has been expired since 2026-01-01T00:00:00Z. However, the profile has no newer patch, \
              minor or major version"
         ),
         "{all:?}"

@@ -27,8 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 name.span,
                 list.index(index).field("name"),
                 format!(
-                    "capability {} is defined twice: this list of values would replace the \
-                     earlier one for every flavor and machine type",
+                    "capability {} is defined twice: names must be unique",
                     messages::quoted(*name)
                 ),
             )

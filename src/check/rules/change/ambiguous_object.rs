@@ -7,8 +7,7 @@ rule!(
     Change,
     Error,
     Pairing(check),
-    "Several objects have the same kind and name, so cpcap cannot tell which stored object \
-     (`--old`) each one replaces."
+    "Old and new objects cannot be paired, because several of them have the same kind and name."
 );
 
 /// Maximum number of locations shown.
@@ -35,8 +34,8 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let message = format!(
-        "{} in the input and {} in the stored state all define {}. cpcap cannot tell which \
-         replaces which, so it validates the input without stored state",
+        "{2} is defined by {0} in the input and {1} in the old revision. cpcap cannot pair them, \
+         so it did not check the update",
         pluralize(ambiguous.new.len(), "object"),
         ambiguous.old.len(),
         messages::describe_object(first),

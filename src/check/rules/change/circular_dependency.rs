@@ -8,12 +8,13 @@ rule!(
     Change,
     Warning,
     Apply,
-    "A profile and the objects that use it each need the other to be applied first."
+    "A profile update and a Shoot update depend on each other, so neither can be applied first."
 );
 
 pub(crate) fn report(profile: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
-        "no apply order works: {} and the objects that use it each need the other to be updated first",
+        "this change cannot be applied in any order, because the updates to {} and to the \
+         objects that use it depend on each other",
         messages::describe_object(profile)
     );
     let report = FindingBuilder::new(profile.name_at().span, "", message).help(

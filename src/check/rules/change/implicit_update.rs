@@ -9,7 +9,8 @@ rule!(
     Change,
     Warning,
     Apply,
-    "An unchanged partial version resolves to a different version on the next apply."
+    "Reapplying an unchanged Shoot changes its version, because the manifest sets only a partial \
+     version."
 );
 
 pub(crate) fn report(
@@ -40,9 +41,9 @@ pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings
     for finding in findings {
         if finding.error_type.is_some() && finding.place.span == field.version.span {
             finding.help = Some(format!(
-                "the manifest sets the partial version {}, which the API server resolves again on \
-                 every apply. With the new profile it resolves to a version that is rejected. First pin the \
-                 Shoot to its current version, {}",
+                "pin the Shoot to its current version, {1}, before you change the profile. The \
+                 manifest sets only {0}, so the API server selects the full version again on \
+                 every apply",
                 quoted(*field.version),
                 quoted(stored)
             ));

@@ -52,19 +52,14 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             ));
             continue;
         }
-        let (verb, have) = if users.len() == 1 {
-            ("has", "pool minimums add up")
-        } else {
-            ("have", "pool minimums add up")
-        };
         let nodes = if *limit == 1 { "node" } else { "nodes" };
         let spec = Path::new("spec");
         let report = FindingBuilder::new(
             view.profile.max_nodes_total.span,
             spec.field("limits").field("maxNodesTotal"),
             format!(
-                "the limit becomes {limit} {nodes}, but {} {verb} more: the {have} to {}{most}. \
-                 The API server rejects the update",
+                "the limit of {limit} {nodes} is too low for {}, whose pool minimums add up to \
+                 {}{most}",
                 users::format_users(&users),
                 if users.len() == 1 { "" } else { "as much as " },
             ),

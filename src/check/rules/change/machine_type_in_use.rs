@@ -9,8 +9,8 @@ rule!(
     Change,
     Error,
     References(check),
-    "An update to a profile with `machineCapabilities` removes a machine type that is still in \
-     use."
+    "A machine type that is still in use is removed from a profile that has \
+     `machineCapabilities`."
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {

@@ -30,10 +30,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(
             at,
             field,
-            format!(
-                "the update removes {what}, but {all} still {verb} it: the API server rejects \
-                 the update"
-            ),
+            format!("{what} cannot be removed, because {all} still {verb} it"),
         )
         .also_in(
             Place {
@@ -160,8 +157,8 @@ fn help(what: &ConflictingChange<'_>) -> &'static str {
         | ConflictingChange::Limit { .. }
         | ConflictingChange::KubernetesVersion(_)
         | ConflictingChange::ImageVersion { .. } => {
-            "set an `expirationDate` now, and remove the version once nothing uses it; `cpcap \
-             uses` lists the objects that use it"
+            "set an `expirationDate` now, and remove the version once it is unused (see `cpcap \
+             uses`)"
         }
     }
 }

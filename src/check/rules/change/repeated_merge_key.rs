@@ -13,7 +13,7 @@ rule!(
     Change,
     Warning,
     Apply,
-    "A list that `kubectl apply` merges by name or version contains the same key twice."
+    "Two list entries have the same name or version, so `kubectl apply` cannot tell them apart."
 );
 
 /// Reports repeated keys, given the object's other `findings`. Without server-side apply, keys that

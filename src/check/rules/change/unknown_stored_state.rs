@@ -78,10 +78,12 @@ pub(crate) fn doubt_expired_overrides<'a>(
         let report = FindingBuilder::new(
             rejection.place.span,
             field,
-            "this override has already expired, and cpcap cannot tell whether the API server ever stored it. If the live object has the override, the new date is rejected. Otherwise it is ignored",
+            "the old and the new expiration date are both in the past. The API server rejects this change if the live object lists this version, but cpcap cannot tell whether it does",
         );
         RULE.reporter_of(new, findings).report(
-            report.help("remove the override, or supply the live objects with `--stored FILE`"),
+            report.help(
+                "remove this version's entry, or supply the live objects with `--stored FILE`",
+            ),
         );
     }
 }
@@ -105,7 +107,7 @@ pub(crate) fn doubt_failure_tolerance<'a>(
     let is_export = old.cursor().field("status").is_set();
     if !before.is_empty() && *before != *after && !is_export && lacks_seed(old) && lacks_seed(new) {
         let message = format!(
-            "the failure tolerance was {}. The API server rejects this change once the Shoot is scheduled, and every running Shoot is scheduled",
+            "the failure tolerance was {}. If the Shoot is already running, the API server rejects this change",
             messages::quoted(*before)
         );
         let report = FindingBuilder::new(after.span, FIELD, message)

@@ -59,8 +59,8 @@ fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut 
 
 /// Returns help for an invalid version, based on what it most likely is.
 fn advice(version: &str) -> String {
-    const PROVIDER: &str = "belongs in `spec.providerConfig.machineImages`, where you map it to \
-     a version number such as `1.2.3`. Use that number here";
+    const PROVIDER: &str = "belongs in `spec.providerConfig.machineImages`. Use a version number \
+     such as `1.2.3` here";
     let (core, suffix) = version
         .split_once(['-', '+'])
         .map_or((version, None), |(core, suffix)| (core, Some(suffix)));

@@ -85,6 +85,7 @@ fn advice(text: &str, error: &ConstraintError) -> &'static str {
             "separate comparisons and ranges with commas, and use no operator inside a range: `> \
              1.28, 1.30 - 1.33`"
         }
+        _ if text.trim_end().ends_with(',') => "remove the trailing comma",
         _ if text.trim().is_empty() => {
             "write comparisons such as `>= 1.30, < 1.34`, or omit the field to allow every \
              kubelet version"

@@ -84,7 +84,7 @@ fn report<'a>(
 ) -> FindingBuilder {
     let message = format!(
         "zone {} marks {what} {} as unavailable, but the profile does not list that type. If \
-         this is a typo, Shoots that use the intended type there get no machines",
+         this is a typo, the real type is still offered in this zone",
         messages::quoted(zone),
         messages::quoted(name.value)
     );

@@ -40,9 +40,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let path = list.index(index);
         let path = path.field("versions");
         let message = format!(
-            "there are more than three dot-separated parts in version{} {} of image {}. If a \
-             Shoot requests such a version and the profile does not list it exactly, the Shoot \
-             can silently get a different {major}.x version",
+            "there are more than three dot-separated parts in version{} {} of image {}. If such \
+             a version is later removed or mistyped, a Shoot can silently get a different \
+             {major}.x version",
             if long.len() == 1 { "" } else { "s" },
             messages::quoted_short_list(long.iter().map(|(_, version)| *version.version()), NAMED),
             messages::quoted(*image.name),
@@ -51,8 +51,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(written.span, path.index(at).field("version"), message)
                 .value(*written)
                 .help(format!(
-                    "avoid dots after the third part, as in {}, so that the API server rejects \
-                 unlisted versions",
+                    "use at most two dots, as in {}",
                     messages::quoted(&short(*written))
                 ));
         if let Some((_, second)) = long.get(1) {

@@ -45,8 +45,8 @@ fn report(view: &ProfileView<'_>, dropped: &DroppedVersion<'_, '_>) -> FindingBu
         Operation::Update => "the API server silently drops it on create, but keeps it on update",
     };
     versions::report_dropped(dropped, how, view.settings.now).help(
-        "remove the version or change its dates before you create a new landscape from this file. \
-         An existing CloudProfile needs no change",
+        "if you use this file to create a new CloudProfile, remove the version or change its \
+         dates. An existing CloudProfile needs no change",
     )
 }
 

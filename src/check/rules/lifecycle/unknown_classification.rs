@@ -69,7 +69,7 @@ fn check_classification(
         .error(ErrorType::NotSupported)
         .value(*word)
         .help(format!(
-            "{}the classifications are {}",
+            "{}the classifications are {}. `expired` is allowed only in a `lifecycle` stage",
             messages::did_you_mean(near),
             messages::quoted_list(WRITABLE)
         ));

@@ -38,8 +38,8 @@ pub static RULES: &[&Rule] = &[
 
 /// The help for invalid label and annotation keys.
 const KEY_HELP: &str = "write `name` or `prefix/name`. The name has at most 63 letters, digits, \
- `-`, `_` and `.`, and starts and ends with a letter or digit. The prefix is a lower-case DNS \
- subdomain";
+ `-`, `_` and `.`, and starts and ends with a letter or digit. The prefix is a DNS subdomain \
+  such as `example.org`";
 
 /// Whether the generic rules for the name and a missing namespace apply. Shoots have their own.
 fn uses_generic_validation(view: &ObjectView<'_>) -> bool {

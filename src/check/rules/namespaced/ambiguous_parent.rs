@@ -8,7 +8,8 @@ rule!(
     Input,
     Note,
     Admission(check),
-    "Several CloudProfiles in the input have the name of a NamespacedCloudProfile's parent.",
+    "A NamespacedCloudProfile's parent is ambiguous, because several CloudProfiles in the input \
+     have the same name.",
     Part
 );
 

@@ -67,8 +67,7 @@ fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> Findin
             help.to_owned(),
         ),
         (Operation::Update, false) if state == Classification::Expired => (
-            "the API server silently drops the version unless it is already stored. If the entry \
-             is already stored, changing its expiration date to a past date is rejected",
+            "the API server silently drops the version unless it is already stored",
             format!("{help}. To validate an update, pass the stored object with `--old`"),
         ),
         (Operation::Update, false) => (

@@ -74,8 +74,8 @@ fn report(
         version.expiration_date.span,
         path.field("expirationDate"),
         format!(
-            "{0} would already be expired as of {1}, because this entry changes the expiration \
-             from {3} to {2}. An update cannot expire a version retroactively",
+            "the expiration date of {0} changes from {3} to {2}, but a new date must be in the \
+             future (the current time is {1})",
             owner.version(*version.version),
             view.own.settings.now,
             shown(*version.expiration_date),
@@ -84,7 +84,7 @@ fn report(
     )
     .value(shown(*version.expiration_date))
     .help("set a future date, or keep the current one");
-    let label = "the date that applies now";
+    let label = "the current expiration date";
     match view.own.old {
         _ if !status.is_set() => report,
         // A date that does not come from the parent comes from the stored object.

@@ -21,8 +21,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     version.version().span,
                     path.field("architectures"),
                     format!(
-                        "version {} of image {} has no `architectures`, which has no default in a \
-                         NamespacedCloudProfile",
+                        "version {} of image {} must set `architectures`. The field has no \
+                         default in a NamespacedCloudProfile",
                         messages::quoted(*version.version()),
                         messages::quoted(image)
                     ),

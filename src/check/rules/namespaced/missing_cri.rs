@@ -32,7 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 )
             });
             let message = format!(
-                "version {} of image {} has no `cri`, which has no default in a \
+                "version {} of image {} must set `cri`. The field has no default in a \
                  NamespacedCloudProfile",
                 messages::quoted(*version.version()),
                 messages::quoted(image)

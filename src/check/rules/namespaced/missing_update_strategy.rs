@@ -21,7 +21,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     image.name.span,
                     path.field("updateStrategy"),
                     format!(
-                        "image {} has no `updateStrategy`, which has no default in a \
+                        "image {} must set `updateStrategy`. The field has no default in a \
                          NamespacedCloudProfile",
                         messages::quoted(*image.name)
                     ),

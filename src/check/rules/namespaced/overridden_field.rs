@@ -35,8 +35,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let version_name = VersionOwner::Image(*image.name).version(*version.version());
         let message = if derived {
             format!(
-                "{version_name} is inherited, but `architectures` implicitly sets \
-                 `capabilityFlavors`. A new override can set only the expiration date"
+                "{version_name} is inherited, so it cannot have `capabilityFlavors`. The API \
+                 server derives that field from `architectures`"
             )
         } else {
             format!(

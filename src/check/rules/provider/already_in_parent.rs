@@ -10,8 +10,8 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A NamespacedCloudProfile's `providerConfig` maps a version or machine type that its parent \
-     defines.",
+    "A NamespacedCloudProfile has a `providerConfig` entry for an inherited version or machine \
+     type.",
     Part
 );
 

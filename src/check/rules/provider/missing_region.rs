@@ -38,8 +38,8 @@ pub(super) fn report(
     let several = regions.count() > 1;
     let names = messages::quoted_list_with_rest(&regions.first, regions.more);
     let message = format!(
-        "{subject} of {} has no provider image in region{} {names}, unlike other variants of \
-         this version: {} requires every variant to cover the same regions",
+        "{subject} of {} has no provider image in region{} {names}. All variants of a version \
+         must cover the same regions, or {} rejects the profile",
         names::version(key),
         if several { "s" } else { "" },
         names::extension(view)

@@ -23,7 +23,11 @@ pub(super) fn version(key: ImageVersionName<'_>) -> String {
 
 /// The extension, as the subject of a sentence.
 pub(super) fn extension(view: &ProviderConfigView<'_>) -> String {
-    format!("the {} extension", view.title())
+    match view.title() {
+        // Unquoted, the name reads as an adjective.
+        "local" => "the `local` extension".to_owned(),
+        title => format!("the {title} extension"),
+    }
 }
 
 pub(super) fn kind(view: &ProviderConfigView<'_>) -> &'static str {
@@ -246,7 +250,7 @@ pub(super) fn field_name_note(path: &FieldPath, real: &[&str]) -> String {
 pub(super) fn index_note(path: &FieldPath) -> String {
     let below = path.after(["spec", "providerConfig", "machineImages"]);
     if below.is_some_and(|below| !below.is_empty()) {
-        " (the indices in the field path refer to `spec.machineImages`)".to_owned()
+        " (list indices in the field path are positions in `spec.machineImages`)".to_owned()
     } else {
         String::new()
     }

@@ -80,7 +80,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             "anywhere".to_owned()
         };
         let message = format!(
-            "no bastion can start {place}: Gardener selects {} ({}) for {}, but {}",
+            "no bastion can start {place}, because {3}. The bastion uses {2} and {0} ({1})",
             names::versions(&[version]),
             bastion_messages::describe_criterion(chosen.by),
             bastion_messages::describe_machine_type(machine),

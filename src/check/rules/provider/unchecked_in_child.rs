@@ -75,9 +75,7 @@ fn mistake(
         }
         WebhookErrorKind::ArtifactOutsideFlavors(key) => (
             format!(
-                "for {}, the `image` field becomes a flavor that matches everything, so {} machine \
-                 types all \
-                 get the same container image",
+                "{} sets a single `image`, so {} machine types all get the same container image",
                 names::version(key),
                 messages::quoted_list(
                     view.vocabulary

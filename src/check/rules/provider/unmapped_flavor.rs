@@ -43,8 +43,8 @@ pub(super) fn flavor<'a>(
     );
     let report = names::report(view, fault, message);
     let entries = compared.entries(key);
-    let add = "every flavor needs a `providerConfig` flavor that has an image reference and \
-               identical capability values, with no additional values";
+    let add = "`providerConfig` needs a flavor with exactly the same capability values and an \
+     image reference";
     if !compared.explains_one_more() {
         return Some(report.help(add));
     }

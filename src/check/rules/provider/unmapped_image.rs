@@ -36,7 +36,7 @@ pub(super) fn report(
         " map"
     };
     let message = format!(
-        "{neither}{knows} image {}: worker pools would have no provider image{}{}",
+        "{neither}{knows} image {}{}{}",
         messages::quoted(key.image),
         names::consequence_suffix(view),
         names::index_note(&fault.field)
@@ -59,8 +59,8 @@ pub(super) fn report(
     let help = match near {
         Some(near) => {
             format!(
-                "`{near}` has a mapping: use exactly the same name in both places, or add the \
-                 image to `providerConfig`"
+                "`providerConfig` has an entry for `{near}`. Use exactly the same name in both \
+                 places, or add a new entry"
             )
         }
         None => format!("add the image to `spec.providerConfig.machineImages`; {mapped}"),

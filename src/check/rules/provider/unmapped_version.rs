@@ -64,7 +64,7 @@ fn report(
         None => format!("`providerConfig` does not map {}", names::version(key)),
     };
     let message = format!(
-        "{neither}: worker pools would have no provider image{}{}",
+        "{neither}{}{}",
         names::consequence_suffix(view),
         names::index_note(&fault.field)
     );
@@ -93,8 +93,8 @@ fn report(
                 "the version is mapped under this spelling",
             )
             .help(format!(
-                "use the same spelling in both places: {written} has a mapping, but versions \
-                 must match exactly"
+                "`providerConfig` spells the version {written}. Use the same spelling in both \
+                 places"
             ));
         // Do not rename a mapping that another version of the profile uses.
         if compared

@@ -64,8 +64,7 @@ fn other_version(
         None => format!("apiVersion {} is unknown", messages::quoted(version)),
     };
     let message = format!(
-        "{problem}, but {} handles this profile and cannot decode the section. cpcap skipped its \
-         other `providerConfig` checks",
+        "{problem}, so {} cannot decode it. cpcap did not check the rest of `providerConfig`",
         names::extension(view)
     );
     let type_span = view.parent.map_or(view.core.provider_type.span, |parent| {

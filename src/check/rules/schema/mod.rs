@@ -130,8 +130,8 @@ fn filter_problems<'a>(
 }
 
 /// The API server's handling of an unknown field depends on the client's field validation mode.
-const UNKNOWN_FIELD_OUTCOME: &str =
-    "rejects the object under strict validation (kubectl's default), or else drops the field";
+const UNKNOWN_FIELD_OUTCOME: &str = "rejects the object under strict validation (kubectl's default). Without strict validation, \
+     it drops the field";
 
 /// The consequence of a problem: the API server cannot decode the object, or the extension cannot
 /// decode its `providerConfig`.

@@ -80,11 +80,8 @@ fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Optio
         .collect();
     let first_value = definition.values.get(*first)?;
     let message = format!(
-        "no machine type or flavor lists {} of capability {name}. Machine types and flavors that \
-         omit {name} support {} by default, but nothing requires {}",
+        "capability {name} defines {}, which no machine type or flavor lists",
         messages::quoted_list(all.iter().map(|value| value.value)),
-        if rest.is_empty() { "it" } else { "them" },
-        if rest.is_empty() { "it" } else { "them" },
     );
     let mut report = FindingBuilder::new(
         first_value.span,
@@ -93,9 +90,7 @@ fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Optio
     )
     .value(first_value.value)
     .help(format!(
-        "remove {} from the definition until you need {}, or list {} where {} supported",
-        if rest.is_empty() { "it" } else { "them" },
-        if rest.is_empty() { "it" } else { "them" },
+        "remove {0} from the definition, or list {0} where {1} supported",
         if rest.is_empty() { "it" } else { "them" },
         if rest.is_empty() { "it is" } else { "they are" },
     ));

@@ -50,13 +50,12 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
             );
             (
                 format!(
-                    ". The selected flavor also lists {value} for {capability}, so it wins \
-                     before the next capability is compared"
+                    ". The selected flavor wins because its {capability} capability also \
+                     includes {value}"
                 ),
                 format!(
                     "list {value} for {capability} in both flavors, or move that value to a \
-                     separate flavor. Gardener and the guide agree if the flavors' value lists \
-                     are identical or disjoint"
+                     separate flavor"
                 ),
             )
         }
@@ -66,7 +65,7 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         ),
     };
     let message = format!(
-        "{} select{} {} of {}, not {} as the operator guide predicts{because}",
+        "{} get{} {} of {}, but the operator guide predicts {}{because}",
         names::machine_types(&group.machines),
         names::verb(&group.machines),
         names::flavor(duel.winner),

@@ -13,8 +13,7 @@ rule!(
     Selection,
     Error,
     Effective(check),
-    "An image version has identical flavors, which are not yet the best match for any machine \
-     type."
+    "An image version has identical flavors that no machine type uses yet."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

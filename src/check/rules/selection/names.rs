@@ -163,7 +163,7 @@ pub(in crate::check::rules) fn list(values: &CapabilityValues<'_>) -> String {
             messages::quoted_short_list(values.values.iter().copied(), NAMED)
         }
         ValuesOrigin::Defaulted => format!(
-            "all ({})",
+            "all values ({})",
             messages::quoted_short_list(values.values.iter().copied(), NAMED)
         ),
     }

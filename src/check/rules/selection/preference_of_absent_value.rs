@@ -70,14 +70,14 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
             "the machine types do"
         };
         format!(
-            ". The selected flavor wins because it lists {} for {}, although {lack} not support \
-             that value",
+            ". The selected flavor wins because its {1} capability includes {0}, although {lack} \
+             not support that value",
             messages::quoted(bit.value),
             messages::quoted(bit.capability)
         )
     });
     let message = format!(
-        "{} select{} {} of {} rather than {}{because}",
+        "{} get{} {} of {} rather than {}{because}",
         names::machine_types(&group.machines),
         names::verb(&group.machines),
         names::flavor(duel.winner),
@@ -85,8 +85,7 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         names::flavor(duel.loser),
     );
     group.report(kinds, message, "this flavor is also compatible").help(
-        "to select the other flavor, make the winning flavor incompatible by removing the values \
-         that it shares with the machine type for this capability. Gardener ranks compatible \
-         flavors by all their values, including values that the machine type lacks",
+        "to use the other flavor, restrict the selected flavor so that it no longer matches the \
+         machine type",
     )
 }

@@ -71,8 +71,8 @@ fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     FindingBuilder::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
         .help(format!(
-            "set {name} on the machine types that do not support all of {}. If there are no such \
-             machine types, remove the capability from the flavors",
+            "set {name} on the machine types that support only some of its values ({}). If there \
+             are none, remove the capability from the flavors",
             messages::quoted_list(definition.values.iter().map(|value| value.value))
         ))
 }

@@ -116,7 +116,7 @@ impl<'a> SelectionGroup<'a> {
                 .deciding(kinds)
                 .map(|bit| kinds.matcher.values(capabilities, bit.capability));
             let has = values.map_or_else(String::new, |values| {
-                format!(" and has {}", names::list(&values))
+                format!(" and supports {}", names::list(&values))
             });
             report = report.also(
                 machine.machine_type.name.span,

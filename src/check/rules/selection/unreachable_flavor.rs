@@ -178,7 +178,7 @@ fn report_never_preferred(
         deciding.and_then(|(winner, loser)| kinds.matcher.layout().deciding(winner, loser));
     let because = deciding.map_or_else(String::new, |bit| {
         format!(
-            " because it lists {} for {}",
+            " because its {1} capability includes {0}",
             messages::quoted(bit.value),
             messages::quoted(bit.capability)
         )
@@ -200,9 +200,8 @@ fn report_never_preferred(
         "this flavor is preferred",
     )
     .help(
-        "remove the unused flavor and its `providerConfig` entry. If a machine type should get \
-         this flavor, remove capability values until that machine type no longer matches the \
-         preferred flavor",
+        "remove the unused flavor and its `providerConfig` entry. To use this flavor instead, \
+         restrict the preferred flavor so that it matches fewer machine types",
     );
     let fitting = version.flavors.get(flavor).and_then(|row| {
         kinds

@@ -48,7 +48,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         if !is_checked {
             "none of them, because the closest ones have different specs"
         } else if tied {
-            "the first of several that are equally close to the Shoot's file"
+            "the first one found, because they are equally close to the Shoot's file"
         } else {
             "the one in the nearest directory"
         }

@@ -22,8 +22,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             upgrade_path_help(*fault),
         );
         let message = format!(
-            "the next maintenance window will fail to update {} from {}. This version must be \
-             replaced because {}, but {way}",
+            "maintenance will fail for {}, which runs {}. This version must be replaced because \
+             {}. However, {way}",
             moving.describe_component(),
             moving.version(),
             moving.describe_cause(cause)

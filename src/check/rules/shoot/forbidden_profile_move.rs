@@ -23,8 +23,7 @@ pub(in crate::check::rules) fn report(
                 "the Shoot cannot switch to {new}, which is unrelated to its previous {kind} {}",
                 messages::quoted(old)
             ),
-            "switch only among one CloudProfile and its NamespacedCloudProfiles, or create a new \
-             Shoot",
+            "use a profile that is based on the same CloudProfile, or create a new Shoot",
         ),
         ProfileSwitchError::UnknownFamily { old } => (
             format!(

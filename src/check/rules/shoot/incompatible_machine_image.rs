@@ -45,8 +45,8 @@ pub(in crate::check::rules) fn report(
         more => format!("; and {more} more"),
     };
     let message = format!(
-        "the capabilities of version {} of image {} are incompatible with machine type {} of {}: \
-         {}{more}",
+        "{3} uses machine type {2}, whose capabilities are incompatible with version {0} of \
+         image {1}. {4}{more}",
         messages::quoted(fault.value),
         messages::quoted(*version.image.name),
         messages::quoted(*machine.machine_type.name),

@@ -22,7 +22,7 @@ pub(in crate::check::rules) fn report(
     let image = worker.image?;
     let (name, version) = (*image.name, image.version.unwrap_or_default());
     let what = format!(
-        "{} has no provider image for version {} of image {} with machine type {} in region {}: {}",
+        "{0} (machine type {3}) cannot run version {1} of image {2} in region {4}: {5}",
         view.describe_pool(fault),
         messages::quoted(version),
         messages::quoted(name),

@@ -16,9 +16,8 @@ pub(in crate::check::rules) fn nowhere(
 ) -> Option<FindingBuilder> {
     let message = "no worker pool can run system components such as cluster DNS: each pool \
          disallows them or has `maximum: 0`";
-    let help = "set `systemComponents.allow: true` on a pool whose `maximum` is above 0. Omitting \
-                `systemComponents` has the same effect, but an empty section means `allow: \
-                false`";
+    let help = "set `systemComponents.allow: true` on a pool whose `maximum` is above 0. Note \
+     that `systemComponents: {}` means `allow: false`";
     is_certain(view).then(|| ShootView::report(fault, message).help(help))
 }
 

@@ -104,7 +104,8 @@ fn report(
 ) -> FindingBuilder {
     let message = format!(
         "{who} resolves to version {} instead of {}. The requested version has more than three \
-         dot-separated parts, so the API server looks up only its major number in {}",
+         dot-separated parts, so the API server treats it as a prefix. Any version in {} with \
+         the same major number can be selected",
         messages::quoted(taken),
         messages::quoted(*written),
         view.profile_name(),

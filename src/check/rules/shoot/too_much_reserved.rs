@@ -27,9 +27,9 @@ pub(in crate::check::rules) fn report(
         messages::quoted(*worker.machine_type),
         messages::quoted(machine)
     );
-    let help = "lower `kubelet.kubeReserved`, or choose a larger machine type. A pool without \
-                `kubelet` settings is validated with those of a preceding pool, or else with \
-                `spec.kubernetes.kubelet`";
+    let help = "lower `kubelet.kubeReserved`, or choose a larger machine type. If this pool has \
+     no `kubelet` settings, the value comes from an earlier pool or from \
+     `spec.kubernetes.kubelet`";
     Some(view.label_in_profile(
         ShootView::report(fault, message).help(help),
         at,

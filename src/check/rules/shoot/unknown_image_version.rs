@@ -28,13 +28,13 @@ pub(in crate::check::rules) fn report(
     let (name, version) = (messages::quoted(image), messages::quoted(fault.value));
     let message = if known {
         format!(
-            "image {name} of {} has no version {version}, which {} asks for",
+            "{1} uses version {version} of image {name}, which is not in {0}",
             view.profile_name(),
             view.describe_pool(fault)
         )
     } else {
         format!(
-            "{} has no image {name}, which {} asks for",
+            "{1} uses image {name}, which is not in {0}",
             view.profile_name(),
             view.describe_pool(fault)
         )

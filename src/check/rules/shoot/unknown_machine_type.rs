@@ -29,7 +29,7 @@ pub(in crate::check::rules) fn report(
     };
     let near = messages::did_you_mean(near);
     let message = format!(
-        "{} has no machine type {}, which {} asks for",
+        "{2} uses machine type {1}, which is not in {0}",
         view.profile_name(),
         messages::quoted(fault.value),
         view.describe_pool(fault)

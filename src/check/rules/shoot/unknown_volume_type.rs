@@ -16,7 +16,7 @@ pub(in crate::check::rules) fn report(
     usable: &[&str],
 ) -> FindingBuilder {
     let message = format!(
-        "{} has no volume type {}, which {} asks for",
+        "{2} uses volume type {1}, which is not in {0}",
         view.profile_name(),
         messages::quoted(fault.value),
         view.describe_pool(fault)

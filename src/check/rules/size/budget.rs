@@ -113,12 +113,12 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
     }
     let (each, image, version) = largest?;
     let capacity = match LIMIT.saturating_sub(size).checked_div(each)? {
-        0 => "no further image version".to_owned(),
+        0 => "no more image versions".to_owned(),
         1 => "1 more image version".to_owned(),
         number => format!("about {number} more image versions"),
     };
     let cleanup = match (removable, profile.shoots.is_empty()) {
-        (0, _) => "No version is currently both expired and unused".to_owned(),
+        (0, _) => "There are no expired, unused versions to remove".to_owned(),
         (_, true) => format!(
             "Removing {} would free up to {} (pass the Shoots to see which are unused)",
             pluralize(removable, "expired version"),
@@ -130,8 +130,12 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
             ByteSize(freed)
         ),
     };
+    if size > LIMIT {
+        let excess = ByteSize(size - LIMIT);
+        return Some(format!("reduce the size by {excess}. {cleanup}"));
+    }
     Some(format!(
-        "{capacity} like {image} {version} ({}) would fit. {cleanup}",
+        "there is space for {capacity} the size of {image} {version} ({}). {cleanup}",
         ByteSize(each)
     ))
 }

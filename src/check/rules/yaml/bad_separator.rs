@@ -20,8 +20,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = FindingBuilder::new(
             problem.span,
             "",
-            "only a comment may follow `---`: kubectl rejects the documents on both sides of \
-             this separator",
+            "only a comment may follow `---`: kubectl stops reading here and does not apply the \
+             preceding document",
         )
         .help("write `---` alone on its line and put what follows it on the next line");
         let dashes = problem.span.start as usize + line.len() - rest.len();

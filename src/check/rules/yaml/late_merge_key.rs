@@ -25,8 +25,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             problem.span,
             "",
             format!(
-                "`<<` follows {named}: kubectl uses the merged values, but other YAML parsers \
-                 keep the explicit values"
+                "the merge key `<<` comes after {named}, so kubectl overwrites your explicit \
+                 values. Other YAML parsers keep them"
             ),
         )
         .help("move `<<` to the top of the map, so that the explicit keys win everywhere");

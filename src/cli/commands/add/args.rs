@@ -17,8 +17,8 @@ use crate::cli::values::{self, TimeArg};
 /// `providerConfig` entry. The expiration date and image references such as AMIs are not copied;
 /// pass the references with `--artifacts`, or fill them in afterwards.
 ///
-/// Shows the flavor selected for each machine type, changed defaults, and the Shoots that
-/// maintenance will upgrade.
+/// The output shows which flavor each machine type gets, which default versions change, and which
+/// Shoots will be upgraded automatically.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap add [OPTIONS] <KIND> <NAME>... [PATH]...")]
@@ -54,7 +54,7 @@ pub(in crate::cli) struct AddArgs {
     pub notice: Option<TimeArg>,
     /// Classification of the new version.
     ///
-    /// Defaults to preview if the copied version is in preview, and to supported otherwise.
+    /// Defaults to `supported`. A copy of a preview version defaults to `preview`.
     #[arg(long, value_enum, value_name = "WORD")]
     pub classification: Option<NewClassification>,
 
@@ -133,7 +133,7 @@ pub(in crate::cli) enum AddFormat {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success
-  1  The edited profile would be rejected or has new errors (blank image references are allowed)
+  1  The edited profile has new errors, other than image references that you still have to fill in
   2  The version cannot be added, or the input is unreadable
 
 Examples:

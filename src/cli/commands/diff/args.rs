@@ -17,14 +17,13 @@ const MAX_IMPACTS: usize = 100;
 
 /// Compare two revisions and show the impact on Shoots.
 ///
-/// Validates the new objects as updates of the old ones, then reports changes to compatibility,
-/// flavors, image references, defaults, classifications and maintenance, with the affected worker
-/// pools. Comments, key order and moved files do not count as changes.
+/// Validates the new objects as updates of the old ones, and lists the affected worker pools. The
+/// report covers compatibility, flavors, image references, defaults, classifications and
+/// maintenance. Comments, key order and moved files do not count as changes.
 ///
-/// Objects are paired by kind, namespace and name, and by relative path if that is ambiguous. Two
-/// files that each contain a single object of the same kind are paired even if the names differ.
-/// If several profiles have the same name, a Shoot uses the one in the directory nearest to its own
-/// file.
+/// Old and new objects are paired by kind, namespace and name. Duplicates are told apart by their
+/// file paths. If you compare two files with one object each, the names may differ. If several
+/// profiles have the same name, a Shoot uses the one in the directory nearest to its own file.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
@@ -132,10 +131,22 @@ impl DiffArgs {
 }
 
 const EXAMPLES: &str = "\
-Kinds of impact: impossible, noArtifact, incompatible, removed, flavor, artifact, default, \
-changed, maintenance, stuck, classification, format, vocabulary, compatible, added. \
-`impossible` means that worker pools become invalid. `stuck` means that a version has no upgrade \
-path. `vocabulary` means that machineCapabilities changes. An artifact is a provider image, such as an AMI.
+Values for --deny-impact:
+  impossible      A worker pool becomes invalid
+  noArtifact      A provider image, such as an AMI, goes missing
+  incompatible    A machine type and an image are no longer compatible
+  removed         An entry is removed
+  flavor          A different image flavor is selected
+  artifact        A different provider image is selected
+  default         A default image or version changes
+  changed         An entry is modified
+  maintenance     The result of the next maintenance window changes
+  stuck           A version loses or regains its upgrade path
+  classification  A classification or expiration date changes
+  format          A profile starts or stops using capabilities
+  vocabulary      `machineCapabilities` changes
+  compatible      A machine type and an image become compatible
+  added           An entry is added
 
 Exit codes:
   0  The API server would accept the change, or the verdict is unknown

@@ -84,8 +84,8 @@ pub(in crate::cli) struct LintArgs {
 
     /// API operation to simulate.
     ///
-    /// By default, profiles are validated as if they were already in the cluster. A Shoot is
-    /// treated as new unless it was exported from a cluster or appears in `--old`.
+    /// Profiles default to `update`. Shoots are treated as new by default, except for Shoots that
+    /// were exported from a cluster or passed with `--old`.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.
@@ -108,9 +108,8 @@ pub(in crate::cli) struct LintArgs {
     pub target_gardener: Option<GardenerRelease>,
     /// Validate as an update of the objects in PATH.
     ///
-    /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. Two
-    /// files that each contain a single object of the same kind are paired even if the names
-    /// differ.
+    /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. If you
+    /// compare two files with one object each, the names may differ.
     #[arg(
         long,
         value_name = "PATH",

@@ -102,7 +102,8 @@ pub(in crate::cli) struct MatchArgs {
     pub format: MatchFormat,
     /// Show each step of flavor selection.
     ///
-    /// Shows which capability values each flavor supports, and the step that eliminates it.
+    /// Lists the capability values of each flavor, and shows why the other flavors were not
+    /// selected.
     #[arg(long, help_heading = "Output")]
     pub explain: bool,
     /// List identical results individually.
@@ -134,17 +135,23 @@ pub(in crate::cli) enum MatchFormat {
 }
 
 const EXAMPLES: &str = "\
-A machine type and an image version are compatible if their capabilities match and both can be \
-used: the machine type is not marked `usable: false`, and the version is available and has not \
-expired. Profiles without capabilities compare architectures instead. `!` marks a version whose \
-best flavors are tied. Gardener cannot choose between them, so it cannot create machines. The version still counts as compatible, because the API server accepts it.
+A machine type and an image version are compatible if their capabilities match. Profiles without \
+capabilities compare architectures instead. Unusable machine types and expired or unavailable \
+versions never count as compatible.
 
-A bastion requires a machine type, an image version, and a region that provides both.
+`!` marks a version in which several flavors match equally well. The API server accepts such a \
+version, so it counts as compatible, but Gardener fails to create the machines.
 
-With `--quiet`, each line is `IMAGE VERSION`, newest first. With several machine types, a glob \
-or `--bastion`, each line is `MACHINE-TYPE IMAGE VERSION`. If you specify only an image, each line is a machine \
-type. With several profiles, lines start with the profile name, or NAME:FILE if names are not \
-unique.
+A bastion is a temporary SSH host. It can start only in regions where both its machine type and \
+its image are available.
+
+`--quiet` prints one line per result:
+  IMAGE VERSION               For one machine type (newest first)
+  MACHINE-TYPE IMAGE VERSION  For several machine types, a glob or --bastion
+  MACHINE-TYPE                For an image without a machine type
+
+With several profiles, each line starts with the profile name. If two profiles have the same name, \
+the line starts with NAME:FILE.
 
 Exit codes:
   0  At least one combination is compatible

@@ -56,7 +56,8 @@ pub(in crate::cli) struct RenderArgs {
     pub shape: ShapeArg,
     /// Annotate each entry with its origin.
     ///
-    /// A comment marks the entry as coming from the parent, the child or both, or as computed.
+    /// A comment says whether the entry comes from the parent, the NamespacedCloudProfile or both.
+    /// Values that Gardener computes are marked too.
     #[arg(long, help_heading = "Output")]
     pub provenance: bool,
     /// Show only the differences from the parent.

@@ -12,8 +12,8 @@ use crate::cli::settings::args::GateArgs;
 
 /// Show Shoots after defaulting.
 ///
-/// For each worker pool, shows the Kubernetes version, architecture, image, image version and
-/// flavor, which of them were defaulted and why, and whether the API server admits the Shoot.
+/// Shows the Kubernetes version, architecture, image, image version and flavor of each worker pool,
+/// and explains every defaulted value. Also shows whether the API server would accept the Shoot.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit defaulting rules and the legend")))]
@@ -56,8 +56,8 @@ pub(in crate::cli) struct ResolveArgs {
     ///
     /// Comments are preserved. No file is modified.
     #[arg(
-        long,
-        visible_alias = "print",
+        long = "print",
+        visible_alias = "write",
         conflicts_with = "format",
         help_heading = "Output"
     )]

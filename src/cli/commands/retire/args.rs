@@ -13,11 +13,12 @@ use crate::cli::values::{self, TimeArg};
 ///
 /// Plans the removal as a sequence of edits that the API server accepts. Lists the affected Shoots
 /// and their upgrade dates. An unused entry is removed at once, unless a Shoot needs it as an
-/// upgrade target. A version that is in use first gets an expiration date. Run the command again
-/// after that date to remove it. A prefix such as 1.32 covers all of its patch versions.
+/// upgrade target. If a version is still in use, it gets an expiration date instead. Run the
+/// command again after that date to remove it. A prefix such as 1.32 covers all of its patch
+/// versions.
 ///
-/// With `--write`, applies the next edit. This may also modify NamespacedCloudProfiles, including
-/// those read with `--with`.
+/// With `--write`, applies the first step of the plan. This may also modify
+/// NamespacedCloudProfiles, including those read with `--with`.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap retire [OPTIONS] <KIND> <NAME>... [PATH]...")]
@@ -56,8 +57,8 @@ pub(in crate::cli) struct RetireArgs {
     /// Set when the version expires.
     ///
     /// Takes a date or a duration such as 30d. By default, an existing expiration date is kept, and
-    /// a version without one expires in 90 days. Passing this option also prevents the immediate
-    /// removal of an unused version.
+    /// a version without one expires in 90 days. With this option, an unused version also gets an
+    /// expiration date instead of being removed at once.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub notice: Option<TimeArg>,
     #[command(flatten)]

@@ -18,8 +18,8 @@ use crate::ops::table::{TableFilters, TableKind};
 /// Show a compatibility or availability matrix.
 ///
 /// Prints one table per profile. NamespacedCloudProfiles are merged with their parents. Machine
-/// types with identical capabilities share a row, and image versions with identical flavors and
-/// classification share a column.
+/// types share a row if they have the same capabilities. Image versions share a column if they have
+/// the same flavors and classification.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit legends")))]

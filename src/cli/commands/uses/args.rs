@@ -11,8 +11,9 @@ use crate::output::views::uses::UsageFilter;
 /// Show which Shoots use each version and machine type.
 ///
 /// For each profile, lists the NamespacedCloudProfiles, Shoots and worker pools that use its
-/// Kubernetes versions, image versions, machine types and volume types. A Shoot that references a
-/// NamespacedCloudProfile also counts for its parent. Only objects in the input are considered.
+/// Kubernetes versions, image versions, machine types and volume types. Shoots that use a
+/// NamespacedCloudProfile are also listed under that profile's parent. Only objects in the input
+/// are considered.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
@@ -80,7 +81,7 @@ pub(in crate::cli) enum UsesFormat {
     Table,
     /// A Markdown table.
     Markdown,
-    /// CSV with one row per use and one per unused entry.
+    /// CSV with one row per reference; unused entries are included.
     Csv,
     /// JSON (see `cpcap schema uses`).
     Json,

@@ -93,11 +93,11 @@ impl ImpactDescription<'_> {
             ImpactDetail::Incompatible => format!("no longer compatible: {machines} with {images}"),
             ImpactDetail::Compatible => format!("now compatible: {machines} with {images}"),
             ImpactDetail::Flavor => format!(
-                "flavor changes for {machines} with {images}: {}",
+                "flavor changed for {machines} with {images}: {}",
                 self.flavor_difference()
             ),
             ImpactDetail::Artifact(_) => {
-                format!("provider image changes for {}", self.artifact_changes())
+                format!("provider image changed for {}", self.artifact_changes())
             }
             ImpactDetail::NoArtifact(..) => {
                 format!("provider image is missing for {}", self.artifact_changes())
@@ -187,9 +187,9 @@ impl ImpactDescription<'_> {
             .risk
             .is_some_and(|risk| risk.kind == RiskKind::ForcedUpgrade);
         let mut text = match (impact.before.as_deref(), impact.after.as_deref()) {
-            (_, Some("fails")) => format!("maintenance will fail for {subject}"),
+            (_, Some("fails")) => format!("maintenance will fail for Shoots that use {subject}"),
             (Some("fails") | None, None) => {
-                return format!("maintenance no longer fails for {subject}");
+                return format!("maintenance no longer fails for Shoots that use {subject}");
             }
             (Some(target), None) => {
                 return format!("maintenance no longer updates {subject} to {target}");
@@ -230,20 +230,19 @@ impl ImpactDescription<'_> {
         }
         let expiry = |date: &str| {
             Time::parse(date).map_or_else(
-                |_| "already expired".to_owned(),
-                |date| format!("expires {}", format_date(date)),
+                |_| "has already expired".to_owned(),
+                |date| format!("expires on {}", format_date(date)),
             )
         };
         match (self.impact.before.as_deref(), self.impact.after.as_deref()) {
-            (_, None) => format!("{subject} no longer expires without an upgrade path"),
+            (_, None) => format!("{subject} no longer lacks an upgrade path"),
             (Some(before), Some(after)) if before != after => {
                 format!(
-                    "no upgrade path for {subject}: {} (was: {})",
-                    expiry(after),
-                    expiry(before)
+                    "{subject} still has no upgrade path, and now {}",
+                    expiry(after)
                 )
             }
-            (_, Some(after)) => format!("no upgrade path for {subject}: {}", expiry(after)),
+            (_, Some(after)) => format!("no upgrade path for {subject}, which {}", expiry(after)),
         }
     }
 
@@ -305,7 +304,7 @@ impl ImpactDescription<'_> {
                 "every update of these Shoots fails with an internal error until the pool is changed"
             }
             (_, Some(RejectionScope::NewPools)) => {
-                "existing worker pools are kept, but a pool that starts using it is rejected"
+                "existing worker pools are kept, but no other pool can use it"
             }
             (_, Some(RejectionScope::EveryUpdate))
                 if impact.list() == Some(ImpactEntryKind::Setting) =>
@@ -327,9 +326,8 @@ impl ImpactDescription<'_> {
         let conversion = if self.object.state == ChangeState::Same {
             "the parent is migrated to capabilities"
         } else if self.object.lacks_flavors {
-            "the API server converts the profile's architectures to capabilities. This happens \
-             only on update: creating the profile would fail, because the manifest has no \
-             flavors"
+            "the API server converts the profile's architectures to capabilities. The manifest \
+             has no flavors, so it works only as an update and cannot create a new profile"
         } else {
             "the API server converts the profile's architectures to capabilities"
         };
@@ -382,9 +380,8 @@ impl ImpactDescription<'_> {
             ),
             ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
             ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => Some(
-                "the API server would reject the maintenance update, because an image's \
-                 `kubeletVersionConstraint` excludes the Kubernetes version that maintenance \
-                  would upgrade to"
+                "after the update, the Shoot's Kubernetes version would violate the image's \
+                 `kubeletVersionConstraint`"
                     .to_owned(),
             ),
             ImpactDetail::Maintenance(_) if impact.list() == Some(ImpactEntryKind::MachineType) => {

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use super::matrix::ChangeMatrix;
 use super::{DiffView, ReportEntry, ReportSection, ReportStatus, impacts, messages, summary};
 use crate::analysis::impact::{Impact, ImpactEntryKind, ImpactKind};
+use crate::base::model::object::ObjectKind;
 use crate::base::ordering::Order as _;
 use crate::base::source::{Place, Sources};
 use crate::check::rules::{self, RuleCheck};
@@ -52,7 +53,13 @@ impl ChangeReport {
             .iter()
             .filter_map(|finding| finding.related.first());
         let rejected_places: HashSet<Place> = related.map(|label| label.place).collect();
+        let rejected_shoots: HashSet<_> = (view.findings.refused.iter())
+            .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
+            .map(|finding| (finding.place.file, finding.subject.qualified()))
+            .collect();
         for object in view.objects {
+            let is_rejected_shoot = object.item.object.kind == ObjectKind::Shoot
+                && rejected_shoots.contains(&(object.item.file, object.item.object.qualified()));
             let title = messages::object_title(object, view.sources);
             ranked.extend(
                 object_entry(object, &title, view.sources, expand)
@@ -64,6 +71,13 @@ impl ChangeReport {
             );
             for (impact, risk) in reported_impacts(object, &rejected_places) {
                 let mut entry = impact_entry((object, &title), (impact, risk), view, expand);
+                // Maintenance never sees the versions of a rejected manifest.
+                if is_rejected_shoot
+                    && impact.kind() == ImpactKind::Maintenance
+                    && entry.section == ReportSection::Routine
+                {
+                    continue;
+                }
                 if let Some(risk) = risk {
                     policy(object, impact, risk, &mut entry);
                 }

@@ -56,20 +56,21 @@ pub(super) fn verdict(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatu
     }
     if shoots_at_risk > 0 && view.verdict != ChangeVerdict::Refused {
         clauses.push(format!(
-            "it puts {} at risk",
+            "the change puts {} at risk",
             pluralize(shoots_at_risk, "Shoot")
         ));
     }
     (status, format!("{label}: {}", clauses.join("; ")))
 }
 
-/// Describes a certain, harmful effect of applying Shoot manifests.
+/// Describes a certain or likely harmful effect of applying Shoot manifests.
 fn apply_side_effect(view: DiffView<'_>) -> Option<&'static str> {
-    view.findings.notes.iter().find_map(|note| {
+    let notes = view.findings.notes;
+    let certain = notes.iter().find_map(|note| {
         if note.rule == implicit_update::RULE.name {
             Some("applying it updates a Shoot outside its maintenance window")
         } else if note.rule == rejected_on_reapply::RULE.name {
-            Some("the next apply of the same manifests is rejected")
+            Some("would reject the same manifests the next time they are applied")
         } else {
             // Drift that is only likely has no stored version to point to.
             (note.rule == version_drift::RULE.name && !note.related.is_empty()).then_some(
@@ -77,6 +78,12 @@ fn apply_side_effect(view: DiffView<'_>) -> Option<&'static str> {
                  running",
             )
         }
+    });
+    certain.or_else(|| {
+        notes
+            .iter()
+            .any(|note| note.rule == version_drift::RULE.name)
+            .then_some("a Shoot manifest is probably out of date (see below)")
     })
 }
 
@@ -172,7 +179,7 @@ fn unknown_reasons(view: DiffView<'_>) -> Vec<String> {
         .filter(|finding| finding.rule == unknown_stored_state::RULE.name)
         .count();
     if without_state > 0 {
-        reasons.push("the stored state is unknown".to_owned());
+        reasons.push("the result depends on the live objects".to_owned());
     }
     if without_profile > without_state {
         reasons.push(format!(

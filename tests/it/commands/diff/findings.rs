@@ -65,9 +65,10 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
         with["unchecked"].as_array().unwrap().is_empty()
             && !with["refused"].as_array().unwrap().is_empty()
     );
+    let up_to_date = SHOOT.replace("1592.9.0", "1877.2.0");
     let fine = diff(
-        SHOOT,
-        &SHOOT.replace("maximum: 6", "maximum: 5"),
+        &up_to_date,
+        &up_to_date.replace("maximum: 6", "maximum: 5"),
         &[("profile.yaml", PROFILE)],
         &["-f", "markdown"],
     );
@@ -294,7 +295,7 @@ fn a_pure_migration_is_reported_as_such() {
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        said.contains("would fail, because the manifest has no flavors"),
+        said.contains("works only as an update and cannot create a new profile"),
         "{said}"
     );
 }

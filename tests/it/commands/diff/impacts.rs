@@ -267,7 +267,7 @@ fn shoot_changes_are_reported_per_pool() {
     );
     assert!(
         text.contains(
-            "~ worker pool blue: provider image changes for m4.large with gardenlinux 1877.2.0 in eu: ami-3"
+            "~ worker pool blue: provider image changed for m4.large with gardenlinux 1877.2.0 in eu: ami-3"
         ),
         "{text}"
     );
@@ -462,7 +462,7 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
     let text = diff(&ends, &kubelet, &with, &["--expand"]).stdout;
     assert!(
         text.contains(
-            "no upgrade path for image version gardenlinux 1592.9.0 on m4.large, m5.large with Kubernetes\n      1.32.5:"
+            "no upgrade path for image version gardenlinux 1592.9.0 on m4.large, m5.large with Kubernetes\n      1.32.5, which"
         ),
         "{text}"
     );
@@ -697,7 +697,7 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
         .join(" ");
     assert!(
         text.contains(
-            "no upgrade path for Kubernetes version 1.33.1: expires 2030-01-01T00:00:00Z"
+            "no upgrade path for Kubernetes version 1.33.1, which expires on 2030-01-01T00:00:00Z"
         ),
         "{text}"
     );
@@ -971,7 +971,7 @@ fn pools_without_a_version_may_use_a_removed_version() {
             let message = why["message"].as_str().unwrap();
             assert!(
                 message.contains("removes version 1592.9.0 of image gardenlinux")
-                    && message.contains("2 worker pools without a full version"),
+                    && message.contains("2 worker pools whose exact version is unknown"),
                 "{message}"
             );
         }

@@ -237,7 +237,7 @@ fn provider_image_changes_from_a_flavor_switch_are_one_impact() {
     let told = text(&old, &new, &[], &[]);
     assert!(
         told.contains(
-            "provider image changes for m5.large with 12 image versions (gardenlinux \
+            "provider image changed for m5.large with 12 image versions (gardenlinux \
              1.1.0, gardenlinux 1.10.0, gardenlinux 1.11.0, …) in eu, us: ami-1-eu-uefi → \
              ami-1-eu-bios (gardenlinux 1.1.0 in eu), …"
         ),
@@ -283,14 +283,14 @@ fn provider_config_changes_are_one_impact_per_version() {
     let told = text(&old, &new, &[], &[]);
     assert!(
         told.contains(
-            "provider image changes for m4.large with gardenlinux 1.2.0 in eu, us: ami-2-eu-bios → \
+            "provider image changed for m4.large with gardenlinux 1.2.0 in eu, us: ami-2-eu-bios → \
              ami-new (eu), ami-2-us-bios → ami-other (us)"
         ),
         "{told}"
     );
     assert!(
         told.contains(
-            "provider image changes for m4.large with gardenlinux 1.3.0 in us: \
+            "provider image changed for m4.large with gardenlinux 1.3.0 in us: \
         ami-3-us-bios → ami-last"
         ),
         "{told}"

@@ -130,7 +130,7 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
         &[("shoot.yaml", &with)],
     );
     let line = "machine type m5.large: usable → not usable (new.yaml:33:30) effect: existing worker \
-                pools are kept, but a pool that starts using it is rejected affects: \
+                pools are kept, but no other pool can use it affects: \
                 garden-shop/web (pool blue), garden-shop/web (pool green)";
     assert!(told.contains(line), "{told}");
     // No pool has this one.

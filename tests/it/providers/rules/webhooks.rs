@@ -155,7 +155,7 @@ fn missing_regions_of_a_flavor_are_one_finding() {
     assert!(
         missing[0]
             .message
-            .contains("in regions `r11`, `r12`, `r13`, `r14`, `r15` and 24 more,"),
+            .contains("in regions `r11`, `r12`, `r13`, `r14`, `r15` and 24 more."),
         "{}",
         missing[0].message
     );
