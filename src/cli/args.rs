@@ -39,7 +39,8 @@ const STYLES: Styles = Styles::styled()
 ///
 /// A Shoot is a Kubernetes cluster. A CloudProfile lists the versions, machine images and machine
 /// types that Shoots can use. A NamespacedCloudProfile extends a parent CloudProfile for one project.
-/// An image version can have several flavors, each built for different hardware.
+/// An image version can have several flavors, each built for different hardware. Capabilities, such
+/// as the architecture or boot mode, determine which flavor runs on which machine type.
 #[derive(Debug, Parser)]
 #[command(name = "cpcap", version, styles = STYLES, propagate_version = true, max_term_width = 100)]
 #[command(after_help = EXAMPLES)]

@@ -28,7 +28,7 @@ pub(super) struct InputArgs {
     /// Selects the configuration file.
     #[command(flatten)]
     pub file: ConfigFileArgs,
-    /// Skip file arguments that are excluded or unrelated.
+    /// Skip excluded and non-Gardener file arguments.
     ///
     /// Files named on the command line are normally read even if they match the `exclude` setting.
     /// This option skips them. It also ignores syntax errors in files that contain no Gardener
@@ -136,8 +136,8 @@ impl PreviewArgs {
 /// The API operation to simulate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(super) enum OperationArg {
-    /// Create the objects. The API server drops expired and not yet available versions from a new
-    /// profile.
+    /// Create the objects. The API server drops profile versions that have expired or are not yet
+    /// available.
     Create,
     /// Update objects that already exist.
     #[default]
@@ -202,9 +202,9 @@ pub(super) struct ClockArgs {
 /// Controls colours and verbosity. Each command describes `--quiet` with `mut_arg`.
 #[derive(Clone, Copy, Debug, Default, Args)]
 pub(super) struct DisplayArgs {
-    /// When to use colours.
+    /// When to use colors.
     ///
-    /// NO_COLOR, CLICOLOR_FORCE and CLICOLOR are also honoured.
+    /// NO_COLOR, CLICOLOR_FORCE and CLICOLOR are also honored.
     #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
     pub color: Option<ColorChoice>,
     /// Print less output.

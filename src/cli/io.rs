@@ -13,7 +13,7 @@ use crate::cli::progress::{ProcessStderr, ProcessStdin, ProcessStdout};
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::{Document, TerminalOptions, json};
 
-/// When to use colours.
+/// When to use colors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub enum ColorChoice {
     /// Only on a terminal.

@@ -25,8 +25,8 @@ pub(in crate::cli) struct SettingsArgs {
     pub level: Option<SeverityArg>,
     /// Enable only these rules or groups.
     ///
-    /// Takes a comma-separated list, or `all`. If a rule is both selected and ignored, a rule name
-    /// takes precedence over a group name. Can be repeated.
+    /// Takes a comma-separated list, or `all`. To enable one rule from an ignored group, select the
+    /// rule by its full name. Can be repeated.
     #[arg(long, value_name = "RULE", value_delimiter = ',', value_parser = values::parse_rule_selector, help_heading = "Rules")]
     pub select: Vec<String>,
     /// Disable these rules or groups.

@@ -62,7 +62,7 @@ impl Diff<'_> {
         self.unchecked.extend(doubtful.map(|finding| Finding {
             rule: "input/not-rendered",
             message: format!(
-                "{}: {}. A Kustomize patch that was not rendered may change this",
+                "{}: {}. This error may disappear once the Kustomize patches are applied",
                 sources.place_of(finding.place),
                 finding.message
             ),

@@ -1049,7 +1049,7 @@ fn keeps_a_required_upgrade_target() {
         "1. First add a version to upgrade to (`cpcap add`). Then: remove version `1592.8.0`",
         "no upgrade path for image version gardenlinux 1592.3.0",
         "default image for machine types m4.large, m5.large, m6g.large",
-        "maintenance no longer updates image version gardenlinux 1592.3.0 to 1592.8.0",
+        "maintenance no longer updates Shoots from image version gardenlinux 1592.3.0 to 1592.8.0",
     ] {
         assert!(text.contains(said), "{said}\n{text}");
     }

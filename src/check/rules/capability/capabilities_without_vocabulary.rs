@@ -23,8 +23,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 capabilities.span,
                 path.field("capabilities"),
                 format!(
-                    "must not provide capabilities without global definition. Machine type {} \
-                     sets {}, but `spec.machineCapabilities` is not defined",
+                    "machine type {} sets {}, but `spec.machineCapabilities` is not defined. API \
+                     server message: must not provide capabilities without global definition",
                     messages::quoted(*machine_type.name),
                     messages::quoted_list(capabilities.iter().map(|capability| *capability.name))
                 ),

@@ -45,9 +45,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .collect();
         let by_flavors: Vec<&str> = named.iter().copied().collect();
         let message = format!(
-            "architecture field values set ({}) conflict with the capability architectures ({}). \
-             `architectures` lists {}, but version {} of image {} has no flavor with that \
-             architecture",
+            "`architectures` lists {2}, but version {3} of image {4} has no flavor with that \
+             architecture. API server message: architecture field values set ({0}) conflict with \
+             the capability architectures ({1})",
             listed.join(","),
             by_flavors.join(","),
             messages::quoted(stray.value),

@@ -24,8 +24,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 flavors.span,
                 path.field("capabilityFlavors"),
                 format!(
-                    "must not provide capabilities without global definition. Version {} of image \
-                     {} has {}, but `spec.machineCapabilities` is not defined",
+                    "version {} of image {} has {}, but `spec.machineCapabilities` is not \
+                     defined. API server message: must not provide capabilities without global \
+                     definition",
                     messages::quoted(*version.version()),
                     messages::quoted(image),
                     messages::pluralize(flavors.len(), "flavor")

@@ -28,11 +28,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let flavors: Vec<String> = version
                 .architectures
                 .iter()
-                .map(|value| format!("`- architecture: [{}]`", value.value))
+                .map(|value| format!("{{architecture: [{}]}}", value.value))
                 .collect();
             format!(
-                "replace `architectures` with `capabilityFlavors` that lists {}",
-                flavors.join(" and ")
+                "replace `architectures` with `capabilityFlavors: [{}]`",
+                flavors.join(", ")
             )
         };
         if view.old.is_none() && matches!(view.part, ValidatedPart::CloudProfile) {

@@ -1,5 +1,4 @@
 use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
-use crate::analysis::messages::pluralize;
 use crate::check::rules::{FindingBuilder, Reporter, messages};
 
 rule!(
@@ -34,9 +33,9 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let message = format!(
-        "{2} is defined by {0} in the input and {1} in the old revision. cpcap cannot pair them, \
+        "{2} has {1} old and {0} new definitions. cpcap cannot pair them, \
          so it did not check the update",
-        pluralize(ambiguous.new.len(), "object"),
+        ambiguous.new.len(),
         ambiguous.old.len(),
         messages::describe_object(first),
     );

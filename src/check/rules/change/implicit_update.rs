@@ -41,9 +41,8 @@ pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings
     for finding in findings {
         if finding.error_type.is_some() && finding.place.span == field.version.span {
             finding.help = Some(format!(
-                "pin the Shoot to its current version, {1}, before you change the profile. The \
-                 manifest sets only {0}, so the API server selects the full version again on \
-                 every apply",
+                "the manifest sets {0}, which no longer resolves to {1} with the new profile. \
+                 Set {1} in the manifest before you change the profile",
                 quoted(*field.version),
                 quoted(stored)
             ));

@@ -38,8 +38,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                 version.version.span,
                 path,
                 format!(
-                    "{} is classified as {was} and cannot become unavailable again: Shoots may \
-                     already use it",
+                    "{} is already available (as {was}), so it cannot become unavailable: Shoots \
+                     may be using it",
                     owner.version(*version.version)
                 ),
             )

@@ -23,7 +23,7 @@ pub(crate) fn report_actual(
 ) {
     let version = quoted(*stored.version);
     let message = format!(
-        "the stored Shoot runs {field} at version {version}, but the manifest sets {}",
+        "the live Shoot runs version {version} of {field}, but the manifest sets {}",
         quoted(*field.version)
     );
     let report = FindingBuilder::new(field.version.span, field.path(), message)

@@ -64,7 +64,7 @@ fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> Fi
     report.help(if version.starts_with('v') {
         "write it without the `v` and with all three numbers, such as `1.33.1`"
     } else if version.contains(['-', '+']) {
-        "use a release such as `1.33.1`; pre-releases and vendor suffixes are not allowed"
+        "remove the suffix; pre-releases and vendor builds are not allowed"
     } else {
         "write it as in `1.33.1`"
     })

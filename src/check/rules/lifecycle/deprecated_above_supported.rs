@@ -74,8 +74,8 @@ fn report(
     let mut report = FindingBuilder::new(to.version.span, path, message)
         .value(*to.version)
         .help(
-            "add a newer supported version, or expire the deprecated version so that automatic \
-             updates skip it",
+            "add a newer supported version. If no Shoot runs the deprecated version, you can \
+             also expire it",
         );
     for version in from.iter().take(NAMED) {
         report = report.also(

@@ -35,7 +35,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 version.version().span,
                 path.field("versions").index(fault.version),
                 format!(
-                    "{} differs from the stored entry in {}. The parent also defines this \
+                    "the update changes {1} for {0}. The parent also defines this \
                      version, so an update may only change its expiration date",
                     VersionOwner::Image(*image.name).version(*version.version()),
                     messages::quoted_list(fields.iter().copied())

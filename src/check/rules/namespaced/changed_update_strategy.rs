@@ -28,14 +28,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let shown = |strategy: Option<&str>| {
             strategy
                 .filter(|name| !name.is_empty())
-                .map_or("none".to_owned(), messages::quoted)
+                .map_or("unset".to_owned(), messages::quoted)
         };
         reporter.report(
             FindingBuilder::new(
                 image.update_strategy.span,
                 images.index(fault.image).field("updateStrategy"),
                 format!(
-                    "the update strategy of image {} changes from {} to {}. The strategy is \
+                    "`updateStrategy` of image {} was {} and is now {}. The strategy is \
                      immutable because the parent also defines this image",
                     messages::quoted(*image.name),
                     shown(old.value),
@@ -49,9 +49,9 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                     file: stored.item.file,
                     span: old.span,
                 },
-                "stored value",
+                "the stored image",
             )
-            .help("keep the update strategy as stored"),
+            .help("revert the change to `updateStrategy`"),
         );
     }
 }

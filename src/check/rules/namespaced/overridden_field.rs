@@ -35,8 +35,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let version_name = VersionOwner::Image(*image.name).version(*version.version());
         let message = if derived {
             format!(
-                "{version_name} is inherited, so it cannot have `capabilityFlavors`. The API \
-                 server derives that field from `architectures`"
+                "this override of {version_name} sets `architectures`, from which the API server \
+                 derives `capabilityFlavors`. A new override cannot set either field"
             )
         } else {
             format!(

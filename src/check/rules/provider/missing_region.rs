@@ -10,7 +10,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "The flavors or architectures of an added version are not all available in the same regions."
+    "A NamespacedCloudProfile adds an image version whose flavors or architectures cover different regions."
 );
 
 /// Returns `None` if some provider images are undecodable.

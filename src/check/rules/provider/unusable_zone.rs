@@ -23,7 +23,7 @@ pub(super) fn unknown(
         "no region has zones".to_owned()
     } else {
         format!(
-            "the zones are {}",
+            "available zones: {}",
             messages::quoted_short_list(zones.iter().copied(), 10)
         )
     };

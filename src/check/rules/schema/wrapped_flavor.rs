@@ -8,7 +8,8 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A flavor in `spec.machineImages` is wrapped in `capabilities`, as in `providerConfig`.",
+    "A flavor in `spec.machineImages` has a `capabilities` key, which is valid only in \
+     `providerConfig`.",
     Part
 );
 

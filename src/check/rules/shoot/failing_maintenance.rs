@@ -36,7 +36,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         };
         let mut report = moving.report(message).help(format!("{help}{others}"));
         if let Some(listed) = moving.listed(moving.index) {
-            report = moving.in_profile(report, listed.because(), "the version in use");
+            report = moving.in_profile(
+                report,
+                listed.because(),
+                "the profile's entry for the current version",
+            );
         }
         reporter.report(report);
     }

@@ -58,7 +58,7 @@ pub(in crate::check::rules) fn report(
                 let plural = if zones.len() == 1 { "zone" } else { "zones" };
                 clauses.push(format!("it is unavailable in {plural} {names}"));
                 advice.push(format!(
-                    "remove {plural} {names} from the pool, or choose another machine type"
+                    "choose another machine type, or use a new pool without {plural} {names}"
                 ));
                 places.extend(zones.iter().map(|(zone, at)| {
                     (

@@ -23,7 +23,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             "",
             format!(
                 "the control character U+{code:04X} is not \
-                allowed in YAML: kubectl stops reading here"
+                allowed in YAML: kubectl rejects the document"
             ),
         )
         .help(format!(

@@ -39,8 +39,8 @@ pub(in crate::cli) struct AddArgs {
     pub like: Option<String>,
     /// Read image references from a CSV, YAML or JSON file.
     ///
-    /// Needs one row for each region and flavor of the copied version. The columns are `region`,
-    /// the capabilities, and the provider's field, such as `ami`.
+    /// Needs one row for each region and flavor of the copied version. Use a `region` column, one
+    /// column per capability, and a column for the image reference, such as `ami`.
     #[arg(long, value_name = "FILE")]
     pub artifacts: Option<PathBuf>,
     /// Deprecate the previous version in the same edit.
@@ -133,7 +133,7 @@ pub(in crate::cli) enum AddFormat {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success
-  1  The edited profile has new errors, other than image references that you still have to fill in
+  1  The edit introduces errors (missing image references do not count)
   2  The version cannot be added, or the input is unreadable
 
 Examples:

@@ -21,9 +21,10 @@ const MAX_IMPACTS: usize = 100;
 /// report covers compatibility, flavors, image references, defaults, classifications and
 /// maintenance. Comments, key order and moved files do not count as changes.
 ///
-/// Old and new objects are paired by kind, namespace and name. Duplicates are told apart by their
-/// file paths. If you compare two files with one object each, the names may differ. If several
-/// profiles have the same name, a Shoot uses the one in the directory nearest to its own file.
+/// Old and new objects are paired by kind, namespace and name. Duplicates are told apart by file
+/// path and content. If you compare two files with one object each, the names may differ. If
+/// several profiles have the same name, a Shoot uses the one in the directory nearest to its own
+/// file.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
@@ -132,7 +133,7 @@ impl DiffArgs {
 
 const EXAMPLES: &str = "\
 Values for --deny-impact:
-  impossible      A worker pool becomes invalid
+  impossible      An existing worker pool could no longer be created
   noArtifact      A provider image, such as an AMI, goes missing
   incompatible    A machine type and an image are no longer compatible
   removed         An entry is removed
@@ -149,13 +150,16 @@ Values for --deny-impact:
   added           An entry is added
 
 Exit codes:
-  0  The API server would accept the change, or the verdict is unknown
-  1  The change is rejected, blocks Shoot edits, deletes a profile in use, or matches --deny-*
+  0  The verdict is Accepted, Risky or Unknown
+  1  The verdict is Rejected, or a --deny-* option applies
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
+A change is also reported as rejected if it deletes a profile that is in use, or if it would make \
+all later updates of a Shoot fail.
+
 The API server lets you remove a region, zone or volume type that is in use. In a profile \
-without capabilities, the same applies to machine types. Existing worker pools are kept; new ones are rejected. To \
-fail on such a removal, pass `--deny-impact impossible`.
+without capabilities, the same applies to machine types. Existing worker pools keep running, but \
+could not be created again. `--deny-impact impossible` fails the run in this case.
 
 Examples:
   cpcap diff old.yaml new.yaml

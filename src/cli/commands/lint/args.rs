@@ -41,7 +41,8 @@ pub(in crate::cli) struct LintArgs {
     pub output: Option<PathBuf>,
     /// Show at most N findings, errors first.
     ///
-    /// Applies to the human format. Use 0 to show every finding individually.
+    /// Applies to the human format. Use 0 for no limit, which also turns off the grouping of
+    /// similar findings.
     #[arg(long, value_name = "N", default_value_t = 100, help_heading = "Output")]
     pub max_findings: usize,
     /// Group identical findings across Shoots.
@@ -84,8 +85,9 @@ pub(in crate::cli) struct LintArgs {
 
     /// API operation to simulate.
     ///
-    /// Profiles default to `update`. Shoots are treated as new by default, except for Shoots that
-    /// were exported from a cluster or passed with `--old`.
+    /// Profiles default to `update`. A Shoot is treated as an update if `--old` contains its
+    /// previous version, or if it was exported from a cluster. A few checks of new Shoots, such as
+    /// the name length, run only if you pass `create`.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.

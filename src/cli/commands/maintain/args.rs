@@ -45,8 +45,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.
     ///
-    /// In a timeline, this also carries updates forward from one date to the next. Without this
-    /// option, every date is simulated with the versions in the manifest.
+    /// Also makes a timeline cumulative, so that later upgrades build on earlier ones. By default,
+    /// every date in a timeline is simulated with the versions in the manifest.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 

@@ -139,8 +139,8 @@ A machine type and an image version are compatible if their capabilities match. 
 capabilities compare architectures instead. Unusable machine types and expired or unavailable \
 versions never count as compatible.
 
-`!` marks a version in which several flavors match equally well. The API server accepts such a \
-version, so it counts as compatible, but Gardener fails to create the machines.
+`!` marks a version in which several flavors match equally well. Gardener cannot create machines \
+with that version. cpcap still lists it as compatible, because the API server accepts it.
 
 A bastion is a temporary SSH host. It can start only in regions where both its machine type and \
 its image are available.

@@ -13,15 +13,15 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 
 /// Migrate legacy profiles to machine capabilities.
 ///
-/// Legacy profiles describe hardware only by architecture. This command lists those architectures
-/// in `spec.machineCapabilities`. It then adds capabilities to the machine types, and adds flavors
-/// to the image versions and `providerConfig`. The rest of each file is preserved. The legacy
-/// fields are kept unless you pass `--drop-legacy` or `--stage finish`.
+/// Legacy profiles describe hardware only by architecture. This command adds those architectures to
+/// `spec.machineCapabilities`. It then adds capabilities to the machine types, and adds flavors to
+/// the image versions and `providerConfig`. The rest of each file is preserved. The legacy fields
+/// are kept unless you pass `--drop-legacy` or `--stage finish`.
 ///
 /// The result is verified: every combination of machine type, image version and region must resolve
 /// to the same image as before, and the profile must be valid both as an update and as a new
 /// object. The verification is printed to stderr, including any worker pools that would change.
-/// Nothing is written if it fails.
+/// If it fails, nothing is written unless you pass `--force`.
 ///
 /// Partially migrated profiles are completed. NamespacedCloudProfiles are migrated after their
 /// parents. Files read with `--with` are not modified.

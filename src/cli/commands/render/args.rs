@@ -13,7 +13,7 @@ use crate::cli::settings::args::GateArgs;
 ///
 /// Prints each object with the `status.cloudProfileSpec` that the Gardener controller computes.
 /// Parent entries come first, architectures are defaulted, and quantities and timestamps are
-/// normalised. `providerConfig` is merged as the provider extension would merge it, and is omitted
+/// normalized. `providerConfig` is merged as the provider extension would merge it, and is omitted
 /// for unknown providers.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
@@ -116,7 +116,8 @@ impl From<ShapeArg> for RenderShape {
 }
 
 const EXAMPLES: &str = "\
-Expired and unavailable versions are only dropped with `--old` or `--operation create`.
+Expired and unavailable versions are kept by default. `--operation create` drops them all, and \
+`--old` drops the newly added ones.
 
 Exit codes:
   0  Success

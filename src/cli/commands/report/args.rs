@@ -10,7 +10,7 @@ use crate::cli::settings::args::SettingsArgs;
 /// Generate an HTML report for a set of profiles.
 ///
 /// Each profile gets a page with its lint findings, compatibility tables and version calendar. An
-/// index summarises the status of all profiles. The pages are self-contained and work offline.
+/// index summarizes the status of all profiles. The pages are self-contained and work offline.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct ReportArgs {

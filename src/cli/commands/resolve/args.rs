@@ -12,8 +12,9 @@ use crate::cli::settings::args::GateArgs;
 
 /// Show Shoots after defaulting.
 ///
-/// Shows the Kubernetes version, architecture, image, image version and flavor of each worker pool,
-/// and explains every defaulted value. Also shows whether the API server would accept the Shoot.
+/// For each worker pool, shows the Kubernetes version, the architecture, and the image with its
+/// version and flavor. Explains every defaulted value. Also shows whether the API server would
+/// accept the Shoot.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit defaulting rules and the legend")))]

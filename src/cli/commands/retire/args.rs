@@ -12,10 +12,10 @@ use crate::cli::values::{self, TimeArg};
 /// Deprecate and remove a version or machine type.
 ///
 /// Plans the removal as a sequence of edits that the API server accepts. Lists the affected Shoots
-/// and their upgrade dates. An unused entry is removed at once, unless a Shoot needs it as an
-/// upgrade target. If a version is still in use, it gets an expiration date instead. Run the
-/// command again after that date to remove it. A prefix such as 1.32 covers all of its patch
-/// versions.
+/// and their upgrade dates. If no Shoot uses the entry or needs it as an upgrade target, it is
+/// removed at once. Otherwise, the removal takes two runs. The first run sets an expiration date on
+/// a version, or `usable: false` on a machine type. The second run removes the entry once it is
+/// unused. A prefix such as 1.32 covers all of its patch versions.
 ///
 /// With `--write`, applies the first step of the plan. This may also modify
 /// NamespacedCloudProfiles, including those read with `--with`.

@@ -192,12 +192,14 @@ impl ImpactDescription<'_> {
                 return format!("maintenance no longer fails for Shoots that use {subject}");
             }
             (Some(target), None) => {
-                return format!("maintenance no longer updates {subject} to {target}");
+                return format!("maintenance no longer updates Shoots from {subject} to {target}");
             }
             (_, Some(target)) if forced => {
-                format!("forced upgrade of {subject} to {target} in the next maintenance window")
+                format!("forced upgrade from {subject} to {target} in the next maintenance window")
             }
-            (_, Some(target)) => format!("maintenance will update {subject} to {target}"),
+            (_, Some(target)) => {
+                format!("maintenance will update Shoots from {subject} to {target}")
+            }
         };
         match impact
             .before
@@ -301,7 +303,8 @@ impl ImpactDescription<'_> {
             (ImpactKind::Format, _) => return Some(self.format_effect()),
             (ImpactKind::Vocabulary, _) => return self.capability_effect(),
             _ if impact.fails_updates() => {
-                "every update of these Shoots fails with an internal error until the pool is changed"
+                "the affected Shoots must stop using this machine type. Until then, their \
+                 updates fail with an internal error"
             }
             (_, Some(RejectionScope::NewPools)) => {
                 "existing worker pools are kept, but no other pool can use it"
@@ -309,10 +312,11 @@ impl ImpactDescription<'_> {
             (_, Some(RejectionScope::EveryUpdate))
                 if impact.list() == Some(ImpactEntryKind::Setting) =>
             {
-                "every update of these Shoots is rejected"
+                "the affected Shoots can no longer be updated"
             }
             (_, Some(RejectionScope::EveryUpdate)) => {
-                "every update of these Shoots is rejected until the pool is changed"
+                "the affected Shoots cannot be updated unless the update also fixes the worker \
+                 pool"
             }
             _ => return None,
         };
@@ -380,8 +384,8 @@ impl ImpactDescription<'_> {
             ),
             ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
             ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => Some(
-                "after the update, the Shoot's Kubernetes version would violate the image's \
-                 `kubeletVersionConstraint`"
+                "maintenance would select a Kubernetes version that the image does not support \
+                 (see `kubeletVersionConstraint`)"
                     .to_owned(),
             ),
             ImpactDetail::Maintenance(_) if impact.list() == Some(ImpactEntryKind::MachineType) => {

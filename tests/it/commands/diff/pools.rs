@@ -208,7 +208,7 @@ fn a_larger_minimum_volume_size_blocks_all_updates() {
     let with = shoot();
     let told = text("minSize: 20Gi", "minSize: 100Gi", &[("shoot.yaml", &with)]);
     assert!(
-        told.contains("every update of these Shoots is rejected until the pool is changed"),
+        told.contains("cannot be updated unless the update also fixes the worker pool"),
         "{told}"
     );
     // The volumes are large enough for this.
