@@ -28,7 +28,7 @@ pub(super) struct InputArgs {
     /// Selects the configuration file.
     #[command(flatten)]
     pub file: ConfigFileArgs,
-    /// Skip excluded and non-Gardener file arguments.
+    /// Skip files that are excluded or unrelated to Gardener.
     ///
     /// Files named on the command line are normally read even if they match the `exclude` setting.
     /// This option skips them. It also ignores syntax errors in files that contain no Gardener
@@ -136,8 +136,7 @@ impl PreviewArgs {
 /// The API operation to simulate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(super) enum OperationArg {
-    /// Create the objects. The API server drops profile versions that have expired or are not yet
-    /// available.
+    /// Create the objects. The API server drops expired versions from a new profile.
     Create,
     /// Update objects that already exist.
     #[default]

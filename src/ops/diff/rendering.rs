@@ -44,7 +44,10 @@ impl Diff<'_> {
             if gap.is_blocking || affects_users || may_harm_users {
                 self.unchecked.push(finding);
             } else {
-                self.notes.push(finding);
+                self.notes.push(Finding {
+                    message: format!("{}. This does not affect the verdict", gap.message),
+                    ..finding
+                });
             }
         }
         // An unrendered patch may add the very entry that a Shoot was rejected for.

@@ -78,7 +78,9 @@ pub(crate) fn doubt_expired_overrides<'a>(
         let report = FindingBuilder::new(
             rejection.place.span,
             field,
-            "the old and the new expiration date are both in the past. The API server rejects this change if the live object lists this version, but cpcap cannot tell whether it does",
+            "the old and the new expiration date are both in the past. The API server may have \
+             dropped this expired version from the live object. If the version is still there, \
+             the change is rejected",
         );
         RULE.reporter_of(new, findings).report(
             report.help(
@@ -107,7 +109,7 @@ pub(crate) fn doubt_failure_tolerance<'a>(
     let is_export = old.cursor().field("status").is_set();
     if !before.is_empty() && *before != *after && !is_export && lacks_seed(old) && lacks_seed(new) {
         let message = format!(
-            "the failure tolerance was {}. If the Shoot is already running, the API server rejects this change",
+            "the failure tolerance cannot be changed from {} if the Shoot is already running",
             messages::quoted(*before)
         );
         let report = FindingBuilder::new(after.span, FIELD, message)

@@ -61,8 +61,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let name = messages::quoted(name);
     let message = format!(
-        "{} use {}, which is {}% of the object ({} per flavor). The largest capability is \
-         {name}, with {} in {count} of the flavors",
+        "{} use {}, which is {}% of the object ({} per flavor). {name} takes the most space: {} \
+         in total, in {count} of the flavors",
         messages::pluralize(usize::try_from(flavors).unwrap_or(usize::MAX), "flavor"),
         ByteSize(bytes),
         bytes * 100 / size.max(1),

@@ -48,9 +48,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .value(start)
             .help(if by.is_empty() {
-                "order the stages by their start times"
+                "change the start times so that they follow the order of the stages"
             } else {
-                "order the stages by their start times; a fraction of a second counts, although \
+                "change the start times so that they follow the order of the stages; a fraction of a second counts, although \
                  it is not stored"
             });
             if !before.span.is_empty() {

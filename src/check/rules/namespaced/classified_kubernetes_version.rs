@@ -31,7 +31,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             )
             .error(ErrorType::Forbidden)
             .value(classification)
-            .help("remove `classification` and set `expirationDate`"),
+            .help("remove `classification`; the entry needs only `version` and `expirationDate`"),
         );
     }
 }

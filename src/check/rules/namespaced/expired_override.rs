@@ -84,7 +84,7 @@ fn report(
     )
     .value(shown(*version.expiration_date))
     .help("set a future date, or keep the current one");
-    let label = "the current expiration date";
+    let label = "the expiration date before this change";
     match view.own.old {
         _ if !status.is_set() => report,
         // A date that does not come from the parent comes from the stored object.

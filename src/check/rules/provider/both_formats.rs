@@ -9,7 +9,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A `providerConfig` version mixes legacy image fields with `capabilityFlavors`.",
+    "An image version in `providerConfig` has both legacy fields and `capabilityFlavors`.",
     Part
 );
 

@@ -52,7 +52,7 @@ pub(super) fn architecture<'a>(
         format!(" in region {}", messages::quoted(region))
     });
     let message = format!(
-        "`providerConfig` maps {}{place} for architecture {name}",
+        "`providerConfig` has an {name} image for {}{place}",
         names::version(key)
     );
     let core = compared.core(key);
@@ -66,7 +66,7 @@ pub(super) fn architecture<'a>(
     // `architectures` defaults to `amd64` only in CloudProfiles.
     if view.vocabulary.is_empty() && version.architectures.is_empty() {
         return report(format!(
-            "{message}, but the version lists no architectures. In a NamespacedCloudProfile, \
+            "{message}, but `spec.machineImages` lists no architectures for that version. In a NamespacedCloudProfile, \
              `architectures` has no default"
         ))
         .also(

@@ -8,7 +8,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A `providerConfig` version or flavor has no image reference, or more than one."
+    "An image version or flavor in `providerConfig` does not have exactly one image reference."
 );
 
 pub(super) fn reference(

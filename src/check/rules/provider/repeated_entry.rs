@@ -150,10 +150,11 @@ fn repeated(
                     message,
                 )
                 .value(*region.name);
-                reporter.report(report.also(first, "first listed here").help(
-                    "keep one entry, or set `architecture` if the entries are for different \
-                         architectures",
-                ));
+                reporter.report(
+                    report
+                        .also(first, "first listed here")
+                        .help("keep only one entry for each region and architecture"),
+                );
             }
         }
     }

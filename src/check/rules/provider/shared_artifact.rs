@@ -56,8 +56,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                     continue;
                 }
                 let message = format!(
-                    "provider image {} is used for {} here and for {} elsewhere, but an image can \
-                     boot on only one architecture",
+                    "provider image {} is used for both {} and {}, but can boot on only one architecture",
                     messages::quoted(*artifact),
                     messages::quoted(architecture),
                     messages::quoted(first.0),

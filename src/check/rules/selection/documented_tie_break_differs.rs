@@ -65,7 +65,7 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         ),
     };
     let message = format!(
-        "{} get{} {} of {}, but the operator guide predicts {}{because}",
+        "for {3}, {0} get{1} {2}, but the operator guide predicts {4}{because}",
         names::machine_types(&group.machines),
         names::verb(&group.machines),
         names::flavor(duel.winner),

@@ -77,7 +77,7 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         )
     });
     let message = format!(
-        "{} get{} {} of {} rather than {}{because}",
+        "for {3}, {0} get{1} {2} instead of {4}{because}",
         names::machine_types(&group.machines),
         names::verb(&group.machines),
         names::flavor(duel.winner),

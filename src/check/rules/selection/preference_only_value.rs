@@ -9,7 +9,7 @@ rule!(
     Selection,
     Note,
     Effective(check),
-    "A capability or value affects only flavor preference, because no machine type lists it."
+    "No machine type lists a certain capability or value, so it only affects how flavors are ranked."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -71,8 +71,8 @@ fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     FindingBuilder::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
         .help(format!(
-            "set {name} on the machine types that support only some of its values ({}). If there \
-             are none, remove the capability from the flavors",
+            "set {name} on the machine types that support only some of its values ({}). If every \
+             machine type supports all values, remove the capability from the flavors",
             messages::quoted_list(definition.values.iter().map(|value| value.value))
         ))
 }

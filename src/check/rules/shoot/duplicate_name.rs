@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "Two worker pools, volumes, taints or container runtimes have the same name.",
+    "A Shoot has a duplicate worker pool, volume, taint or container runtime.",
     reads: Pool(&[])
 );
 

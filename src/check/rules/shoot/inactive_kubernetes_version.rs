@@ -41,6 +41,10 @@ pub(in crate::check::rules) fn report(
         );
     }
     let report = ShootView::report(fault, message).help(help);
-    let report = view.label_in_profile(report, at, format!("this makes the version {state}"));
+    let report = view.label_in_profile(
+        report,
+        at,
+        format!("the version is {state} because of this"),
+    );
     Some(report)
 }

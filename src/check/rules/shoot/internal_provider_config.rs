@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A `providerConfig` uses an internal API version."
+    "A provider-specific section of a Shoot uses an internal API version."
 );
 
 pub(in crate::check::rules) fn report(fault: &ShootError<'_>) -> FindingBuilder {

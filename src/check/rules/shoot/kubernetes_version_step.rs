@@ -31,7 +31,11 @@ pub(in crate::check::rules) fn report(
         };
         (
             format!("{who} cannot be downgraded from Kubernetes {old} to {new}{with}"),
-            "keep the current version: Kubernetes does not support downgrades",
+            if follows {
+                "correct `spec.kubernetes.version`"
+            } else {
+                "keep the current version: Kubernetes does not support downgrades"
+            },
         )
     } else {
         (

@@ -46,7 +46,7 @@ pub(in crate::check::rules) fn report_dropped(
     .value(name)
     .also(
         version.because(),
-        format!("this makes the version {current}"),
+        format!("the version is {current} because of this"),
     )
 }
 

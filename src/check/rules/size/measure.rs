@@ -13,7 +13,7 @@ use crate::gardener::apply::{defaults_size, managed_fields_size};
 pub(super) const LIMIT: u64 = 1_572_864;
 /// The API server request limit: 3 MiB.
 pub(super) const REQUEST_LIMIT: u64 = 3 * 1024 * 1024;
-pub(super) const HELP: &str = "remove expired versions and unused machine types and images, omit capabilities that list every value, or split the regions across several CloudProfiles";
+pub(super) const HELP: &str = "remove the entries that no Shoot needs. You can also omit capabilities that list every value, or split the regions across several CloudProfiles";
 
 /// The maximum number of parts listed in a message.
 const NAMED: usize = 3;

@@ -46,7 +46,7 @@ pub(in crate::cli) struct AddArgs {
     /// Deprecate the previous version in the same edit.
     #[arg(long)]
     pub deprecate_previous: bool,
-    /// Set when the previous version expires.
+    /// Expiration date for the previous version.
     ///
     /// Takes a date or a duration such as 90d. Without this option, the expiration date is not
     /// changed.

@@ -59,7 +59,7 @@ const EXAMPLES: &str = "\
 Exit codes:
   0  The change passed
   1  The change is rejected, adds an error or harms a Shoot, or the result is unknown
-  2  Invalid usage, git or a renderer failed, or there is nothing to check
+  2  The usage is invalid, a git or render command failed, or there is nothing to check
 
 Examples:
   cpcap check

@@ -22,9 +22,9 @@ const MAX_IMPACTS: usize = 100;
 /// maintenance. Comments, key order and moved files do not count as changes.
 ///
 /// Old and new objects are paired by kind, namespace and name. Duplicates are told apart by file
-/// path and content. If you compare two files with one object each, the names may differ. If
-/// several profiles have the same name, a Shoot uses the one in the directory nearest to its own
-/// file.
+/// path and content. If both files contain only one object, the two objects are paired even if
+/// their names differ. If several profiles have the same name, a Shoot uses the one in the
+/// directory nearest to its own file.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
@@ -133,7 +133,7 @@ impl DiffArgs {
 
 const EXAMPLES: &str = "\
 Values for --deny-impact:
-  impossible      An existing worker pool could no longer be created
+  impossible      An existing worker pool could not be recreated
   noArtifact      A provider image, such as an AMI, goes missing
   incompatible    A machine type and an image are no longer compatible
   removed         An entry is removed
@@ -157,8 +157,8 @@ Exit codes:
 A change is also reported as rejected if it deletes a profile that is in use, or if it would make \
 all later updates of a Shoot fail.
 
-The API server lets you remove a region, zone or volume type that is in use. In a profile \
-without capabilities, the same applies to machine types. Existing worker pools keep running, but \
+The API server lets you remove a region, zone or volume type that is in use. If the profile has \
+no capabilities, you can also remove a machine type that is in use. Existing worker pools keep running, but \
 could not be created again. `--deny-impact impossible` fails the run in this case.
 
 Examples:

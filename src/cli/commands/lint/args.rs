@@ -85,9 +85,9 @@ pub(in crate::cli) struct LintArgs {
 
     /// API operation to simulate.
     ///
-    /// Profiles default to `update`. A Shoot is treated as an update if `--old` contains its
-    /// previous version, or if it was exported from a cluster. A few checks of new Shoots, such as
-    /// the name length, run only if you pass `create`.
+    /// Pass `create` to enable all checks for new objects, such as the length limit for Shoot
+    /// names. Without this option, cpcap assumes that profiles already exist in the cluster. It
+    /// assumes that a Shoot exists if it appears in `--old` or was exported from a cluster.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.
@@ -110,8 +110,8 @@ pub(in crate::cli) struct LintArgs {
     pub target_gardener: Option<GardenerRelease>,
     /// Validate as an update of the objects in PATH.
     ///
-    /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. If you
-    /// compare two files with one object each, the names may differ.
+    /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. If both
+    /// files contain only one object, the two objects are paired even if their names differ.
     #[arg(
         long,
         value_name = "PATH",

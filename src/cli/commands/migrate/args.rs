@@ -23,8 +23,8 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 /// object. The verification is printed to stderr, including any worker pools that would change.
 /// If it fails, nothing is written unless you pass `--force`.
 ///
-/// Partially migrated profiles are completed. NamespacedCloudProfiles are migrated after their
-/// parents. Files read with `--with` are not modified.
+/// If a profile is partly migrated, the remaining steps are run. NamespacedCloudProfiles are
+/// migrated after their parents. Files read with `--with` are not modified.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Print the verification only if it fails")))]
@@ -46,9 +46,10 @@ pub(in crate::cli) struct MigrateArgs {
     /// the capability. Can be repeated.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
-    /// Add capabilities that cpcap suggests (all, or NAME).
+    /// Add capabilities that cpcap detects in the profile.
     ///
-    /// Can be repeated.
+    /// They are inferred from names such as `1.0.0-gen2` and `m5.metal`. Pass NAME to add only one
+    /// capability. Can be repeated.
     #[arg(
         long,
         value_name = "NAME",

@@ -17,7 +17,7 @@ use crate::cli::settings::args::GateArgs;
 /// accept the Shoot.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
-#[command(mut_arg("quiet", |arg| arg.help("Omit defaulting rules and the legend")))]
+#[command(mut_arg("quiet", |arg| arg.help("Omit the legend and the explanations of defaults")))]
 pub(in crate::cli) struct ResolveArgs {
     /// Files, directories, globs, or `-` for stdin.
     ///
@@ -58,7 +58,7 @@ pub(in crate::cli) struct ResolveArgs {
     /// Comments are preserved. No file is modified.
     #[arg(
         long = "print",
-        visible_alias = "write",
+        alias = "write",
         conflicts_with = "format",
         help_heading = "Output"
     )]

@@ -12,10 +12,10 @@ use crate::cli::values::{self, TimeArg};
 /// Deprecate and remove a version or machine type.
 ///
 /// Plans the removal as a sequence of edits that the API server accepts. Lists the affected Shoots
-/// and their upgrade dates. If no Shoot uses the entry or needs it as an upgrade target, it is
-/// removed at once. Otherwise, the removal takes two runs. The first run sets an expiration date on
-/// a version, or `usable: false` on a machine type. The second run removes the entry once it is
-/// unused. A prefix such as 1.32 covers all of its patch versions.
+/// and their upgrade dates. A version or machine type is removed in one run if no Shoot needs it.
+/// Otherwise, the removal takes two runs. The first run sets an expiration date on a version, or
+/// `usable: false` on a machine type. The second run removes the entry once it is unused. A prefix
+/// such as 1.32 covers all of its patch versions.
 ///
 /// With `--write`, applies the first step of the plan. This may also modify
 /// NamespacedCloudProfiles, including those read with `--with`.
@@ -54,11 +54,11 @@ pub(in crate::cli) struct RetireArgs {
     #[command(flatten)]
     pub provider: ProviderArgs,
 
-    /// Set when the version expires.
+    /// Expiration date for the version.
     ///
     /// Takes a date or a duration such as 30d. By default, an existing expiration date is kept, and
-    /// a version without one expires in 90 days. With this option, an unused version also gets an
-    /// expiration date instead of being removed at once.
+    /// a version without one expires in 90 days. An unused version is normally removed at once.
+    /// With `--notice`, it gets an expiration date instead.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub notice: Option<TimeArg>,
     #[command(flatten)]

@@ -1,7 +1,7 @@
 //! Describes one impact: what changes, its effect, its cause and the affected Shoots.
 
 use super::messages::{
-    abbreviate, artifact_transition, name_list, remaining_references, transition,
+    MAX_NAMES, abbreviate, artifact_transition, name_list, remaining_references, transition,
 };
 use crate::analysis::impact::{
     AffectedPool, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
@@ -330,8 +330,9 @@ impl ImpactDescription<'_> {
         let conversion = if self.object.state == ChangeState::Same {
             "the parent is migrated to capabilities"
         } else if self.object.lacks_flavors {
-            "the API server converts the profile's architectures to capabilities. The manifest \
-             has no flavors, so it works only as an update and cannot create a new profile"
+            "the API server converts the profile's architectures to capabilities. It adds the \
+             missing flavors only during an update, so creating a profile from this manifest \
+             would fail"
         } else {
             "the API server converts the profile's architectures to capabilities"
         };
@@ -483,11 +484,14 @@ impl ImpactDescription<'_> {
 
     /// The machine types with a noun, because a name such as `small` is unclear on its own.
     fn labelled_machine_types(&self) -> String {
-        let names = self.machine_types();
-        match self.impact.machine_types.len() {
-            1 => format!("machine type {names}"),
-            _ if names.contains("machine types") => names,
-            _ => format!("machine types {names}"),
+        let names: Vec<_> = (self.impact.machine_types.iter())
+            .map(|name| messages::quoted(name))
+            .collect();
+        let list = name_list(&names, "machine type", self.expand);
+        match names.len() {
+            1 => format!("machine type {list}"),
+            count if self.expand || count <= MAX_NAMES => format!("machine types {list}"),
+            _ => list,
         }
     }
 

@@ -7,7 +7,7 @@ use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, OpenQuest
 use crate::output::views::short_artifact_name;
 
 /// Longer lists of names are abbreviated.
-const MAX_NAMES: usize = 4;
+pub(super) const MAX_NAMES: usize = 4;
 
 /// Explains why the verdict is unknown, and how to resolve that.
 pub(crate) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {

@@ -24,19 +24,8 @@ pub(super) fn verdict(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatu
         (ReportStatus::Incomplete, "Unknown")
     } else if view.verdict == ChangeVerdict::NotKnown {
         (ReportStatus::Unknown, "Unknown")
-    } else if shoots_at_risk > 0 {
-        let shoots = pluralize(shoots_at_risk, "Shoot");
-        return (
-            ReportStatus::Risky,
-            format!("Risky: the API server would accept this change, but it puts {shoots} at risk"),
-        );
-    } else if let Some(effect) = apply_side_effect(view) {
-        return (
-            ReportStatus::Risky,
-            format!("Risky: the API server would accept this change, but {effect}"),
-        );
     } else {
-        return (ReportStatus::Passed, accepted(view));
+        return accepted(view, shoots_at_risk);
     };
     if !view.denied.is_empty() {
         let kinds: Vec<&str> = view.denied.iter().map(ImpactKind::code).collect();
@@ -83,15 +72,20 @@ fn apply_side_effect(view: DiffView<'_>) -> Option<&'static str> {
         notes
             .iter()
             .any(|note| note.rule == version_drift::RULE.name)
-            .then_some("a Shoot manifest is probably out of date (see below)")
+            .then_some("a Shoot manifest is probably out of date")
     })
 }
 
-fn accepted(view: DiffView<'_>) -> String {
-    if view.objects.is_empty() {
-        return "No changes".to_owned();
+/// The verdict on a change that the API server accepts, including what was not checked.
+fn accepted(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String) {
+    let risk = match shoots_at_risk {
+        0 => apply_side_effect(view).map(str::to_owned),
+        shoots => Some(format!("it puts {} at risk", pluralize(shoots, "Shoot"))),
+    };
+    if risk.is_none() && view.objects.is_empty() {
+        return (ReportStatus::Passed, "No changes".to_owned());
     }
-    let mut headline = "Accepted: the API server would accept this change".to_owned();
+    let mut headline = "the API server would accept this change".to_owned();
     if view
         .findings
         .notes
@@ -107,16 +101,27 @@ fn accepted(view: DiffView<'_>) -> String {
     {
         headline += " (checks that need cluster access were skipped)";
     }
-    match view
+    let conclusion = match view
         .objects
         .iter()
         .map(|object| object.not_judged.len())
         .sum::<usize>()
     {
-        0 => headline + "; no new risks to the Shoots in the input",
+        0 if risk.is_some() => String::new(),
+        0 => "; no new risks to the Shoots in the input".to_owned(),
         fields => format!(
-            "{headline}; the effect of {} was not analyzed",
+            "; the effect of {} was not analyzed",
             pluralize(fields, "changed field")
+        ),
+    };
+    match risk {
+        Some(risk) => (
+            ReportStatus::Risky,
+            format!("Risky: {headline}, but {risk}{conclusion}"),
+        ),
+        None => (
+            ReportStatus::Passed,
+            format!("Accepted: {headline}{conclusion}"),
         ),
     }
 }

@@ -295,7 +295,7 @@ fn a_pure_migration_is_reported_as_such() {
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        said.contains("works only as an update and cannot create a new profile"),
+        said.contains("creating a profile from this manifest would fail"),
         "{said}"
     );
 }

@@ -286,7 +286,7 @@ fn machine_creation_fails_only_for_providers_without_a_shoot_webhook() {
     );
     assert!(
         aws[0].contains(
-            "only in other regions. As a result, the extension's webhook rejects every such Shoot |"
+            "only in other regions. As a result, the extension's webhook rejects Shoots that use this combination |"
         ),
         "{aws:?}"
     );
