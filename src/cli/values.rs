@@ -124,6 +124,12 @@ pub(super) fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
     if number.is_empty() && !text.is_empty() && !text.starts_with(char::is_whitespace) {
         return Err(ValueError::expected(expected));
     }
+    if unit.is_empty() && (1..4).contains(&digits) {
+        return Err(ValueError::syntax(
+            format!("missing time unit, as in `{number}d`"),
+            expected,
+        ));
+    }
     if number.is_empty() || unit.len() != 1 || !unit.starts_with(is_letter) {
         return Time::parse_now(text)
             .map(TimeArg::At)

@@ -4,12 +4,12 @@
 
 use std::collections::HashSet;
 
+use crate::analysis::impact::harm::{earlier_expiration, upgrade_path_lost_at};
 use crate::analysis::impact::{
     AffectedPool, ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ImpactEntryKind,
     ImpactKind, RejectionScope,
 };
 use crate::analysis::messages::codes::codes;
-use crate::base::model::lifecycle::Classification;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::source::Place;
@@ -154,7 +154,7 @@ impl<'a> RiskClassifier<'a> {
                 {
                     classifier.withdrawn.extend(running_versions(impact));
                 }
-                (ImpactKind::Stuck, _) if Self::missing_upgrade_path(impact).is_some() => {
+                (ImpactKind::Stuck, _) if upgrade_path_lost_at(impact).is_some() => {
                     classifier
                         .without_upgrade_path
                         .extend(running_versions(impact));
@@ -211,7 +211,10 @@ impl<'a> RiskClassifier<'a> {
                 RiskKind::MaintenanceFails
             }
             ImpactDetail::Maintenance(None) if self.is_forced(impact) => RiskKind::ForcedUpgrade,
-            ImpactDetail::Stuck(_) => return Self::missing_upgrade_path(impact),
+            ImpactDetail::Stuck(_) => {
+                return upgrade_path_lost_at(impact)
+                    .map(|date| Risk::after(RiskKind::NoUpgradePath, date));
+            }
             ImpactDetail::Classification => return self.forced_by_expiration(impact),
             ImpactDetail::Artifact(_)
             | ImpactDetail::Maintenance(None)
@@ -232,17 +235,6 @@ impl<'a> RiskClassifier<'a> {
             })
     }
 
-    fn missing_upgrade_path(impact: &Impact<'_>) -> Option<Risk> {
-        // The value is a timestamp, or `now` for a version that has already expired.
-        let parse = |date: &str| Time::parse(date).unwrap_or(Time::MIN);
-        let date = parse(impact.after.as_deref()?);
-        let postponed = impact
-            .before
-            .as_deref()
-            .is_some_and(|before| parse(before) < date);
-        (!postponed).then(|| Risk::after(RiskKind::NoUpgradePath, date))
-    }
-
     fn forced_by_expiration(&self, impact: &'a Impact<'a>) -> Option<Risk> {
         let date = earlier_expiration(impact)?;
         // A maintenance impact is more specific, because it has the target version.
@@ -252,24 +244,6 @@ impl<'a> RiskClassifier<'a> {
         });
         (!covered).then(|| Risk::after(RiskKind::ForcedUpgrade, date))
     }
-}
-
-/// Returns the new expiration date of a version if the change adds it or brings it forward.
-fn earlier_expiration(classification: &Impact<'_>) -> Option<Time> {
-    let old = classification.before.as_deref().and_then(expiration);
-    let new = expiration(classification.after.as_deref()?)?;
-    old.is_none_or(|old| new < old).then_some(new)
-}
-
-/// Reads the expiration date from the lifecycle notation of impacts, such as
-/// `deprecated; expired after 2030-01-01T00:00:00Z`. Returns [`Time::MIN`] if it has passed.
-fn expiration(stages: &str) -> Option<Time> {
-    stages.split("; ").find_map(|stage| {
-        match stage.strip_prefix(Classification::Expired.as_str())? {
-            "" => Some(Time::MIN),
-            start => Time::parse(start.strip_prefix(" after ")?).ok(),
-        }
-    })
 }
 
 /// Returns whether a type becomes unusable or a setting is turned off.

@@ -102,9 +102,13 @@ fn lines(cell: &TableCell) -> Markup {
     }
 }
 
-/// Renders text without line breaks inside timestamps.
+/// Renders text without line breaks inside dates and timestamps.
 fn render_with_timestamps(text: &str) -> Markup {
-    let is_time = |word: &str| Time::parse(word.trim_matches([',', ';', '.'])).is_ok();
+    let is_time = |word: &str| {
+        let word = word.trim_matches([',', ';', '.', '(', ')']);
+        Time::parse(word).is_ok()
+            || word.len() == 10 && Time::parse(&format!("{word}T00:00:00Z")).is_ok()
+    };
     if text.contains('`') || !text.split(' ').any(is_time) {
         return prose(text);
     }
@@ -144,8 +148,8 @@ fn grid(grid: &Grid) -> Markup {
 
 fn span(styled: &StyledText) -> Markup {
     match class(styled.style) {
-        Some(class) => html! { span class=(class) { (prose(&styled.text)) } },
-        None => prose(&styled.text),
+        Some(class) => html! { span class=(class) { (render_with_timestamps(&styled.text)) } },
+        None => render_with_timestamps(&styled.text),
     }
 }
 

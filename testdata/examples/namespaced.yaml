@@ -1,4 +1,4 @@
-# What a project adds to testdata/examples/valid.yaml.
+# A NamespacedCloudProfile that extends testdata/examples/valid.yaml.
 apiVersion: core.gardener.cloud/v1beta1
 kind: NamespacedCloudProfile
 metadata:

@@ -1,4 +1,4 @@
-# A CloudProfile with a few mistakes that the API server would refuse, and some that it would not notice.
+# A CloudProfile with a few mistakes that the API server would reject, and some that it would not notice.
 apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata:

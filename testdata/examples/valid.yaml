@@ -1,4 +1,4 @@
-# The complete example of the operator guide, with a provider part: nothing to object.
+# The complete example of the operator guide, with a providerConfig. It has no findings.
 apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
 metadata:

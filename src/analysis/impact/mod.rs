@@ -5,6 +5,7 @@ mod artifacts;
 mod causes;
 mod compatibility;
 mod entries;
+pub(crate) mod harm;
 mod later_windows;
 mod merging;
 mod pools;

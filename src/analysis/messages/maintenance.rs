@@ -62,7 +62,7 @@ pub(crate) fn describe_cause(
         }
         UpdateCause::Missing(Absence::Filtered(filter)) => {
             format!(
-                "{it}counts as missing from the profile (it {})",
+                "{it}cannot be used by this pool (it {})",
                 context.describe_filter(filter)
             )
         }

@@ -129,7 +129,7 @@ pub(crate) fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources)
         if ambiguity.is_in_one_file() {
             "in the same file"
         } else {
-            "at the same directory distance"
+            "in equally close files"
         },
         format_locations(&places, sources),
         user.unwrap_or_default(),

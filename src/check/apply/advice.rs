@@ -168,7 +168,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], sto
                     && let Some(fields) = stale.get(entry)
                 {
                     finding.help = Some(format!(
-                        "the error comes from a stored value that the manifest does not overwrite. Set {}",
+                        "set {} in the manifest. Otherwise, `kubectl apply` keeps the stored value",
                         messages::join_truncated(fields, 3, 3)
                     ));
                 }

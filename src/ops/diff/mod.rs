@@ -5,6 +5,7 @@
 mod changed;
 mod findings;
 mod inherited;
+mod missing_shoots;
 mod objects;
 mod open_questions;
 mod removed;
@@ -28,6 +29,7 @@ use crate::base::source::{FileId, Sources};
 use crate::check::apply::MaterializedObjects;
 
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
+pub(crate) use missing_shoots::NO_SHOOTS;
 pub use open_questions::{OpenQuestion, OpenReason};
 pub use verdict::ChangeVerdict;
 
@@ -160,7 +162,7 @@ pub fn diff<T>(
         &all,
         settings,
     ));
-    let (refused, mut unchecked, notes) = findings::partition_findings(found);
+    let (refused, mut unchecked, mut notes) = findings::partition_findings(found);
     let mut open = open_questions::unpaired_objects(&ambiguous, is_asked);
     let has_objects = all.iter().any(|pair| pair.asked) || !open.is_empty();
 
@@ -187,6 +189,12 @@ pub fn diff<T>(
     let sides = sides
         .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
     let objects = landscapes.compare(&jobs, &matchers, sides.as_ref());
+    let [_, after] = &landscapes.snapshots;
+    notes.extend(
+        objects
+            .iter()
+            .filter_map(|object| missing_shoots::note(object, after)),
+    );
     // An unchanged unreadable document matters only if it may use something that changes.
     let asks_users = open_questions::any_removes_entries(&all)
         || objects.iter().any(ChangedObject::may_concern_users);

@@ -360,42 +360,43 @@ impl<'v> WindowReporter<'v> {
 
     /// Why this version was chosen.
     fn explain_target(&self, row: &VersionRow<'_, '_>, to: &VersionUpdate<'_>) -> String {
-        let mut text = match to.how {
-            UpdateMethod::Automatic(UpdateScope::Minor) => "the highest patch version".to_owned(),
+        let target = match to.how {
+            UpdateMethod::Automatic(UpdateScope::Minor) => "the highest patch version",
             UpdateMethod::Automatic(UpdateScope::Major) => {
-                "the highest version of the same major, because there is no newer patch".to_owned()
+                "the highest version with the same major number, because there is no newer patch"
             }
             UpdateMethod::Automatic(UpdateScope::Everything) => {
-                "the highest version, because there is no newer patch".to_owned()
+                "the highest version, because there is no newer patch"
             }
             UpdateMethod::Forced(ForcedUpdateScope::Minor) => {
-                "the highest version of the next available minor".to_owned()
+                "the highest version of the next available minor release"
             }
             UpdateMethod::Forced(ForcedUpdateScope::Major) => {
-                "the highest version of the next available major".to_owned()
+                "the highest version of the next available major release"
             }
-            UpdateMethod::Capped => "limited to the control plane version".to_owned(),
+            UpdateMethod::Capped => "limited to the control plane version",
         };
+        let mut text = format!("the target is {target}");
         match to.state {
             Some(CurrentClassification::Known(Classification::Deprecated)) => {
                 text.push_str(match to.how {
                     UpdateMethod::Automatic(_) => {
-                        "; deprecated, because no supported version qualifies"
+                        ". No supported version qualifies, so the target is deprecated"
                     }
-                    UpdateMethod::Forced(_) | UpdateMethod::Capped => "; deprecated",
+                    UpdateMethod::Forced(_) | UpdateMethod::Capped => ". It is deprecated",
                 });
                 let end = to.index.and_then(|index| {
                     next_expiration(self.listed(row.what, index)?, row.window.at)
                 });
                 if let Some(end) = end {
-                    text.push_str(&format!("; expires {}", format_date(end)));
+                    text.push_str(&format!(" and expires on {}", format_date(end)));
                 }
             }
             Some(CurrentClassification::Known(Classification::Expired)) => {
-                text.push_str("; also expired, because there is no other target");
+                text.push_str(". It has also expired, but there is no other target");
             }
             Some(CurrentClassification::Known(Classification::Unavailable)) => {
-                text.push_str("; not available yet, which maintenance accepts");
+                text.push_str(". It is not available yet, but maintenance accepts it");
             }
             _ => {}
         }

@@ -32,11 +32,11 @@ pub(super) fn draw(
 ) -> Markup {
     html! {
         (drawing(&[(None, timeline)], uses, number))
-        h3 { "Dates" }
+        h3 { "Classification changes" }
         (timeline.dates(explain).html())
         @let moves = timeline.moves(explain).html();
         @if !moves.0.is_empty() {
-            h3 { "Updates" }
+            h3 { "Forced updates" }
             (moves)
         }
     }

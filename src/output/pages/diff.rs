@@ -36,14 +36,21 @@ pub(crate) struct ComparisonInfo {
 impl ComparisonInfo {
     fn subtitle(&self) -> String {
         let inputs = match &self.sides {
-            ComparedInputs::Git(range, paths) if paths.is_empty() => {
-                format!("git {}", quoted(range))
+            ComparedInputs::Git(range, paths) => {
+                let revisions = if range.contains("..") {
+                    format!("the git revisions {}", quoted(range))
+                } else {
+                    format!("the work tree with {}", quoted(range))
+                };
+                if paths.is_empty() {
+                    revisions
+                } else {
+                    format!(
+                        "{revisions} (only {})",
+                        quoted_list(paths.iter().map(String::as_str))
+                    )
+                }
             }
-            ComparedInputs::Git(range, paths) => format!(
-                "{} in git {}",
-                quoted_list(paths.iter().map(String::as_str)),
-                quoted(range)
-            ),
             ComparedInputs::Paths(paths) => {
                 let paths: Vec<String> = paths.iter().map(|path| quoted(path)).collect();
                 paths.join(" with ")

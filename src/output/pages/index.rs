@@ -271,7 +271,7 @@ fn index(
     }
     let all: Vec<&Finding> = outcome.findings.iter().collect();
     let lead = format!(
-        "{} in {}; classifications as of {now}",
+        "{1} checked: {0}; classifications as of {now}",
         findings::summarize_counts(&all, outcome.answers.hidden),
         pluralize(outcome.summary.files, "file")
     );

@@ -71,7 +71,10 @@ pub(crate) fn maintain(
         ([], [one]) => one.profile.name.to_string(),
         ([], several) => pluralize(several.len(), "profile"),
         ([one], _) => qualified_name(one.namespace.unwrap_or_default(), one.name),
-        (several, _) => pluralize(several.len(), "Shoot"),
+        (several, _) => format!(
+            "Maintenance forecast for {}",
+            pluralize(several.len(), "Shoot")
+        ),
     };
     let lead = match calendars {
         [one] => format!("{}. {}.", one.profile.title(), one.profile.times()),

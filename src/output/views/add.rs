@@ -9,7 +9,9 @@ use crate::base::finding::Finding;
 use crate::base::model::time::Time;
 use crate::ops::add::{Addition, FlavorGroup, RelatedChanges};
 use crate::ops::diff::ChangeVerdict;
-use crate::output::views::diff::{self, DiffReport, EditEffects, ReportExtent};
+use crate::output::views::diff::{
+    self, ChangeReport, DiffReport, EditEffects, ReportExtent, ReportStatus,
+};
 use crate::output::views::retire::{EditedObjectJson, capitalize};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
@@ -308,7 +310,14 @@ impl<'a> AddReport<'a> {
             out.push(DocumentBlock::Table(self.flavor_table()));
         }
         out.blank();
-        out.append(changes.view().text(ReportExtent {
+        let mut report = ChangeReport::new(changes.view(), false);
+        // The comparison assumes that the references have been filled in.
+        if !self.artifacts.is_empty() && report.status <= ReportStatus::Risky {
+            report.status = ReportStatus::Risky;
+            "Incomplete: fill in the image references before you apply this change"
+                .clone_into(&mut report.headline);
+        }
+        out.append(report.document(ReportExtent {
             expand: false,
             max_impacts: MOST_IMPACTS,
             only_impacts: false,
@@ -358,10 +367,18 @@ impl<'a> AddReport<'a> {
 
     fn artifact_table(&self) -> DocumentTable {
         let like = format!("Value in {}", self.like);
-        let mut table = DocumentTable::new(["Field", "Applies to", &like], ColumnWidths::Within);
+        let mut table = DocumentTable::new(
+            ["Position", "Field", "Applies to", &like],
+            ColumnWidths::Within,
+        );
         for blank in &self.artifacts {
-            let artifact = format!("{}:{} {}", blank.line, blank.column, blank.field);
-            table.row([artifact, describe_reference(blank), blank.like.to_owned()]);
+            let position = format!("{}:{}", blank.line, blank.column);
+            table.row([
+                position,
+                blank.field.to_string(),
+                describe_reference(blank),
+                blank.like.to_owned(),
+            ]);
         }
         table
     }

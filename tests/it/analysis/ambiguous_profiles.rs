@@ -6,7 +6,7 @@ use crate::analysis::duplicate_objects::{CHILD, PROFILE, SHOOT, of_child, shorte
 use crate::common::{Dir, Ran};
 
 const NAMES: &str =
-    "has conflicting definitions at the same directory distance (d/a.yaml:3 and d/b.yaml:3)";
+    "has conflicting definitions in equally close files (d/a.yaml:3 and d/b.yaml:3)";
 
 fn output(ran: &Ran) -> String {
     format!("{}{}", ran.stdout, ran.stderr)
@@ -89,7 +89,7 @@ fn commands_report_an_ambiguous_parent() {
             );
         }
         let uses = dir.run(&["uses", "d"]).stdout;
-        let through = "used by 1 NamespacedCloudProfile and 1 Shoot through them";
+        let through = "used by 1 NamespacedCloudProfile and 1 Shoot (indirectly)";
         assert_eq!(uses.matches(through).count(), 2, "{uses}");
     });
 }
@@ -128,7 +128,7 @@ fn commands_report_an_ambiguous_child() {
         // The shared parent counts the Shoot once.
         let uses = dir.run(&["uses", "d"]).stdout;
         assert!(
-            uses.contains("2 NamespacedCloudProfiles and 1 Shoot through them"),
+            uses.contains("2 NamespacedCloudProfiles and 1 Shoot (indirectly)"),
             "{uses}"
         );
         assert!(!uses.contains("(w, w)"), "{uses}");

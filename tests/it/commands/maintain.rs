@@ -281,7 +281,7 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
             answer["reason"]
                 .as_str()
                 .unwrap()
-                .starts_with("counts as missing from the profile (it "),
+                .starts_with("cannot be used by this pool (it "),
             "{answer}"
         );
     }
@@ -460,7 +460,7 @@ fn repeated_windows_reach_a_withdrawn_version() {
     );
     let reason = windows[1]["versions"][1]["reason"].as_str().unwrap();
     assert!(
-        reason.ends_with("; deprecated, because no supported version qualifies"),
+        reason.ends_with("No supported version qualifies, so the target is deprecated"),
         "{reason}"
     );
 }

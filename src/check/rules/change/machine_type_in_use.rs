@@ -42,7 +42,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
                 file: view.stored.file,
                 span: first.at,
             },
-            "defined in the stored profile",
+            "defined here before the change",
         );
         reporter.report(
             users::label_references(report, &users, "still used here").help(

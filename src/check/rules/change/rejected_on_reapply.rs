@@ -19,7 +19,8 @@ pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Ve
             .unwrap_or_default(),
     );
     let message = format!(
-        "this apply succeeds, but every later apply of the same manifest is rejected: {}",
+        "this update is accepted, but applying the same manifest again will fail. The second \
+         apply reports: {}",
         rejection.message
     );
     let report = FindingBuilder::new(rejection.place.span, field, message);

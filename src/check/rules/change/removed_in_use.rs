@@ -37,7 +37,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
                 file: view.stored.file,
                 span: first.at,
             },
-            "defined in the stored profile",
+            "defined here before the change",
         );
         let (mut help, behavior) = (
             help(&first.what).to_owned(),

@@ -68,7 +68,7 @@ fn report(
         )
     };
     let message = format!(
-        "maintenance updates {who} from {names} (supported) to {} (deprecated), {why}",
+        "maintenance updates {who} from {names} (supported) to the deprecated {}, {why}",
         owner.version(*to.version)
     );
     let mut report = FindingBuilder::new(to.version.span, path, message)

@@ -76,6 +76,6 @@ fn report(
     view.label_in_profile(
         ShootView::report(fault, message).help(help),
         version.version.cri.span,
-        "the runtimes that this version supports",
+        "the version's entry in the profile",
     )
 }

@@ -23,7 +23,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             "only a comment may follow `---`: kubectl stops reading here and does not apply the \
              preceding document",
         )
-        .help("write `---` alone on its line and put what follows it on the next line");
+        .help("write exactly three dashes, and move any content to the next line");
         let dashes = problem.span.start as usize + line.len() - rest.len();
         let content = dashes + rest.len() - rest.trim_start().len();
         if rest.is_empty() {

@@ -13,9 +13,9 @@ use crate::cli::values::{self, TimeArg};
 
 /// Add a Kubernetes or image version to a profile.
 ///
-/// Copies an existing version with its flavors, architectures and regions, including its
-/// `providerConfig` entry. The expiration date and image references such as AMIs are not copied;
-/// pass the references with `--artifacts`, or fill them in afterwards.
+/// Uses an existing version as a template. The new version gets the same flavors, architectures and
+/// regions, and its own `providerConfig` entry. The expiration date and image references such as
+/// AMIs are not copied; pass the references with `--artifacts`, or fill them in afterwards.
 ///
 /// The output shows which flavor each machine type gets, which default versions change, and which
 /// Shoots will be upgraded automatically.
@@ -39,7 +39,7 @@ pub(in crate::cli) struct AddArgs {
     pub like: Option<String>,
     /// Read image references from a CSV, YAML or JSON file.
     ///
-    /// Needs one row for each region and flavor of the copied version. Use a `region` column, one
+    /// The file needs one row for each combination of region and flavor. Use a `region` column, one
     /// column per capability, and a column for the image reference, such as `ami`.
     #[arg(long, value_name = "FILE")]
     pub artifacts: Option<PathBuf>,

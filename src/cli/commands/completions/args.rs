@@ -24,7 +24,7 @@ Examples:
   bash        echo 'source <(cpcap completions bash)' >> ~/.bashrc
   zsh         echo 'source <(cpcap completions zsh)' >> ~/.zshrc
   fish        cpcap completions fish > ~/.config/fish/completions/cpcap.fish
-  elvish      cpcap completions elvish >> ~/.elvish/rc.elv
+  elvish      cpcap completions elvish >> ~/.config/elvish/rc.elv
   powershell  cpcap completions powershell >> $PROFILE
 
 If you run cpcap as a kubectl plugin, create this link in your PATH to get tab completion:

@@ -23,8 +23,8 @@ const MAX_IMPACTS: usize = 100;
 ///
 /// Old and new objects are paired by kind, namespace and name. Duplicates are told apart by file
 /// path and content. If both files contain only one object, the two objects are paired even if
-/// their names differ. If several profiles have the same name, a Shoot uses the one in the
-/// directory nearest to its own file.
+/// their names differ. If several profiles have the same name, cpcap uses the profile closest to
+/// the Shoot's file in the directory tree.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
@@ -149,13 +149,16 @@ Values for --deny-impact:
   compatible      A machine type and an image become compatible
   added           An entry is added
 
+Verdicts:
+  Accepted  The API server would accept the change
+  Risky     The change would be accepted, but may harm a running Shoot
+  Unknown   The change could not be fully checked
+  Rejected  The change is invalid, deletes a profile in use, or makes a Shoot impossible to update
+
 Exit codes:
   0  The verdict is Accepted, Risky or Unknown
   1  The verdict is Rejected, or a --deny-* option applies
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
-
-A change is also reported as rejected if it deletes a profile that is in use, or if it would make \
-all later updates of a Shoot fail.
 
 The API server lets you remove a region, zone or volume type that is in use. If the profile has \
 no capabilities, you can also remove a machine type that is in use. Existing worker pools keep running, but \

@@ -45,7 +45,7 @@
 # How manifests are applied: client, server, server-force or replace.
 #apply-mode: client
 
-# The policy of `cpcap check`: the notice that a forced upgrade needs, and intended risks.
+# The policy of `cpcap check`: minimum notice for forced upgrades, and accepted risks.
 #check:
 #  forced-upgrade-days: 14
 #  accept:

@@ -86,8 +86,8 @@ pub(in crate::cli) struct LintArgs {
     /// API operation to simulate.
     ///
     /// Pass `create` to enable all checks for new objects, such as the length limit for Shoot
-    /// names. Without this option, cpcap assumes that profiles already exist in the cluster. It
-    /// assumes that a Shoot exists if it appears in `--old` or was exported from a cluster.
+    /// names. Without this option, cpcap assumes that profiles already exist in the cluster. A
+    /// Shoot counts as existing if it appears in `--old` or was exported from a cluster.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.

@@ -45,8 +45,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.
     ///
-    /// Also makes a timeline cumulative, so that later upgrades build on earlier ones. Without
-    /// `--settle`, the simulation for each date starts from the versions in the Shoot manifest.
+    /// With `--from` or `--until`, each date then starts from the versions reached on the previous
+    /// date, instead of the versions in the Shoot manifest.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 

@@ -13,9 +13,9 @@ use crate::cli::values::{self, TimeArg};
 ///
 /// Plans the removal as a sequence of edits that the API server accepts. Lists the affected Shoots
 /// and their upgrade dates. A version or machine type is removed in one run if no Shoot needs it.
-/// Otherwise, the removal takes two runs. The first run sets an expiration date on a version, or
-/// `usable: false` on a machine type. The second run removes the entry once it is unused. A prefix
-/// such as 1.32 covers all of its patch versions.
+/// Otherwise, the removal takes two runs. The first run deprecates the entry: a version gets an
+/// expiration date, and a machine type gets `usable: false`. The second run removes the entry once
+/// it is unused. A prefix such as 1.32 covers all of its patch versions.
 ///
 /// With `--write`, applies the first step of the plan. This may also modify
 /// NamespacedCloudProfiles, including those read with `--with`.
@@ -56,9 +56,9 @@ pub(in crate::cli) struct RetireArgs {
 
     /// Expiration date for the version.
     ///
-    /// Takes a date or a duration such as 30d. By default, an existing expiration date is kept, and
-    /// a version without one expires in 90 days. An unused version is normally removed at once.
-    /// With `--notice`, it gets an expiration date instead.
+    /// Takes a date or a duration such as 30d. Defaults to the version's current expiration date,
+    /// or to 90d if it has none. If you pass this option, the version stays in the profile even if
+    /// it is unused.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub notice: Option<TimeArg>,
     #[command(flatten)]

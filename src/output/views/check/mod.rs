@@ -10,6 +10,7 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::impact::Impact;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Source, Sources, Span};
@@ -234,7 +235,7 @@ impl CheckReport {
             let place = impact.new.unwrap_or_else(|| object.item.name_at());
             let finding = Finding {
                 subject: Arc::clone(object.item.subject()),
-                anchor: entry.text.clone(),
+                anchor: risk_anchor(code, impact),
                 ..Finding::without_rule(
                     "check/risk",
                     Severity::Error,
@@ -292,4 +293,26 @@ impl CheckReport {
             ),
         });
     }
+}
+
+/// Identifies a risk in fingerprints, which must not change when a message is reworded.
+fn risk_anchor(code: &str, impact: &Impact<'_>) -> String {
+    let entry = impact
+        .entry
+        .iter()
+        .flat_map(|entry| [entry.of, &*entry.name]);
+    let images = impact
+        .images
+        .iter()
+        .flat_map(|&(image, version)| [image, version]);
+    let mut parts = vec![code, impact.kind().code()];
+    parts.extend(entry.chain(images));
+    parts.extend(
+        impact
+            .machine_types
+            .iter()
+            .chain(&impact.volume_types)
+            .chain(&impact.regions),
+    );
+    parts.join(" ")
 }

@@ -73,6 +73,18 @@ impl CheckReport {
                     format!("Passed{caveats}, but the change removes {shoots}"),
                 )
             }
+            // A risk that does not fail the check has no known Shoots.
+            (None, None)
+                if self
+                    .entries
+                    .iter()
+                    .any(|entry| entry.section == ReportSection::Risk) =>
+            {
+                (
+                    ReportStatus::Risky,
+                    "Passed, but the change may harm Shoots that are not in the input".to_owned(),
+                )
+            }
             (None, Some(caveats)) => (ReportStatus::Risky, format!("Passed with {caveats}")),
             (None, None) if self.changed_objects == 0 => (
                 ReportStatus::Passed,

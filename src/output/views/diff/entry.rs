@@ -70,7 +70,7 @@ impl ReportSection {
             Self::Policy => "This change modifies the check itself",
             Self::Accepted => "Accepted risks",
             Self::Warning => "New warnings",
-            Self::Existing => "Errors that the base already has",
+            Self::Existing => "Pre-existing errors",
             Self::Advice => "Before you apply",
             Self::Unanalyzed => "Changed fields whose effect is not analyzed",
             Self::Routine => "Changes",

@@ -180,7 +180,8 @@ impl ImpactDescription<'_> {
     fn maintenance(&self) -> String {
         let impact = self.impact;
         let mut subject = self.entry();
-        if !impact.images.is_empty() {
+        // A Kubernetes update lists the images that it would run with, not the current ones.
+        if !impact.images.is_empty() && impact.list() != Some(ImpactEntryKind::KubernetesVersion) {
             subject += &format!(" with {}", self.images());
         }
         let forced = self
@@ -219,7 +220,7 @@ impl ImpactDescription<'_> {
     fn upgrade_path(&self, stuck: &MissingUpgradePath<'_>) -> String {
         let mut subject = self.entry();
         if !self.impact.machine_types.is_empty() {
-            subject += &format!(" on {}", self.machine_types());
+            subject += &format!(" on {}", self.labelled_machine_types());
         }
         if !stuck.kubernetes.is_empty() {
             subject += &format!(
@@ -244,7 +245,10 @@ impl ImpactDescription<'_> {
                     expiry(after)
                 )
             }
-            (_, Some(after)) => format!("no upgrade path for {subject}, which {}", expiry(after)),
+            (_, Some(after)) => format!(
+                "no upgrade path for {subject}. The version {}",
+                expiry(after)
+            ),
         }
     }
 
@@ -330,9 +334,8 @@ impl ImpactDescription<'_> {
         let conversion = if self.object.state == ChangeState::Same {
             "the parent is migrated to capabilities"
         } else if self.object.lacks_flavors {
-            "the API server converts the profile's architectures to capabilities. It adds the \
-             missing flavors only during an update, so creating a profile from this manifest \
-             would fail"
+            "the API server converts the profile's architectures to capabilities. The manifest \
+             lists no flavors, so creating a profile from this manifest would fail"
         } else {
             "the API server converts the profile's architectures to capabilities"
         };
@@ -384,11 +387,17 @@ impl ImpactDescription<'_> {
                 describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain),
             ),
             ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
-            ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => Some(
-                "maintenance would select a Kubernetes version that the image does not support \
-                 (see `kubeletVersionConstraint`)"
-                    .to_owned(),
-            ),
+            ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => {
+                let images = if impact.images.is_empty() {
+                    "the image version".to_owned()
+                } else {
+                    self.images()
+                };
+                Some(format!(
+                    "after maintenance, the Kubernetes version would be incompatible with {images} \
+                     (see `kubeletVersionConstraint`)"
+                ))
+            }
             ImpactDetail::Maintenance(_) if impact.list() == Some(ImpactEntryKind::MachineType) => {
                 Some("the machine type is no longer in the profile".to_owned())
             }

@@ -1,15 +1,17 @@
 //! The format-independent report: the verdict, then rejections, risks and routine changes.
 
 use std::collections::HashSet;
+use std::sync::Arc;
 
 use super::matrix::ChangeMatrix;
 use super::{DiffView, ReportEntry, ReportSection, ReportStatus, impacts, messages, summary};
+use crate::analysis::impact::harm::would_harm_shoots;
 use crate::analysis::impact::{Impact, ImpactEntryKind, ImpactKind};
 use crate::base::model::object::ObjectKind;
 use crate::base::ordering::Order as _;
 use crate::base::source::{Place, Sources};
 use crate::check::rules::{self, RuleCheck};
-use crate::ops::diff::{ChangeState, ChangedObject};
+use crate::ops::diff::{ChangeState, ChangedObject, NO_SHOOTS};
 use crate::ops::risk::{Risk, RiskKind};
 use crate::output::findings::group_similar;
 
@@ -57,7 +59,12 @@ impl ChangeReport {
             .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
             .map(|finding| (finding.place.file, finding.subject.qualified()))
             .collect();
+        let without_shoots: HashSet<_> = (view.findings.notes.iter())
+            .filter(|note| note.rule == NO_SHOOTS)
+            .map(|note| Arc::as_ptr(&note.subject))
+            .collect();
         for object in view.objects {
+            let lacks_shoots = without_shoots.contains(&Arc::as_ptr(object.item.subject()));
             let is_rejected_shoot = object.item.object.kind == ObjectKind::Shoot
                 && rejected_shoots.contains(&(object.item.file, object.item.object.qualified()));
             let title = messages::object_title(object, view.sources);
@@ -77,6 +84,16 @@ impl ChangeReport {
                     && entry.section == ReportSection::Routine
                 {
                     continue;
+                }
+                if lacks_shoots
+                    && entry.section == ReportSection::Routine
+                    && would_harm_shoots(impact)
+                {
+                    (entry.section, entry.symbol) = (ReportSection::Risk, "!");
+                    entry.details.push(
+                        "affects: unknown, because the input has no Shoots (pass them with --with)"
+                            .to_owned(),
+                    );
                 }
                 if let Some(risk) = risk {
                     policy(object, impact, risk, &mut entry);
@@ -159,6 +176,10 @@ fn finding_entries(view: DiffView<'_>) -> Vec<ReportEntry> {
         (ReportSection::Note, view.findings.notes),
     ] {
         for group in group_similar(findings, |_| false) {
+            // The affected risks already say this.
+            if group.first.rule == NO_SHOOTS {
+                continue;
+            }
             let id = entries.len();
             let is_apply_advice = section == ReportSection::Note
                 && rules::find(group.first.rule)

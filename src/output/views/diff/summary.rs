@@ -10,7 +10,7 @@ use crate::check::rules::change::{
     apply_order, implicit_update, rejected_on_reapply, unknown_stored_state, version_drift,
 };
 use crate::check::rules::{self, RuleRole};
-use crate::ops::diff::{ChangeState, ChangeVerdict, ChangedObject, OpenReason};
+use crate::ops::diff::{ChangeState, ChangeVerdict, ChangedObject, NO_SHOOTS, OpenReason};
 
 /// Returns the status and the headline.
 pub(super) fn verdict(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String) {
@@ -29,6 +29,16 @@ pub(super) fn verdict(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatu
     };
     if !view.denied.is_empty() {
         let kinds: Vec<&str> = view.denied.iter().map(ImpactKind::code).collect();
+        if view.verdict == ChangeVerdict::Accepted && unknown.is_empty() {
+            let mut headline = format!(
+                "{label}: the API server would accept this change, but it matches --deny-impact {}",
+                kinds.join(",")
+            );
+            if shoots_at_risk > 0 {
+                headline += &format!(" and puts {} at risk", pluralize(shoots_at_risk, "Shoot"));
+            }
+            return (status, headline);
+        }
         clauses.push(format!(
             "the change matches --deny-impact {}",
             kinds.join(",")
@@ -79,6 +89,14 @@ fn apply_side_effect(view: DiffView<'_>) -> Option<&'static str> {
 /// The verdict on a change that the API server accepts, including what was not checked.
 fn accepted(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String) {
     let risk = match shoots_at_risk {
+        0 if view
+            .findings
+            .notes
+            .iter()
+            .any(|note| note.rule == NO_SHOOTS) =>
+        {
+            Some("it may harm Shoots that are not in the input".to_owned())
+        }
         0 => apply_side_effect(view).map(str::to_owned),
         shoots => Some(format!("it puts {} at risk", pluralize(shoots, "Shoot"))),
     };

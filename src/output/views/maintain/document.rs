@@ -215,8 +215,7 @@ impl ShootForecast<'_> {
         let windows = match self.windows_are {
             SimulationMode::Next => format!("Maintenance window at {first}:"),
             SimulationMode::Timeline => format!(
-                "Maintenance window at {first}, and later dates with a different result for \
-                 the unchanged Shoot:"
+                "Timeline from {first}. Each date starts from the versions in the manifest:"
             ),
             SimulationMode::Settled => {
                 format!("Consecutive maintenance windows starting at {first}:")

@@ -151,7 +151,7 @@ impl<'a> MaintenanceSummary<'a> {
             String::new()
         };
         let mut out = Document::default();
-        out.wrapped(0, format!("{total}: {failed} failing, {forced} force-updated, {automatic} updated automatically, \
+        out.wrapped(0, format!("{total}, by worst outcome: {failed} failing, {forced} force-updated, {automatic} updated automatically, \
              {unchanged} unchanged{unknown}"));
         for section in self
             .groups
@@ -169,7 +169,7 @@ impl<'a> MaintenanceSummary<'a> {
                 section.len()
             });
             let mut table = DocumentTable::new(
-                ["Date", "Component", "From", "To", "Shoots", "Example"],
+                ["Date", "Component", "From", "To", "Shoots", "Example Shoot"],
                 ColumnWidths::Within,
             );
             for group in shown {

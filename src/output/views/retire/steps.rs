@@ -132,7 +132,7 @@ impl RetireReport<'_> {
         };
         let write = self.write(RetirementAction::Remove);
         let part = match plan.entry.what {
-            EntryKind::ImageVersion => ", with its entry in `providerConfig`",
+            EntryKind::ImageVersion => ", including any `providerConfig` entry",
             _ => "",
         };
         let refusal = match plan.entry.what {

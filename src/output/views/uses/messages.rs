@@ -66,8 +66,8 @@ pub(super) fn subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) -> String
     if !profile.shoots.is_empty() {
         let through = match through {
             0 => String::new(),
-            all if all == profile.shoots.len() => " through them".to_owned(),
-            some => format!(" ({some} through them)"),
+            all if all == profile.shoots.len() => " (indirectly)".to_owned(),
+            some => format!(" ({some} indirectly)"),
         };
         users.push(format!(
             "{}{through}",

@@ -1,0 +1,29 @@
+//! Marks profile changes whose harm cannot be assessed, because the input has no Shoots.
+
+use std::sync::Arc;
+
+use crate::analysis::Snapshot;
+use crate::analysis::impact::harm::would_harm_shoots;
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::ops::diff::ChangedObject;
+
+/// The code of the note. Its subject is the same `Arc` as that of the profile.
+pub(crate) const NO_SHOOTS: &str = "input/no-shoots";
+
+/// Returns a note if the change would harm the Shoots of a profile, but `revision` has none.
+pub(super) fn note(object: &ChangedObject<'_>, revision: &Snapshot<'_>) -> Option<Finding> {
+    let is_unassessed = object.profiles.is_some()
+        && object.impacts.iter().any(would_harm_shoots)
+        && !revision.has_shoots(object.item);
+    is_unassessed.then(|| Finding {
+        subject: Arc::clone(object.item.subject()),
+        help: Some("pass the Shoots with --with or --stored".to_owned()),
+        ..Finding::without_rule(
+            NO_SHOOTS,
+            Severity::Warning,
+            Origin::Input,
+            object.item.name_at(),
+            "the change may harm Shoots that are not in the input".to_owned(),
+        )
+    })
+}
