@@ -60,7 +60,8 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
             } else if response.status != ApplyStatus::Rejected {
                 set_help(
                     &mut result.findings,
-                    "this depends on the profile change, which is also rejected",
+                    "this object needs the profile update, which is rejected. Fix the profile's \
+                     error first",
                 );
             }
             if response.status != ApplyStatus::Rejected {

@@ -45,7 +45,10 @@ impl Diff<'_> {
                 self.unchecked.push(finding);
             } else {
                 self.notes.push(Finding {
-                    message: format!("{}. This does not affect the verdict", gap.message),
+                    message: format!(
+                        "{}. The verdict on this change does not depend on it",
+                        gap.message
+                    ),
                     ..finding
                 });
             }

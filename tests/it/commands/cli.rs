@@ -222,7 +222,10 @@ fn invalid_flags_report_the_expected_value() {
     };
     assert_rejected(&["lint", "--formt", "json"], &["--format"]);
     assert_rejected(&["lint", "--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
-    assert_rejected(&["lint", "--now", "30"], &["missing time unit, as in `30d`"]);
+    assert_rejected(
+        &["lint", "--now", "30"],
+        &["missing time unit, as in `30d`"],
+    );
     let typo = dir.run(&["lint", "--feature-gate", "CloudProfileCapabilitys=true"]);
     assert_eq!(typo.exit.code(), 0, "an unknown gate is only a warning");
     assert!(typo.stderr.contains("`CloudProfileCapabilities`"));

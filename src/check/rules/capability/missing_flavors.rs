@@ -37,8 +37,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         if view.old.is_none() && matches!(view.part, ValidatedPart::CloudProfile) {
             help.push_str(
-                ". The API server creates the flavors automatically when an update first adds \
-                 `machineCapabilities`. To validate that update, pass the stored profile with \
+                ". The API server creates the flavors automatically when you add \
+                 `machineCapabilities` to an existing profile. To validate that update, pass the stored profile with \
                  `--old`",
             );
         }

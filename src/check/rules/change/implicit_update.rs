@@ -41,8 +41,9 @@ pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings
     for finding in findings {
         if finding.error_type.is_some() && finding.place.span == field.version.span {
             finding.help = Some(format!(
-                "the manifest sets {0}, which no longer resolves to {1} with the new profile. \
-                 Set {1} in the manifest before you change the profile",
+                "the Shoot manifest sets only {0}, so the API server picks the full version. \
+                 With the new profile, it no longer picks {1}. Set {1} in the manifest before \
+                 you change the profile",
                 quoted(*field.version),
                 quoted(stored)
             ));

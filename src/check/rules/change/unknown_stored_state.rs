@@ -20,7 +20,7 @@ rule!(
 /// Reports an exported object that cannot be matched to exactly one manifest.
 pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
-        "this export was not used, because several manifests or exports define {}",
+        "this `--stored` object was ignored, because the input has duplicate definitions of {}",
         messages::describe_object(export)
     );
     let report = FindingBuilder::new(export.name_at().span, "metadata.name", message)

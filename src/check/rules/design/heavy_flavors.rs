@@ -70,8 +70,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         ByteSize(most),
     );
     reporter.report(FindingBuilder::new(span, path, message).value(bytes).help(
-        "list only values that affect compatibility, omit capabilities that list all values, and \
-         replace long feature lists with one value per hardware class. YAML anchors do not reduce \
+        "remove values that do not affect compatibility. If a flavor supports every value of a \
+         capability, omit the capability. You can also replace a long feature list with one \
+         value that names the hardware. YAML anchors do not reduce \
          the stored size",
     ));
 }

@@ -250,8 +250,8 @@ pub(super) fn field_name_note(path: &FieldPath, real: &[&str]) -> String {
 pub(super) fn index_note(path: &FieldPath) -> String {
     let below = path.after(["spec", "providerConfig", "machineImages"]);
     if below.is_some_and(|below| !below.is_empty()) {
-        ". The path in the extension's error starts with `spec.providerConfig`, but its indices \
-         are positions in `spec.machineImages`"
+        ". The extension reports this under `spec.providerConfig`, although the entry is in \
+         `spec.machineImages`"
             .to_owned()
     } else {
         String::new()

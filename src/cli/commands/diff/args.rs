@@ -22,7 +22,7 @@ const MAX_IMPACTS: usize = 100;
 /// maintenance. Comments, key order and moved files do not count as changes.
 ///
 /// Old and new objects are paired by kind, namespace and name. Duplicates are told apart by file
-/// path and content. If both files contain only one object, the two objects are paired even if
+/// path and content. If you compare two files with one object each, the objects are paired even if
 /// their names differ. If several profiles have the same name, cpcap uses the profile closest to
 /// the Shoot's file in the directory tree.
 #[derive(Debug, Args)]
@@ -31,8 +31,8 @@ const MAX_IMPACTS: usize = 100;
 pub(in crate::cli) struct DiffArgs {
     /// OLD and NEW: files, directories or globs.
     ///
-    /// With `--git`, paths are optional and limit which files are compared. The rest of the
-    /// repository is still used to resolve references.
+    /// With `--git`, paths are optional and limit which files are compared. Related profiles and
+    /// Shoots are still looked up in the whole repository.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     /// Compare git revisions.

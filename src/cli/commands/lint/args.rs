@@ -86,8 +86,9 @@ pub(in crate::cli) struct LintArgs {
     /// API operation to simulate.
     ///
     /// Pass `create` to enable all checks for new objects, such as the length limit for Shoot
-    /// names. Without this option, cpcap assumes that profiles already exist in the cluster. A
-    /// Shoot counts as existing if it appears in `--old` or was exported from a cluster.
+    /// names. Without this option, cpcap assumes that profiles already exist in the cluster.
+    /// Shoots, however, are treated as new unless they appear in `--old` or were exported from a
+    /// cluster.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.
@@ -110,8 +111,8 @@ pub(in crate::cli) struct LintArgs {
     pub target_gardener: Option<GardenerRelease>,
     /// Validate as an update of the objects in PATH.
     ///
-    /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. If both
-    /// files contain only one object, the two objects are paired even if their names differ.
+    /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. If you
+    /// compare two files with one object each, the objects are paired even if their names differ.
     #[arg(
         long,
         value_name = "PATH",

@@ -45,8 +45,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.
     ///
-    /// With `--from` or `--until`, each date then starts from the versions reached on the previous
-    /// date, instead of the versions in the Shoot manifest.
+    /// Use this to follow a chain of upgrades, such as 1.31 to 1.32 to 1.33. Without this option,
+    /// cpcap shows only the first upgrade, even in a timeline.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 

@@ -148,7 +148,7 @@ its image are available.
 `--quiet` prints one line per result:
   IMAGE VERSION               For one machine type (newest first)
   MACHINE-TYPE IMAGE VERSION  For several machine types, a glob or --bastion
-  MACHINE-TYPE                For an image without a machine type
+  MACHINE-TYPE                If you pass --image without --machine-type
 
 With several profiles, each line starts with the profile name. If two profiles have the same name, \
 the line starts with NAME:FILE.

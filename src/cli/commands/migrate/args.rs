@@ -13,15 +13,15 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 
 /// Migrate legacy profiles to machine capabilities.
 ///
-/// Legacy profiles describe hardware only by architecture. This command adds those architectures to
-/// `spec.machineCapabilities`. It then adds capabilities to the machine types, and adds flavors to
-/// the image versions and `providerConfig`. The rest of each file is preserved. The legacy fields
-/// are kept unless you pass `--drop-legacy` or `--stage finish`.
+/// Legacy profiles describe hardware only by architecture. This command defines an `architecture`
+/// capability in `spec.machineCapabilities`. It then adds capabilities to the machine types, and
+/// adds flavors to the image versions and `providerConfig`. The rest of each file is preserved. The
+/// legacy fields are kept unless you pass `--drop-legacy` or `--stage finish`.
 ///
 /// The result is verified: every combination of machine type, image version and region must resolve
 /// to the same image as before, and the profile must be valid both as an update and as a new
-/// object. The verification is printed to stderr, including any worker pools that would change.
-/// If it fails, nothing is written unless you pass `--force`.
+/// object. The results are printed to stderr. If verification fails, the affected worker pools are
+/// listed, and nothing is written unless you pass `--force`.
 ///
 /// If a profile is partly migrated, the remaining steps are run. NamespacedCloudProfiles are
 /// migrated after their parents. Files read with `--with` are not modified.
@@ -42,8 +42,8 @@ pub(in crate::cli) struct MigrateArgs {
     pub capability: Vec<CapabilitySpec>,
     /// Assign a capability value to machine types.
     ///
-    /// GLOB selects machine types by name. Machine types that are not selected get every value of
-    /// the capability. Can be repeated.
+    /// GLOB selects machine types by name. Other machine types stay unrestricted: they support
+    /// every value of the capability. Can be repeated.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
     /// Add capabilities that cpcap detects in the profile.

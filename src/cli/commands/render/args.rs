@@ -71,7 +71,7 @@ pub(in crate::cli) struct RenderArgs {
     pub operation: OperationArg,
     /// Render as an update of the objects in PATH.
     ///
-    /// Newly added versions are dropped if they are expired or unavailable.
+    /// Like the API server, cpcap drops any added version that has expired or is not yet available.
     #[arg(
         long,
         value_name = "PATH",

@@ -57,8 +57,8 @@ pub(in crate::cli) struct RetireArgs {
     /// Expiration date for the version.
     ///
     /// Takes a date or a duration such as 30d. Defaults to the version's current expiration date,
-    /// or to 90d if it has none. If you pass this option, the version stays in the profile even if
-    /// it is unused.
+    /// or to 90d if it has none. An unused version is normally removed at once. With this option,
+    /// it is deprecated instead, and you remove it in a second run.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub notice: Option<TimeArg>,
     #[command(flatten)]

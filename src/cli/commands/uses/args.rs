@@ -10,10 +10,10 @@ use crate::output::views::uses::UsageFilter;
 
 /// Show which Shoots use each version and machine type.
 ///
-/// For each profile, lists the NamespacedCloudProfiles, Shoots and worker pools that use its
-/// Kubernetes versions, image versions, machine types and volume types. Shoots that use a
-/// NamespacedCloudProfile are also listed under that profile's parent. Only objects in the input
-/// are considered.
+/// Lists each profile's Kubernetes versions, image versions, machine types and volume types. For
+/// each entry, shows the NamespacedCloudProfiles, Shoots and worker pools that use it. Shoots that
+/// use a NamespacedCloudProfile are also listed under that profile's parent. Only objects in the
+/// input are considered.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]

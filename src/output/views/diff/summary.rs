@@ -110,7 +110,7 @@ fn accepted(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String)
         .iter()
         .any(|note| note.rule == apply_order::RULE.name)
     {
-        headline += " in the order below";
+        headline += " if you apply the objects in the order below";
     }
     if view
         .objects

@@ -335,10 +335,9 @@ impl VersionForecast<'_> {
                 .map(|candidate| (candidate.message.as_str(), candidate.version)),
         ) {
             let most = if explain { versions.len() } else { NAMED + 1 };
-            let each = if versions.len() > 1 { "each " } else { "" };
             out.wrapped(
                 2,
-                format!("{}: {each}{reason}", join_truncated(&versions, NAMED, most)),
+                format!("{}: {reason}", join_truncated(&versions, NAMED, most)),
             );
         }
     }
