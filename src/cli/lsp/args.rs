@@ -8,7 +8,7 @@ use crate::cli::settings::args::SettingsArgs;
 /// Run the language server.
 ///
 /// Provides diagnostics, fixes and documentation to editors over stdin and stdout. It validates the
-/// workspace with the same rules and configuration as `cpcap lint`, including unsaved changes.
+/// workspace, including unsaved changes, with the same rules and configuration as `cpcap lint`.
 #[derive(Debug, Args)]
 // Findings do not affect the exit code, and stdin carries protocol messages.
 #[command(

@@ -505,8 +505,8 @@ fn unchecked_shoot_fields_are_listed() {
         assert_eq!(named, fields, "{report:#}");
         for output in reports(&change, &[]) {
             assert!(
-                output
-                    .contains("accept this change (checks that need cluster access were skipped)"),
+                output.contains("accept this change")
+                    && output.contains("(checks that need cluster access were skipped)"),
                 "{output}"
             );
             // Once in the verdict and once under the Shoot.

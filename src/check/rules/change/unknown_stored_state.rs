@@ -20,7 +20,8 @@ rule!(
 /// Reports an exported object that cannot be matched to exactly one manifest.
 pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
-        "this `--stored` object was ignored, because the input has duplicate definitions of {}",
+        "this `--stored` object was ignored, because several `--stored` files or several \
+         manifests define {}",
         messages::describe_object(export)
     );
     let report = FindingBuilder::new(export.name_at().span, "metadata.name", message)

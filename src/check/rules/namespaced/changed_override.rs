@@ -10,7 +10,8 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An update changes more than the expiration date of an existing version override."
+    "An update to a NamespacedCloudProfile modifies an image version that the parent also \
+     defines."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -51,7 +52,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 "stored entry",
             )
             .help(
-                "revert all changes except to `expirationDate`, or remove the entry. Replacing an \
+                "change only `expirationDate` and restore the other fields, or remove the entry. Replacing an \
                  omitted list with `[]`, or the reverse, counts as a change",
             ),
         );

@@ -9,7 +9,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A metal-stack partition is not a zone of the profile, or an hcloud region has several zones."
+    "A profile's zones are invalid for its provider (metal-stack or Hetzner Cloud)."
 );
 
 pub(super) fn unknown(

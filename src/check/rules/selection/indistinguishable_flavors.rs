@@ -89,7 +89,7 @@ fn report(
         "no defined capability distinguishes the flavors",
     )
     .help(
-        "add the capability that distinguishes the provider images, or keep only one flavor. An \
-         omitted capability means all values",
+        "add the capability that distinguishes the provider images, or keep only one flavor. Omitting \
+         a capability is the same as listing all of its values",
     )
 }

@@ -84,7 +84,8 @@ fn report(
     )
     .help(
         "add a compatible flavor to an image, correct the machine type's capabilities, or set \
-         `usable: false` until an image exists. An omitted capability means all values",
+         `usable: false` until an image exists. Omitting a capability is the same as listing all \
+          of its values",
     );
     if let Some(clash) = nearest.clashes.first() {
         report = report

@@ -67,8 +67,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         report
             .value(marker.lines().next().unwrap_or_default())
             .help(format!(
-                "{render}. To skip templates, list them under `exclude:` in .cpcap.yaml. If you \
-                 pass files by name, also pass `--skip-unrelated`"
+                "{render}. To skip templates, list them under `exclude:` in .cpcap.yaml. To \
+                 apply `exclude` to files named on the command line, pass `--skip-unrelated`"
             )),
     );
 }

@@ -10,9 +10,10 @@ use crate::cli::settings::args::SettingsArgs;
 
 /// Check a branch before it is merged.
 ///
-/// Renders the merge base and the work tree with Helm and Kustomize, then lints and compares them.
-/// Fails if the API server would reject the change, if it adds an error, if it harms an existing
-/// Shoot, or if the result is unknown. Problems that the base already has do not fail the check.
+/// Lints and compares the manifests in the merge base and the work tree. Helm charts and Kustomize
+/// overlays are rendered first. Fails if the API server would reject the change, if it adds an
+/// error, if it harms an existing Shoot, or if the result is unknown. Problems that the base
+/// already has do not fail the check.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the verdict and the summary")))]

@@ -160,8 +160,8 @@ Exit codes:
   1  The verdict is Rejected, or a --deny-* option applies
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
-The API server lets you remove a region, zone or volume type that is in use. If the profile has \
-no capabilities, you can also remove a machine type that is in use. Existing worker pools keep running, but \
+The API server lets you remove a region, zone or volume type that is in use. This also applies \
+to machine types in a profile without capabilities. Existing worker pools keep running, but \
 could not be created again. `--deny-impact impossible` fails the run in this case.
 
 Examples:

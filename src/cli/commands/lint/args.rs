@@ -85,10 +85,9 @@ pub(in crate::cli) struct LintArgs {
 
     /// API operation to simulate.
     ///
-    /// Pass `create` to enable all checks for new objects, such as the length limit for Shoot
-    /// names. Without this option, cpcap assumes that profiles already exist in the cluster.
-    /// Shoots, however, are treated as new unless they appear in `--old` or were exported from a
-    /// cluster.
+    /// By default, profiles are validated as updates. So are Shoots that appear in `--old` or were
+    /// exported from a cluster. Other Shoots are validated as new, but a few checks, such as the
+    /// name length limit, need an explicit `--operation create`.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.

@@ -46,7 +46,7 @@ pub(in crate::cli) struct MaintainArgs {
     /// Simulate consecutive windows until no updates remain.
     ///
     /// Use this to follow a chain of upgrades, such as 1.31 to 1.32 to 1.33. Without this option,
-    /// cpcap shows only the first upgrade, even in a timeline.
+    /// every upgrade starts from the version in the Shoot manifest.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 
@@ -90,7 +90,7 @@ A Shoot's profile is looked up by name in all input files. If several match, the
 nearest directory is used. Shoots are defaulted before the simulation.
 
 Exit codes:
-  0  Maintenance succeeds (for a profile: every expiring version has an upgrade path)
+  0  Every version that must be upgraded has an upgrade path
   1  There is no upgrade path, or the target image is missing in a Shoot's region
   2  No Shoot or profile was found, or the input is unreadable
 

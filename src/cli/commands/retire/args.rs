@@ -17,8 +17,8 @@ use crate::cli::values::{self, TimeArg};
 /// expiration date, and a machine type gets `usable: false`. The second run removes the entry once
 /// it is unused. A prefix such as 1.32 covers all of its patch versions.
 ///
-/// With `--write`, applies the first step of the plan. This may also modify
-/// NamespacedCloudProfiles, including those read with `--with`.
+/// `--write` makes the edits that are possible now. This may also modify NamespacedCloudProfiles,
+/// including those read with `--with`.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap retire [OPTIONS] <KIND> <NAME>... [PATH]...")]

@@ -112,14 +112,7 @@ fn accepted(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String)
     {
         headline += " if you apply the objects in the order below";
     }
-    if view
-        .objects
-        .iter()
-        .any(|object| object.item.object.kind == ObjectKind::Shoot)
-    {
-        headline += " (checks that need cluster access were skipped)";
-    }
-    let conclusion = match view
+    let mut conclusion = match view
         .objects
         .iter()
         .map(|object| object.not_judged.len())
@@ -132,6 +125,13 @@ fn accepted(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String)
             pluralize(fields, "changed field")
         ),
     };
+    if view
+        .objects
+        .iter()
+        .any(|object| object.item.object.kind == ObjectKind::Shoot)
+    {
+        conclusion += " (checks that need cluster access were skipped)";
+    }
     match risk {
         Some(risk) => (
             ReportStatus::Risky,
