@@ -123,8 +123,6 @@ struct RiskClassifier<'a> {
     incompatible: HashSet<PoolId<'a>>,
     /// Versions for which an impact describes the next maintenance window.
     maintained: HashSet<RunningVersion<'a>>,
-    /// Versions that expire without an upgrade path, so that no upgrade can be forced.
-    without_upgrade_path: HashSet<RunningVersion<'a>>,
     /// Pools whose own manifest selects a different machine type, image or architecture.
     reconfigured: HashSet<PoolId<'a>>,
 }
@@ -135,7 +133,6 @@ impl<'a> RiskClassifier<'a> {
             withdrawn: HashSet::new(),
             incompatible: HashSet::new(),
             maintained: HashSet::new(),
-            without_upgrade_path: HashSet::new(),
             reconfigured: HashSet::new(),
         };
         for impact in object
@@ -153,11 +150,6 @@ impl<'a> RiskClassifier<'a> {
                     if earlier_expiration(impact) == Some(Time::MIN) =>
                 {
                     classifier.withdrawn.extend(running_versions(impact));
-                }
-                (ImpactKind::Stuck, _) if upgrade_path_lost_at(impact).is_some() => {
-                    classifier
-                        .without_upgrade_path
-                        .extend(running_versions(impact));
                 }
                 (ImpactKind::Maintenance, _) if impact.after.is_some() => {
                     classifier.maintained.extend(running_versions(impact));
@@ -238,10 +230,8 @@ impl<'a> RiskClassifier<'a> {
     fn forced_by_expiration(&self, impact: &'a Impact<'a>) -> Option<Risk> {
         let date = earlier_expiration(impact)?;
         // A maintenance impact is more specific, because it has the target version.
-        let covered = running_versions(impact).all(|running| {
-            date == Time::MIN && self.maintained.contains(&running)
-                || self.without_upgrade_path.contains(&running)
-        });
+        let covered = date == Time::MIN
+            && running_versions(impact).all(|running| self.maintained.contains(&running));
         (!covered).then(|| Risk::after(RiskKind::ForcedUpgrade, date))
     }
 }

@@ -83,7 +83,7 @@ pub(crate) fn describe_missing_upgrade_path(fault: UpdateFailure, names: QuoteSt
             names.format_name("major")
         ),
         UpdateFailure::NoNextMinor => {
-            "the profile offers neither a newer patch version nor the next minor version".to_owned()
+            "the profile has no eligible version in this minor release or the next".to_owned()
         }
         UpdateFailure::NotAVersion => "it is not a valid version".to_owned(),
     }

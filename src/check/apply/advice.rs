@@ -169,7 +169,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], sto
                     && let Some(fields) = stale.get(entry)
                 {
                     finding.help = Some(format!(
-                        "set {} in the manifest. Otherwise, `kubectl apply` keeps the stored value",
+                        "omitting a field does not reset it. In the manifest, set {}",
                         messages::join_truncated(fields, 3, 3)
                     ));
                 }
@@ -224,7 +224,7 @@ fn stale_fields(
         .map(Option::unwrap_or_default);
         if stored != fresh {
             let field = FieldPath::of(&path[entry.len()..]);
-            let text = format!("`{field}: {fresh}` (stored: {stored})");
+            let text = format!("`{field}: {fresh}` to replace the live value {stored}");
             let fields = stale.entry(entry.to_vec()).or_default();
             // A field that gets a new default is a likelier cause than one that gets none.
             fields.insert(if fresh.is_null() { fields.len() } else { 0 }, text);

@@ -181,7 +181,7 @@ pub fn report_error<'a>(
             ..
         } => (
             &inactive_kubernetes_version::RULE,
-            inactive_kubernetes_version::report(view, fault, *state, supported, preview)?,
+            inactive_kubernetes_version::report(view, fault, state.0, supported, preview)?,
         ),
         ShootErrorReason::KubernetesVersion {
             state: None,

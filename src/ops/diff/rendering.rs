@@ -46,7 +46,7 @@ impl Diff<'_> {
             } else {
                 self.notes.push(Finding {
                     message: format!(
-                        "{}. The verdict on this change does not depend on it",
+                        "{}. The verdict does not take this file into account",
                         gap.message
                     ),
                     ..finding

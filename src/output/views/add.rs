@@ -367,18 +367,10 @@ impl<'a> AddReport<'a> {
 
     fn artifact_table(&self) -> DocumentTable {
         let like = format!("Value in {}", self.like);
-        let mut table = DocumentTable::new(
-            ["Position", "Field", "Applies to", &like],
-            ColumnWidths::Within,
-        );
+        let mut table = DocumentTable::new(["Field", "Applies to", &like], ColumnWidths::Within);
         for blank in &self.artifacts {
-            let position = format!("{}:{}", blank.line, blank.column);
-            table.row([
-                position,
-                blank.field.to_string(),
-                describe_reference(blank),
-                blank.like.to_owned(),
-            ]);
+            let field = format!("{} (line {})", blank.field, blank.line);
+            table.row([field, describe_reference(blank), blank.like.to_owned()]);
         }
         table
     }

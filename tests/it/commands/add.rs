@@ -739,8 +739,12 @@ fn damaged_files_lose_no_content() {
                         text.lines().filter(says).map(str::to_owned).collect()
                     };
                     assert_eq!(others(&ran.stdout), others(&damaged), "{at}");
-                    let date = "      expirationDate: \"2027-05-01T00:00:00Z\"\n";
-                    assert!(ran.stdout.contains(date), "{at}: {}", ran.stdout);
+                    let date = "      expirationDate: \"2027-05-01T00:00:00Z\"";
+                    assert!(
+                        ran.stdout.lines().any(|line| line == date),
+                        "{at}: {}",
+                        ran.stdout
+                    );
                 }
                 kept[usize::from(is_add)] += 1;
             }

@@ -33,7 +33,7 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let message = format!(
-        "{2} has {1} old and {0} new definitions. cpcap cannot pair them, \
+        "{2} has several definitions ({1} old, {0} new). cpcap cannot pair them, \
          so it did not check the update",
         ambiguous.new.len(),
         ambiguous.old.len(),

@@ -38,7 +38,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                 version.version.span,
                 path,
                 format!(
-                    "{} is already available (as {was}), so it cannot become unavailable: Shoots \
+                    "{} has already been released (it is classified as {was}), so it cannot become unavailable: Shoots \
                      may be using it",
                     owner.version(*version.version)
                 ),

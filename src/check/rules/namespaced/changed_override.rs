@@ -10,7 +10,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An update to a NamespacedCloudProfile modifies an image version that the parent also \
+    "An update changes more than `expirationDate` in an image version that the parent also \
      defines."
 );
 

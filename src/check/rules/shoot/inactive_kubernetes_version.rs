@@ -1,5 +1,4 @@
 use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::source::Span;
 use crate::check::rules::shoot::versions;
 use crate::check::rules::{FindingBuilder, ShootView, messages};
 use crate::gardener::shoot::ShootError;
@@ -15,7 +14,7 @@ rule!(
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
     fault: &ShootError<'_>,
-    (state, at): (CurrentClassification<'_>, Span),
+    state: CurrentClassification<'_>,
     supported: &[&str],
     preview: &[&str],
 ) -> Option<FindingBuilder> {
@@ -43,7 +42,7 @@ pub(in crate::check::rules) fn report(
     let report = ShootView::report(fault, message).help(help);
     let report = view.label_in_profile(
         report,
-        at,
+        version.because(),
         format!("the version is {state} because of this"),
     );
     Some(report)

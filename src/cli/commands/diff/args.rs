@@ -22,9 +22,9 @@ const MAX_IMPACTS: usize = 100;
 /// maintenance. Comments, key order and moved files do not count as changes.
 ///
 /// Old and new objects are paired by kind, namespace and name. Duplicates are told apart by file
-/// path and content. If you compare two files with one object each, the objects are paired even if
-/// their names differ. If several profiles have the same name, cpcap uses the profile closest to
-/// the Shoot's file in the directory tree.
+/// path and content. If you compare two files that each contain one object of the same kind, the
+/// objects are paired even if their names differ. If several profiles have the same name, cpcap
+/// uses the profile closest to the Shoot's file in the directory tree.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
@@ -154,15 +154,17 @@ Verdicts:
   Risky     The change would be accepted, but may harm a running Shoot
   Unknown   The change could not be fully checked
   Rejected  The change is invalid, deletes a profile in use, or makes a Shoot impossible to update
+  Denied    The change matches --deny-impact
 
 Exit codes:
   0  The verdict is Accepted, Risky or Unknown
   1  The verdict is Rejected, or a --deny-* option applies
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
-The API server lets you remove a region, zone or volume type that is in use. This also applies \
-to machine types in a profile without capabilities. Existing worker pools keep running, but \
-could not be created again. `--deny-impact impossible` fails the run in this case.
+The API server lets you remove a region, zone, volume type or machine type that is in use. Existing \
+worker pools keep running, but you cannot create a new pool with the same settings. `--deny-impact impossible` fails the run in this case. If the \
+profile has capabilities, removing a machine type also blocks updates to the Shoots that use it, \
+so the verdict is Rejected.
 
 Examples:
   cpcap diff old.yaml new.yaml

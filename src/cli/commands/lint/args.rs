@@ -86,8 +86,8 @@ pub(in crate::cli) struct LintArgs {
     /// API operation to simulate.
     ///
     /// By default, profiles are validated as updates. So are Shoots that appear in `--old` or were
-    /// exported from a cluster. Other Shoots are validated as new, but a few checks, such as the
-    /// name length limit, need an explicit `--operation create`.
+    /// exported from a cluster. Other Shoots get most of the checks for a new Shoot. To run the
+    /// rest, such as the name length limit, pass `--operation create`.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.
@@ -111,7 +111,8 @@ pub(in crate::cli) struct LintArgs {
     /// Validate as an update of the objects in PATH.
     ///
     /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. If you
-    /// compare two files with one object each, the objects are paired even if their names differ.
+    /// compare two files that each contain one object of the same kind, the objects are paired even
+    /// if their names differ.
     #[arg(
         long,
         value_name = "PATH",

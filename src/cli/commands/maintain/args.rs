@@ -46,7 +46,7 @@ pub(in crate::cli) struct MaintainArgs {
     /// Simulate consecutive windows until no updates remain.
     ///
     /// Use this to follow a chain of upgrades, such as 1.31 to 1.32 to 1.33. Without this option,
-    /// every upgrade starts from the version in the Shoot manifest.
+    /// each date in a timeline is simulated separately, starting from the version in the manifest.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 

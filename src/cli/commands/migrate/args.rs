@@ -62,10 +62,10 @@ pub(in crate::cli) struct MigrateArgs {
     /// Remove `architecture` and `architectures`.
     #[arg(long, help_heading = "Migration")]
     pub drop_legacy: bool,
-    /// Stop after this step.
+    /// Stop after this stage.
     ///
-    /// Use this to roll out the migration gradually. Each stage is a valid update of the previous
-    /// one. By default, all stages except `finish` run.
+    /// Use this to roll out the migration gradually. You can apply the profile to the cluster after
+    /// each stage. By default, all stages except `finish` run.
     #[arg(
         long,
         value_enum,

@@ -71,7 +71,8 @@ pub(in crate::cli) struct RenderArgs {
     pub operation: OperationArg,
     /// Render as an update of the objects in PATH.
     ///
-    /// Like the API server, cpcap drops any added version that has expired or is not yet available.
+    /// If the update adds a version that has expired or is not yet available, that version is
+    /// dropped.
     #[arg(
         long,
         value_name = "PATH",
@@ -116,8 +117,8 @@ impl From<ShapeArg> for RenderShape {
 }
 
 const EXAMPLES: &str = "\
-Expired and unavailable versions are kept by default. `--operation create` drops them all, and \
-`--old` drops the newly added ones.
+Expired and unavailable versions are kept by default. With `--operation create`, they are \
+dropped. With `--old`, they are dropped unless the old object already lists them.
 
 Exit codes:
   0  Success

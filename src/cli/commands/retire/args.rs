@@ -13,9 +13,9 @@ use crate::cli::values::{self, TimeArg};
 ///
 /// Plans the removal as a sequence of edits that the API server accepts. Lists the affected Shoots
 /// and their upgrade dates. A version or machine type is removed in one run if no Shoot needs it.
-/// Otherwise, the removal takes two runs. The first run deprecates the entry: a version gets an
-/// expiration date, and a machine type gets `usable: false`. The second run removes the entry once
-/// it is unused. A prefix such as 1.32 covers all of its patch versions.
+/// If a Shoot still needs it, the removal takes two runs. The first run deprecates the entry: a
+/// version gets an expiration date, and a machine type gets `usable: false`. The second run removes
+/// the entry once it is unused. A prefix such as 1.32 covers all of its patch versions.
 ///
 /// `--write` makes the edits that are possible now. This may also modify NamespacedCloudProfiles,
 /// including those read with `--with`.

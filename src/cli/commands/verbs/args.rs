@@ -89,8 +89,8 @@ pub(in crate::cli) enum VerbsFormat {
 }
 
 const EXAMPLES: &str = "\
-Verbs are case-sensitive. The API server checks modify-spec-machineimages, although GEP-25 spells \
-it modify-spec-machineImages.
+Verbs are case-sensitive. Write modify-spec-machineimages in lower case. Gardener's proposal \
+GEP-25 spells it with a capital I, which does not work.
 
 Exit codes:
   0  Success

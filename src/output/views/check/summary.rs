@@ -61,28 +61,24 @@ impl CheckReport {
             (FindingCategory::Accepted, "accepted risk", ""),
             (FindingCategory::Policy, "policy change", ""),
         ]);
+        // A risk that does not fail the check has no known Shoots.
+        let has_risks = self
+            .entries
+            .iter()
+            .any(|entry| entry.section == ReportSection::Risk);
         match (failures, caveats) {
             (Some(failures), _) => (ReportStatus::Failed, format!("Failed: {failures}")),
-            (None, caveats) if self.removed_shoots > 0 => {
+            (None, caveats) if self.removed_shoots > 0 || has_risks => {
                 let caveats = caveats
                     .map(|caveats| format!(" with {caveats}"))
                     .unwrap_or_default();
-                let shoots = pluralize(self.removed_shoots, "Shoot");
+                let effect = match self.removed_shoots {
+                    0 => "may harm Shoots that are not in the input".to_owned(),
+                    shoots => format!("removes {}", pluralize(shoots, "Shoot")),
+                };
                 (
                     ReportStatus::Risky,
-                    format!("Passed{caveats}, but the change removes {shoots}"),
-                )
-            }
-            // A risk that does not fail the check has no known Shoots.
-            (None, None)
-                if self
-                    .entries
-                    .iter()
-                    .any(|entry| entry.section == ReportSection::Risk) =>
-            {
-                (
-                    ReportStatus::Risky,
-                    "Passed, but the change may harm Shoots that are not in the input".to_owned(),
+                    format!("Passed{caveats}, but the change {effect}"),
                 )
             }
             (None, Some(caveats)) => (ReportStatus::Risky, format!("Passed with {caveats}")),

@@ -306,6 +306,9 @@ impl ImpactDescription<'_> {
         let effect = match (impact.kind(), impact.refusal()) {
             (ImpactKind::Format, _) => return Some(self.format_effect()),
             (ImpactKind::Vocabulary, _) => return self.capability_effect(),
+            (ImpactKind::Classification, _) if self.risk.is_some() && self.lacks_upgrade_path() => {
+                "the upgrade will fail for the Shoots that have no upgrade path"
+            }
             _ if impact.fails_updates() => {
                 "the affected Shoots must stop using this machine type. Until then, their \
                  updates fail with an internal error"
@@ -327,6 +330,16 @@ impl ImpactDescription<'_> {
         Some(effect.to_owned())
     }
 
+    /// Whether another impact reports that Shoots on this version have no upgrade path.
+    fn lacks_upgrade_path(&self) -> bool {
+        self.object.impacts.iter().any(|other| {
+            other.kind() == ImpactKind::Stuck
+                && other.after.is_some()
+                && !other.pools.is_empty()
+                && other.entry == self.impact.entry
+        })
+    }
+
     fn format_effect(&self) -> String {
         if self.impact.causes.contains(&ImpactCause::BackToLegacy) {
             return "the API server silently drops all flavors and capabilities".to_owned();
@@ -335,7 +348,7 @@ impl ImpactDescription<'_> {
             "the parent is migrated to capabilities"
         } else if self.object.lacks_flavors {
             "the API server converts the profile's architectures to capabilities. The manifest \
-             lists no flavors, so creating a profile from this manifest would fail"
+             works as an update, but cannot create a new profile because it lists no flavors"
         } else {
             "the API server converts the profile's architectures to capabilities"
         };

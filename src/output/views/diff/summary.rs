@@ -69,12 +69,11 @@ fn apply_side_effect(view: DiffView<'_>) -> Option<&'static str> {
         if note.rule == implicit_update::RULE.name {
             Some("applying it updates a Shoot outside its maintenance window")
         } else if note.rule == rejected_on_reapply::RULE.name {
-            Some("would reject the same manifests the next time they are applied")
+            Some("would reject the manifests if you applied them again")
         } else {
             // Drift that is only likely has no stored version to point to.
             (note.rule == version_drift::RULE.name && !note.related.is_empty()).then_some(
-                "applying it changes the Kubernetes or image version that a Shoot is \
-                 running",
+                "an outdated manifest would overwrite the version that a Shoot is running",
             )
         }
     });

@@ -335,9 +335,10 @@ impl VersionForecast<'_> {
                 .map(|candidate| (candidate.message.as_str(), candidate.version)),
         ) {
             let most = if explain { versions.len() } else { NAMED + 1 };
+            let each = if versions.len() > 1 { "each " } else { "" };
             out.wrapped(
                 2,
-                format!("{}: {reason}", join_truncated(&versions, NAMED, most)),
+                format!("{}: {each}{reason}", join_truncated(&versions, NAMED, most)),
             );
         }
     }

@@ -295,7 +295,7 @@ fn a_pure_migration_is_reported_as_such() {
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        said.contains("creating a profile from this manifest would fail"),
+        said.contains("cannot create a new profile because it lists no flavors"),
         "{said}"
     );
 }

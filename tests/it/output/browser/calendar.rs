@@ -32,7 +32,7 @@ fn dates_and_bars_match_the_json() {
     let transitions = answer["transitions"].as_array().unwrap();
     in_tab(|tab| {
         tab.open_file(&page(&dir, LINE));
-        let rows = rows(tab, "Dates");
+        let rows = rows(tab, "Classification changes");
         let text = |of: &Value, name: &str| of[name].as_str().unwrap_or("Kubernetes").to_owned();
         let expected: Vec<Value> = transitions
             .iter()
