@@ -228,9 +228,9 @@ pub(super) struct ApplyModeArgs {
     /// How manifests are applied.
     ///
     /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
-    /// `--force-conflicts`. With `replace`, each manifest overwrites the whole live object. The
-    /// `replace` mode does not report when one manifest must be applied before another. [default:
-    /// client]
+    /// `--force-conflicts`. With `replace`, each manifest overwrites the whole live object. In
+    /// every mode except `replace`, cpcap also checks whether the manifests must be applied in a
+    /// certain order. [default: client]
     #[arg(
         long,
         value_enum,

@@ -78,7 +78,8 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
             if response.status != ApplyStatus::Rejected && result.pass > 0 {
                 set_help(
                     &mut result.findings,
-                    "make this profile change in a second pull request",
+                    "first update the objects that use this entry, then change it in a separate \
+                     pull request",
                 );
                 circular_dependency::report(result.request.manifest, &mut result.findings);
             }
@@ -169,7 +170,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], sto
                     && let Some(fields) = stale.get(entry)
                 {
                     finding.help = Some(format!(
-                        "omitting a field does not reset it. In the manifest, set {}",
+                        "the live object has a value that the manifest omits. Set {}",
                         messages::join_truncated(fields, 3, 3)
                     ));
                 }

@@ -506,7 +506,7 @@ fn unchecked_shoot_fields_are_listed() {
         for output in reports(&change, &[]) {
             assert!(
                 output.contains("accept this change")
-                    && output.contains("(checks that need cluster access were skipped)"),
+                    && output.contains("Checks that need cluster access were skipped"),
                 "{output}"
             );
             // Once in the verdict and once under the Shoot.

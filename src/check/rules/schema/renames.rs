@@ -43,7 +43,8 @@ static RENAMES: &[RenamedField] = &[
     RenamedField {
         owners: &["v1beta1.CloudProfileSpec"],
         old: "capabilities",
-        now: "is now `machineCapabilities`, an ordered list of `name` and `values`",
+        now: "is now `machineCapabilities`, an ordered list in which each entry has `name` and \
+         `values`",
         help: "write `machineCapabilities: [{name: architecture, values: [amd64, arm64]}, …]`",
         change: FieldMigration::Definitions,
     },

@@ -35,8 +35,8 @@ pub(in crate::check::rules) fn report(
     let mut help = versions::describe_available(supported, preview);
     if view.old.is_none() {
         help.push_str(
-            ". If the Shoot already exists, it can keep its version: pass the stored Shoot with \
-             `--old`",
+            ". If the Shoot already exists, it can keep its version. To validate an update, pass \
+             the previous Shoot with `--old`",
         );
     }
     let report = ShootView::report(fault, message).help(help);

@@ -122,8 +122,8 @@ pub(in crate::check::rules) fn report(
             .any(|cause| matches!(cause, ImageCause::Inactive(_)))
     {
         help.push_str(
-            ". If the pool already exists, it can keep its version: pass the stored Shoot with \
-             `--old`",
+            ". If the pool already exists, it can keep its version. To validate an update, pass \
+             the previous Shoot with `--old`",
         );
     }
     let mut report = ShootView::report(fault, message).help(help);

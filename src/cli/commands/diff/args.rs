@@ -153,7 +153,7 @@ Verdicts:
   Accepted  The API server would accept the change
   Risky     The change would be accepted, but may harm a running Shoot
   Unknown   The change could not be fully checked
-  Rejected  The change is invalid, deletes a profile in use, or makes a Shoot impossible to update
+  Rejected  The change is invalid, deletes a profile in use, or blocks updates to a Shoot
   Denied    The change matches --deny-impact
 
 Exit codes:
@@ -162,9 +162,9 @@ Exit codes:
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
 The API server lets you remove a region, zone, volume type or machine type that is in use. Existing \
-worker pools keep running, but you cannot create a new pool with the same settings. `--deny-impact impossible` fails the run in this case. If the \
-profile has capabilities, removing a machine type also blocks updates to the Shoots that use it, \
-so the verdict is Rejected.
+worker pools keep running, but you cannot create a new pool with the same settings. `--deny-impact impossible` fails the run in this case. In \
+a profile with capabilities, the verdict for a removed machine type is Rejected, because Shoots \
+with that machine type can no longer be updated.
 
 Examples:
   cpcap diff old.yaml new.yaml

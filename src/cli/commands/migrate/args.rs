@@ -48,8 +48,8 @@ pub(in crate::cli) struct MigrateArgs {
     pub set: Vec<CapabilityAssignment>,
     /// Add capabilities that cpcap detects in the profile.
     ///
-    /// They are inferred from names such as `1.0.0-gen2` and `m5.metal`. Pass NAME to add only one
-    /// capability. Can be repeated.
+    /// Capabilities are inferred from image versions such as `1.0.0-gen2` and machine types such as
+    /// `m5.metal`. Pass NAME to add only one capability. Can be repeated.
     #[arg(
         long,
         value_name = "NAME",

@@ -118,7 +118,7 @@ impl From<ShapeArg> for RenderShape {
 
 const EXAMPLES: &str = "\
 Expired and unavailable versions are kept by default. With `--operation create`, they are \
-dropped. With `--old`, they are dropped unless the old object already lists them.
+dropped. With `--old`, such a version is kept only if the old object lists it.
 
 Exit codes:
   0  Success

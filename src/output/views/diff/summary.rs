@@ -129,7 +129,7 @@ fn accepted(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String)
         .iter()
         .any(|object| object.item.object.kind == ObjectKind::Shoot)
     {
-        conclusion += " (checks that need cluster access were skipped)";
+        conclusion += ". Checks that need cluster access were skipped";
     }
     match risk {
         Some(risk) => (
