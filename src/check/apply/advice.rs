@@ -170,7 +170,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], sto
                     && let Some(fields) = stale.get(entry)
                 {
                     finding.help = Some(format!(
-                        "the live object has a value that the manifest omits. Set {}",
+                        "`kubectl apply` keeps a stored value that the manifest omits. Set {}",
                         messages::join_truncated(fields, 3, 3)
                     ));
                 }
@@ -225,7 +225,7 @@ fn stale_fields(
         .map(Option::unwrap_or_default);
         if stored != fresh {
             let field = FieldPath::of(&path[entry.len()..]);
-            let text = format!("`{field}: {fresh}` to replace the live value {stored}");
+            let text = format!("`{field}: {fresh}` to replace {stored}");
             let fields = stale.entry(entry.to_vec()).or_default();
             // A field that gets a new default is a likelier cause than one that gets none.
             fields.insert(if fresh.is_null() { fields.len() } else { 0 }, text);

@@ -17,7 +17,7 @@ pub(super) fn note(object: &ChangedObject<'_>, revision: &Snapshot<'_>) -> Optio
         && !revision.has_shoots(object.item);
     is_unassessed.then(|| Finding {
         subject: Arc::clone(object.item.subject()),
-        help: Some("pass the Shoots with --with or --stored".to_owned()),
+        help: Some("pass the Shoots with --with".to_owned()),
         ..Finding::without_rule(
             NO_SHOOTS,
             Severity::Warning,

@@ -271,9 +271,9 @@ fn index(
     }
     let all: Vec<&Finding> = outcome.findings.iter().collect();
     let lead = format!(
-        "{1} checked: {0}; classifications as of {now}",
+        "{} checked: {}; classifications as of {now}",
+        pluralize(outcome.summary.files, "file"),
         findings::summarize_counts(&all, outcome.answers.hidden),
-        pluralize(outcome.summary.files, "file")
     );
     render_page_with_parent(
         "Profiles",

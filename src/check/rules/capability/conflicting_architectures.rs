@@ -45,14 +45,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .collect();
         let by_flavors: Vec<&str> = named.iter().copied().collect();
         let message = format!(
-            "`architectures` lists {2}, but version {3} of image {4} has no flavor with that \
-             architecture. API server message: architecture field values set ({0}) conflict with \
-             the capability architectures ({1})",
-            listed.join(","),
-            by_flavors.join(","),
+            "`architectures` lists {}, but version {} of image {} has no flavor with that \
+             architecture. API server message: architecture field values set ({}) conflict with \
+             the capability architectures ({})",
             messages::quoted(stray.value),
             messages::quoted(*version.version()),
-            messages::quoted(image)
+            messages::quoted(image),
+            listed.join(","),
+            by_flavors.join(","),
         );
         let flavors = if version.capability_flavors.is_empty() {
             view.profile.machine_capabilities.span

@@ -33,11 +33,11 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let message = format!(
-        "{2} has several definitions ({1} old, {0} new). cpcap cannot pair them, \
+        "{} has several definitions ({} old, {} new). cpcap cannot pair them, \
          so it did not check the update",
-        ambiguous.new.len(),
-        ambiguous.old.len(),
         messages::describe_object(first),
+        ambiguous.old.len(),
+        ambiguous.new.len(),
     );
     let mut report = FindingBuilder::new(meta.name.span, "metadata.name", message).help(
         if AmbiguousPairing::new(ambiguous).share_a_file() {

@@ -24,7 +24,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             messages::pluralize(flavors, "image version"),
             messages::pluralize(types, "machine type"),
         );
-        format!(" (this affects {flavors} and {types})")
+        format!(" (this file sets them on {flavors} and {types})")
     };
     let spec = Path::new("spec");
     reporter.report(

@@ -36,10 +36,10 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 version.version().span,
                 path.field("versions").index(fault.version),
                 format!(
-                    "the update changes {1} for {0}. The parent also defines this \
+                    "the update changes {} for {}. The parent also defines this \
                      version, so an update may only change its expiration date",
+                    messages::quoted_list(fields.iter().copied()),
                     VersionOwner::Image(*image.name).version(*version.version()),
-                    messages::quoted_list(fields.iter().copied())
                 ),
             )
             .error(ErrorType::Forbidden)

@@ -74,12 +74,12 @@ fn report(
         version.expiration_date.span,
         path.field("expirationDate"),
         format!(
-            "the expiration date of {0} changes from {3} to {2}, but a new date must be in the \
-             future (the current time is {1})",
+            "the expiration date of {} changes from {} to {}, but a new date must be in the \
+             future (the current time is {})",
             owner.version(*version.version),
-            view.own.settings.now,
+            shown(*status),
             shown(*version.expiration_date),
-            shown(*status)
+            view.own.settings.now,
         ),
     )
     .value(shown(*version.expiration_date))

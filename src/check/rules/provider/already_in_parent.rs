@@ -22,10 +22,10 @@ pub(super) fn version(
     key: ImageVersionName<'_>,
 ) -> FindingBuilder {
     let message = format!(
-        "the parent {1} already defines {0}: a NamespacedCloudProfile can map only the versions \
+        "the parent {} already defines {}: a NamespacedCloudProfile can map only the versions \
          it adds",
+        names::parent(view),
         names::version(key),
-        names::parent(view)
     );
     let help = "remove this `providerConfig` entry. You do not need one to override the version's \
                 expiration date";
@@ -39,9 +39,9 @@ pub(super) fn machine_type(
     name: &str,
 ) -> FindingBuilder {
     let message = format!(
-        "the parent {1} has machine type {0}",
+        "the parent {} has machine type {}",
+        names::parent(view),
         messages::quoted(name),
-        names::parent(view)
     );
     let help = "remove the entry: only added machine types can be configured here";
     let mut types = view

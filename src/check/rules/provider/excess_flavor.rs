@@ -52,7 +52,7 @@ pub(super) fn architecture<'a>(
         format!(" in region {}", messages::quoted(region))
     });
     let message = format!(
-        "`providerConfig` has an {name} image for {}{place}",
+        "`providerConfig` has a provider image with architecture {name} for {}{place}",
         names::version(key)
     );
     let core = compared.core(key);

@@ -164,8 +164,7 @@ fn report(
         (true, _) => "are compatible with",
     };
     let effect = match (refused, place.is_empty()) {
-        (true, true) => "the extension's webhook rejects every Shoot with this combination",
-        (true, false) => "the extension's webhook rejects Shoots that use this combination",
+        (true, _) => "the extension's webhook rejects Shoots that use this combination",
         (false, true) => "machine creation fails, and deleting an affected Shoot may hang",
         (false, false) => "machine creation fails there, and deleting an affected Shoot may hang",
     };

@@ -80,11 +80,11 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             "anywhere".to_owned()
         };
         let message = format!(
-            "no bastion can start {place}, because {3}. The bastion uses {2} and {0} ({1})",
+            "no bastion can start {place}, because {}. The bastion uses {} and {} ({})",
+            artifacts::describe_lookup_failure(&why),
+            bastion_messages::describe_machine_type(machine),
             names::versions(&[version]),
             bastion_messages::describe_criterion(chosen.by),
-            bastion_messages::describe_machine_type(machine),
-            artifacts::describe_lookup_failure(&why)
         );
         let help = if text == written {
             "add the provider image, or set `spec.bastion` to a machine type and image version \

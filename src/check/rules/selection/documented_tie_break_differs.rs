@@ -65,11 +65,11 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         ),
     };
     let message = format!(
-        "for {3}, {0} get{1} {2}, but the operator guide predicts {4}{because}",
+        "for {}, {} get{} {}, but the operator guide predicts {}{because}",
+        names::versions(&group.versions),
         names::machine_types(&group.machines),
         names::verb(&group.machines),
         names::flavor(duel.winner),
-        names::versions(&group.versions),
         names::flavor(duel.loser),
     );
     group

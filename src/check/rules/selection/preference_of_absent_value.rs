@@ -70,18 +70,18 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
             "the machine types do"
         };
         format!(
-            ". The selected flavor wins because its {1} capability includes {0}, although {lack} \
+            ". The selected flavor wins because its {} capability includes {}, although {lack} \
              not support that value",
+            messages::quoted(bit.capability),
             messages::quoted(bit.value),
-            messages::quoted(bit.capability)
         )
     });
     let message = format!(
-        "for {3}, {0} get{1} {2} instead of {4}{because}",
+        "for {}, {} get{} {} instead of {}{because}",
+        names::versions(&group.versions),
         names::machine_types(&group.machines),
         names::verb(&group.machines),
         names::flavor(duel.winner),
-        names::versions(&group.versions),
         names::flavor(duel.loser),
     );
     group.report(kinds, message, "this flavor is also compatible").help(

@@ -178,9 +178,9 @@ fn report_never_preferred(
         deciding.and_then(|(winner, loser)| kinds.matcher.layout().deciding(winner, loser));
     let because = deciding.map_or_else(String::new, |bit| {
         format!(
-            " because its {1} capability includes {0}",
+            " because its {} capability includes {}",
+            messages::quoted(bit.capability),
             messages::quoted(bit.value),
-            messages::quoted(bit.capability)
         )
     });
     let message = format!(

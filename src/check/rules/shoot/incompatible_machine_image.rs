@@ -45,13 +45,13 @@ pub(in crate::check::rules) fn report(
         more => format!("; and {more} more"),
     };
     let message = format!(
-        "{3} uses machine type {2}, whose capabilities are incompatible with version {0} of \
-         image {1}. {4}{more}",
+        "{} uses machine type {}, whose capabilities are incompatible with version {} of \
+         image {}. {}{more}",
+        view.describe_pool(fault),
+        messages::quoted(*machine.machine_type.name),
         messages::quoted(fault.value),
         messages::quoted(*version.image.name),
-        messages::quoted(*machine.machine_type.name),
-        view.describe_pool(fault),
-        flavors.join("; ")
+        flavors.join("; "),
     );
     let fit: Vec<String> = images::compatible_versions(view, fault, version.image_index)
         .take(6)

@@ -22,11 +22,11 @@ pub(in crate::check::rules) fn report(
     let image = worker.image?;
     let (name, version) = (*image.name, image.version.unwrap_or_default());
     let what = format!(
-        "{0} (machine type {3}) cannot run version {1} of image {2} in region {4}: {5}",
+        "{} (machine type {}) cannot run version {} of image {} in region {}: {}",
         view.describe_pool(fault),
+        messages::quoted(*worker.machine_type),
         messages::quoted(version),
         messages::quoted(name),
-        messages::quoted(*worker.machine_type),
         messages::quoted(*view.judged.shoot.region),
         artifacts::describe_lookup_failure(why),
     );

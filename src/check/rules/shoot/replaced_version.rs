@@ -104,8 +104,8 @@ fn report(
 ) -> FindingBuilder {
     let message = format!(
         "{who} resolves to version {} instead of {}. The requested version has more than three \
-         dot-separated parts, so the API server treats it as a prefix. Any version in {} with \
-         the same major number can be selected",
+         dot-separated parts, so the API server treats it as a prefix. It selects the highest \
+          eligible version in {} with the same major number",
         messages::quoted(taken),
         messages::quoted(*written),
         view.profile_name(),

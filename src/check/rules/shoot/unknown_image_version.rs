@@ -28,15 +28,15 @@ pub(in crate::check::rules) fn report(
     let (name, version) = (messages::quoted(image), messages::quoted(fault.value));
     let message = if known {
         format!(
-            "{1} uses version {version} of image {name}, which is not in {0}",
+            "{} uses version {version} of image {name}, which is not in {}",
+            view.describe_pool(fault),
             view.profile_name(),
-            view.describe_pool(fault)
         )
     } else {
         format!(
-            "{1} uses image {name}, which is not in {0}",
+            "{} uses image {name}, which is not in {}",
+            view.describe_pool(fault),
             view.profile_name(),
-            view.describe_pool(fault)
         )
     };
     let meant = if known {

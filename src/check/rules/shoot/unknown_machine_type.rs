@@ -29,10 +29,10 @@ pub(in crate::check::rules) fn report(
     };
     let near = messages::did_you_mean(near);
     let message = format!(
-        "{2} uses machine type {1}, which is not in {0}",
-        view.profile_name(),
+        "{} uses machine type {}, which is not in {}",
+        view.describe_pool(fault),
         messages::quoted(fault.value),
-        view.describe_pool(fault)
+        view.profile_name(),
     );
     let help = if fit.is_empty() {
         format!("{near}no machine type is available for the pool's architecture and zones")

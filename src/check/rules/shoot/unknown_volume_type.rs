@@ -16,10 +16,10 @@ pub(in crate::check::rules) fn report(
     usable: &[&str],
 ) -> FindingBuilder {
     let message = format!(
-        "{2} uses volume type {1}, which is not in {0}",
-        view.profile_name(),
+        "{} uses volume type {}, which is not in {}",
+        view.describe_pool(fault),
         messages::quoted(fault.value),
-        view.describe_pool(fault)
+        view.profile_name(),
     );
     let help = if usable.is_empty() {
         "remove the type: no volume type of the profile is usable in all zones of the pool"

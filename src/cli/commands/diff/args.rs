@@ -163,7 +163,8 @@ Exit codes:
 
 The API server lets you remove a region, zone, volume type or machine type that is in use. Existing \
 worker pools keep running, but you cannot create a new pool with the same settings. `--deny-impact impossible` fails the run in this case. In \
-a profile with capabilities, the verdict for a removed machine type is Rejected, because Shoots \
+a profile with capabilities, removing a machine type that is in use gives the verdict Rejected, \
+because Shoots \
 with that machine type can no longer be updated.
 
 Examples:

@@ -90,7 +90,7 @@ A Shoot's profile is looked up by name in all input files. If several match, the
 nearest directory is used. Shoots are defaulted before the simulation.
 
 Exit codes:
-  0  Every version that must be upgraded has an upgrade path
+  0  No maintenance failure was found
   1  There is no upgrade path, or the target image is missing in a Shoot's region
   2  No Shoot or profile was found, or the input is unreadable
 

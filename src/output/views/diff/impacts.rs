@@ -238,7 +238,7 @@ impl ImpactDescription<'_> {
             )
         };
         match (self.impact.before.as_deref(), self.impact.after.as_deref()) {
-            (_, None) => format!("{subject} no longer lacks an upgrade path"),
+            (_, None) => format!("{subject} no longer expires without an upgrade path"),
             (Some(before), Some(after)) if before != after => {
                 format!(
                     "{subject} still has no upgrade path, and now {}",

@@ -50,8 +50,8 @@ pub(crate) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
         }
         OpenReason::UnnamedVersions { versions, by_pools } => format!(
             "{subject}: the change removes {} ({at}). This may affect {} whose exact version is \
-             unknown ({users}). Set the full version in the manifest, or pass the live Shoots \
-             with --stored",
+             unknown ({users}). Set the full version in the manifest, or use Shoots exported \
+              from the cluster",
             messages::join_with_and(versions),
             count_users(if *by_pools { "worker pool" } else { "Shoot" }),
         ),

@@ -91,7 +91,7 @@ impl ChangeReport {
                 {
                     (entry.section, entry.symbol) = (ReportSection::Risk, "!");
                     entry.details.push(
-                        "affects: unknown, because the input has no Shoots (pass them with --with)"
+                        "affects: unknown; the input has no Shoots for this profile (use --with)"
                             .to_owned(),
                     );
                 }
@@ -176,7 +176,7 @@ fn finding_entries(view: DiffView<'_>) -> Vec<ReportEntry> {
         (ReportSection::Note, view.findings.notes),
     ] {
         for group in group_similar(findings, |_| false) {
-            // The affected risks already say this.
+            // Each risk entry of the profile reports the missing Shoots instead.
             if group.first.rule == NO_SHOOTS {
                 continue;
             }

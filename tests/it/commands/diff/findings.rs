@@ -313,12 +313,12 @@ fn denied_impacts_are_listed_in_the_heading() {
     assert_eq!(markdown.exit.code(), 1);
     assert!(
         markdown.stdout.starts_with("### ❌")
-            && markdown.stdout.contains("matches --deny-impact flavor"),
+            && markdown.stdout.contains("matches --deny-impact flavor**"),
         "{}",
         markdown.stdout
     );
     assert!(diff(PROFILE, &new, &[], &denied).stdout.starts_with(
-        "✗ Denied: the API server would accept this change, but it matches --deny-impact flavor"
+        "✗ Denied: the API server would accept this change, but it matches --deny-impact flavor\n"
     ));
     let told = report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
     assert_eq!(
