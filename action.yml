@@ -5,7 +5,7 @@ branding:
   color: green
 inputs:
   command:
-    description: "`check`, `lint`, or `auto`, which runs `check` on pull requests unless `paths` or `args` is set"
+    description: "`check`, `lint`, or `auto`, which runs `check` on pull requests and merge queues, and `lint` otherwise"
     default: auto
   paths:
     description: Files, directories and globs for `lint`, one per line
@@ -44,20 +44,79 @@ outputs:
 runs:
   using: composite
   steps:
-    - name: Install cpcap
+    - name: Download cpcap
+      id: download
       if: ${{ inputs.binary == '' }}
       shell: bash
       env:
         VERSION: ${{ inputs.version }}
         REPOSITORY: ${{ github.action_repository }}
+        ACTION_REF: ${{ github.action_ref }}
       # The directory added to PATH does not depend on any input.
       run: | # zizmor: ignore[github-env]
+        bin=$RUNNER_TEMP/cpcap/bin
+        mkdir -p "$bin"
+        echo "$bin" >> "$GITHUB_PATH"
+        sha256() { if command -v sha256sum > /dev/null; then sha256sum; else shasum -a 256; fi | cut -d ' ' -f 1; }
+        tag=${VERSION:+v${VERSION#v}}
+        if [ -z "$tag" ] && [[ $ACTION_REF =~ ^v[0-9]+\.[0-9]+\.[0-9]+ ]]; then
+          tag=$ACTION_REF
+        fi
+        case $RUNNER_OS-$RUNNER_ARCH in
+          Linux-X64) target=x86_64-unknown-linux-musl ;;
+          Linux-ARM64) target=aarch64-unknown-linux-musl ;;
+          macOS-X64) target=x86_64-apple-darwin ;;
+          macOS-ARM64) target=aarch64-apple-darwin ;;
+          *) target= ;;
+        esac
+        release=$GITHUB_SERVER_URL/${REPOSITORY:-$GITHUB_REPOSITORY}/releases/download/$tag
+        archive=cpcap-$target.tar.gz
+        cd "$RUNNER_TEMP/cpcap"
+        if [ -n "$tag" ] && [ -n "$target" ] && curl -fsSL --retry 3 -o "$archive" "$release/$archive"; then
+          curl -fsSL --retry 3 -o SHA256SUMS "$release/SHA256SUMS"
+          if ! grep -qxF "$(sha256 < "$archive")  $archive" SHA256SUMS; then
+            echo "::error::The checksum of $archive does not match the release."
+            exit 1
+          fi
+          tar -xzf "$archive" -C "$bin" --strip-components=1 "cpcap-$target/cpcap"
+          exit 0
+        fi
+        echo "::notice::No release archive is available, so cpcap is built from source unless the build is cached."
+        if [ -n "$VERSION" ]; then
+          origin=$(echo "$release" | sha256)
+        else
+          # The binary embeds the documentation of its rules.
+          origin=$(cd "$GITHUB_ACTION_PATH" && find Cargo.toml Cargo.lock src docs -type f -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256)
+        fi
+        echo "cache-key=cpcap-${ImageOS:-$RUNNER_OS}-$RUNNER_ARCH-$origin" >> "$GITHUB_OUTPUT"
+    - name: Restore the build
+      id: cache
+      if: ${{ steps.download.outputs.cache-key != '' }}
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ runner.temp }}/cpcap/bin
+        key: ${{ steps.download.outputs.cache-key }}
+    - name: Build cpcap
+      if: ${{ steps.download.outputs.cache-key != '' && steps.cache.outputs.cache-hit != 'true' }}
+      shell: bash
+      env:
+        VERSION: ${{ inputs.version }}
+        REPOSITORY: ${{ github.action_repository }}
+      run: |
         origin=(--path "$GITHUB_ACTION_PATH")
         if [ -n "$VERSION" ]; then
           origin=(--git "$GITHUB_SERVER_URL/${REPOSITORY:-$GITHUB_REPOSITORY}" --tag "v${VERSION#v}" cpcap)
         fi
+        # The checkout is untrusted, and could select a toolchain or configure Cargo.
+        cd "$RUNNER_TEMP"
         cargo install --locked --profile dist --root "$RUNNER_TEMP/cpcap" "${origin[@]}"
-        echo "$RUNNER_TEMP/cpcap/bin" >> "$GITHUB_PATH"
+    # A separate step, because the automatic save is skipped when the check fails.
+    - name: Save the build
+      if: ${{ steps.download.outputs.cache-key != '' && steps.cache.outputs.cache-hit != 'true' }}
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ runner.temp }}/cpcap/bin
+        key: ${{ steps.download.outputs.cache-key }}
     - name: Run cpcap
       id: lint
       shell: bash
@@ -70,16 +129,24 @@ runs:
         EXTRA_ARGS: ${{ inputs.args }}
         SARIF_FILE: ${{ inputs.sarif-file }}
         UPLOAD_SARIF: ${{ inputs.upload-sarif }}
+        PULL_REQUEST_HEAD: ${{ github.event.pull_request.head.sha }}
       run: |
         cpcap=${BINARY:-$RUNNER_TEMP/cpcap/bin/cpcap}
         annotations=$RUNNER_TEMP/cpcap.annotations
         report=$RUNNER_TEMP/cpcap.md
+        extra=()
+        while IFS= read -r line; do
+          if [ -n "$line" ]; then extra+=("$line"); fi
+        done <<< "$EXTRA_ARGS"
+        accepts_args() { "$cpcap" "$1" "${extra[@]}" --help > /dev/null 2>&1; }
         if [ "$COMMAND" = auto ]; then
           COMMAND=lint
-          # `version` or `binary` may select a release that has no `check` command.
-          if [ -n "$GITHUB_BASE_REF" ] && [ "$LINT_PATHS" = . ] && [ -z "$EXTRA_ARGS" ] &&
-            "$cpcap" check --help > /dev/null 2>&1; then
-            COMMAND=check
+          if [ -n "$GITHUB_BASE_REF" ] || [ "$GITHUB_EVENT_NAME" = merge_group ]; then
+            if [ "$LINT_PATHS" != . ] || { ! accepts_args check && accepts_args lint; }; then
+              echo "::warning::The effect of this change on Shoots was not checked, because paths, args or the cpcap version only support lint. Set 'command: lint' if that is intended." >&2
+            else
+              COMMAND=check
+            fi
           fi
         fi
         args=(--format "$FORMAT")
@@ -97,14 +164,21 @@ runs:
         fi
         # Remove the results of an earlier step.
         rm -f -- "$annotations" "$report" ${SARIF_FILE:+"$SARIF_FILE"}
-        while IFS= read -r line; do
-          if [ -n "$line" ]; then args+=("$line"); fi
-        done <<< "$EXTRA_ARGS"
+        args+=("${extra[@]}")
         if [ "$COMMAND" = check ]; then
           args+=(--format "markdown=$report")
           if [ "$(git rev-parse --is-shallow-repository)" = true ]; then
             git fetch --quiet --no-tags --unshallow origin '+refs/heads/*:refs/remotes/origin/*' "$(git rev-parse HEAD)" ||
-              echo "::warning::Cannot fetch the history. Check out with fetch-depth: 0."
+              echo "::warning::Cannot fetch the history. Check out with fetch-depth: 0." >&2
+          fi
+          if [ "$GITHUB_EVENT_NAME" = merge_group ] && ! grep -qE '^--base(=|$)' <<< "$EXTRA_ARGS"; then
+            args+=(--base "$(sed -n 's/.*"base_sha": *"\([0-9a-f]*\)".*/\1/p' "$GITHUB_EVENT_PATH")")
+          fi
+          # This event checks out the base by default, which would be compared with itself.
+          if [ "$GITHUB_EVENT_NAME" = pull_request_target ] && ! git merge-base --is-ancestor "$PULL_REQUEST_HEAD" HEAD 2> /dev/null; then
+            echo "::error::The pull request is not checked out. Use the pull_request event, or check out its head." >&2
+            echo "exit-code=2" >> "$GITHUB_OUTPUT"
+            exit 2
           fi
         else
           args+=(--)

@@ -220,6 +220,11 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: release
+    strategy:
+      matrix:
+        include:
+          - { stage: minimal, suffix: "" }
+          - { stage: ci, suffix: -ci }
     permissions:
       attestations: write # image provenance
       contents: read
@@ -233,9 +238,13 @@ jobs:
         with:
           name: packages
           path: out
+      # Installing packages in the arm64 image needs emulation.
+      - uses: docker/setup-qemu-action@v3
       - name: Image
         id: image
         env:
+          STAGE: ${{ matrix.stage }}
+          SUFFIX: ${{ matrix.suffix }}
           TOKEN: ${{ github.token }}
         run: |
           mkdir -p binaries/amd64 binaries/arm64
@@ -245,7 +254,7 @@ jobs:
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
           docker buildx create --use
           docker buildx build --file packages/Dockerfile --build-arg BINARY=released --platform linux/amd64,linux/arm64 \
-            --tag "$image:${GITHUB_REF_NAME#v}" --tag "$image:latest" --push --metadata-file image.json .
+            --target "$STAGE" --tag "$image:${GITHUB_REF_NAME#v}$SUFFIX" --tag "$image:latest$SUFFIX" --push --metadata-file image.json .
           docker logout ghcr.io
           echo "name=$image" >> "$GITHUB_OUTPUT"
           echo "digest=$(jq -r '."containerimage.digest"' image.json)" >> "$GITHUB_OUTPUT"

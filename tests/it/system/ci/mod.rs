@@ -1,0 +1,418 @@
+//! Runs the pre-commit hooks, the GitHub action and the recipes in `docs/guide/ci.md`.
+
+mod action;
+mod gitlab;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::process::{Command, Output};
+
+use crate::common::{Dir, root};
+use cpcap::landscape::{Input, read};
+use cpcap::source::{Source, Sources};
+use serde_json::Value;
+
+/// Parses a YAML document.
+pub(crate) fn yaml(text: &str) -> Value {
+    let mut sources = Sources::default();
+    let inputs = [Input {
+        file: sources.add(Source::new("file.yaml", text)),
+        fault: None,
+    }];
+    let files = read(&sources, &inputs);
+    let document = &files[0].documents[0];
+    assert!(
+        document.readable() && document.problems.is_empty(),
+        "{:?}\n{text}",
+        document.problems
+    );
+    document.tree.to_json(document.tree.root().unwrap())
+}
+
+fn file(path: &str) -> String {
+    std::fs::read_to_string(root().join(path)).unwrap()
+}
+
+/// Returns the code blocks of a page by file name. The name ends the line before the block.
+fn example_files(page: &str) -> BTreeMap<String, String> {
+    let mut files = BTreeMap::new();
+    let mut name = None;
+    let mut lines = page.lines();
+    while let Some(line) = lines.next() {
+        if let Some(language) = line.strip_prefix("```") {
+            let block: String = lines
+                .by_ref()
+                .take_while(|line| *line != "```")
+                .map(|line| format!("{line}\n"))
+                .collect();
+            if language != "console"
+                && let Some(name) = name.take()
+            {
+                files.insert(name, block);
+            }
+            name = None;
+        } else if !line.is_empty() {
+            let last = line
+                .rsplit('`')
+                .nth(1)
+                .filter(|_| line.ends_with(':'))
+                .filter(|name| name.contains(['/', '.']));
+            name = last.map(str::to_owned);
+        }
+    }
+    files
+}
+
+fn directory(page: &str) -> Dir {
+    let dir = Dir::new();
+    for (name, text) in example_files(page) {
+        dir.write(&name, text);
+    }
+    dir
+}
+
+fn bash(dir: &Path, line: &str, env: &[(&str, &str)]) -> Output {
+    let binary = Path::new(env!("CARGO_BIN_EXE_cpcap")).parent().unwrap();
+    let path = format!(
+        "{}:{}",
+        binary.display(),
+        std::env::var("PATH").unwrap_or_default()
+    );
+    let mut command = Command::new("bash");
+    command
+        .args(["-eo", "pipefail", "-c", line])
+        .current_dir(dir)
+        .env("PATH", path)
+        .env_remove("GITHUB_ACTIONS");
+    command.envs(env.iter().copied()).output().unwrap()
+}
+
+fn text(output: &Output) -> String {
+    format!(
+        "{}{}",
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr)
+    )
+}
+
+#[test]
+fn inline_examples_run() {
+    let page = file("docs/guide/ci.md");
+    let dir = directory(&page);
+    assert!(
+        example_files(&page).len() >= 5,
+        "{:?}",
+        example_files(&page).keys()
+    );
+    // Commands in inline code.
+    let inline = page
+        .split('`')
+        .skip(1)
+        .step_by(2)
+        .filter(|text| text.starts_with("cpcap lint ") && !text.contains('\n'));
+    let mut ran = 0;
+    for line in inline {
+        let output = bash(dir.path(), line, &[]);
+        assert_eq!(output.status.code(), Some(1), "{line}: {}", text(&output));
+        ran += 1;
+    }
+    assert!(ran > 0);
+    // The editor settings are valid JSON.
+    let settings: Value = serde_json::from_str(
+        &example_files(&file("docs/guide/editors.md"))[".vscode/settings.json"],
+    )
+    .unwrap();
+    assert!(settings["yaml.schemas"].is_object());
+}
+
+/// The hook rejects the invalid example, and allows a commit without manifests.
+#[test]
+fn the_git_hook_prevents_a_commit() {
+    let page = file("docs/guide/ci.md");
+    let dir = Dir::new();
+    let git = |line: &str| {
+        bash(
+            dir.path(),
+            line,
+            &[
+                ("GIT_AUTHOR_NAME", "a"),
+                ("GIT_AUTHOR_EMAIL", "a@example.org"),
+                ("GIT_COMMITTER_NAME", "a"),
+                ("GIT_COMMITTER_EMAIL", "a@example.org"),
+                ("HOME", dir.path().to_str().unwrap()),
+            ],
+        )
+    };
+    assert!(git("git init -q .").status.success());
+    for (name, text) in example_files(&page) {
+        dir.write(&name, text);
+    }
+    let committed = git(
+        "chmod +x .git/hooks/pre-commit && echo x > note.txt && git add note.txt && git commit \
+         -qm note",
+    );
+    assert!(committed.status.success(), "{}", text(&committed));
+    let committed = git("git add landscape && git commit -qm profile");
+    assert!(!committed.status.success());
+    assert!(
+        text(&committed).contains("suported"),
+        "{}",
+        text(&committed)
+    );
+}
+
+/// Creates a branch that adds the guide's typo, and mock programs that record their arguments.
+fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
+    let page = file("docs/guide/ci.md");
+    let dir = Dir::new();
+    let binary = Path::new(env!("CARGO_BIN_EXE_cpcap")).parent().unwrap();
+    let path = format!(
+        "{}/bin:{}:{}",
+        dir.path().display(),
+        binary.display(),
+        std::env::var("PATH").unwrap_or_default()
+    );
+    let mut env = vec![("PATH", path), ("HOME", dir.path().display().to_string())];
+    for who in [
+        "GIT_AUTHOR_NAME",
+        "GIT_COMMITTER_NAME",
+        "GIT_AUTHOR_EMAIL",
+        "GIT_COMMITTER_EMAIL",
+    ] {
+        env.push((who, "a@example.org".to_owned()));
+    }
+    let profile = &example_files(&page)["landscape/profile.yaml"];
+    dir.write(
+        "landscape/profile.yaml",
+        profile.replace("suported", "supported"),
+    );
+    for program in ["gh", "curl"] {
+        // The first comment cannot be edited: there is none.
+        dir.write(
+            &format!("bin/{program}"),
+            "#!/bin/sh\necho \"$@\" >> posted.txt\ncase \"$*\" in *--edit-last*) exit 1;; esac\n",
+        );
+    }
+    let line = "chmod +x bin/* && git init -q . && git add landscape && git commit -qm base && \
+        git update-ref refs/remotes/origin/main HEAD";
+    assert!(run(&dir, line, &env).status.success());
+    dir.write("landscape/profile.yaml", profile);
+    assert!(run(&dir, "git commit -qam change", &env).status.success());
+    (dir, env)
+}
+
+/// Replaces `curl` and `cargo` with mocks. Downloads come from the directory `release`, and a build
+/// links the test binary and records its arguments in the file `built`.
+fn mock_installers(dir: &Dir) {
+    let top = dir.path().display();
+    dir.write(
+        "bin/curl",
+        format!(
+            "#!/bin/bash\nwhile [ \"$1\" != -o ]; do shift; done\necho \"$3\" >> '{top}/downloaded'\n\
+             cp '{top}/release/'\"${{3##*/}}\" \"$2\"\n"
+        ),
+    );
+    dir.write(
+        "bin/cargo",
+        format!(
+            "#!/bin/bash\necho \"$@\" >> '{top}/built'\nwhile [ \"$1\" != --root ]; do shift; done\n\
+             ln -sf '{}' \"$2/bin/cpcap\"\n",
+            env!("CARGO_BIN_EXE_cpcap")
+        ),
+    );
+    assert!(bash(dir.path(), "chmod +x bin/*", &[]).status.success());
+}
+
+/// Creates a release whose binary prints `released`.
+fn publish_release(dir: &Dir, architecture: &str) {
+    let script = format!(
+        "name=cpcap-{architecture}-unknown-linux-musl; mkdir -p release/$name; cd release
+         printf '#!/bin/sh\\necho released\\n' > $name/cpcap; chmod +x $name/cpcap
+         tar -czf $name.tar.gz $name; sha256sum $name.tar.gz > SHA256SUMS"
+    );
+    let output = bash(dir.path(), &script, &[]);
+    assert!(output.status.success(), "{}", text(&output));
+}
+
+fn run(dir: &Dir, line: &str, env: &[(&str, String)]) -> Output {
+    let env: Vec<(&str, &str)> = env
+        .iter()
+        .map(|(name, value)| (*name, value.as_str()))
+        .collect();
+    bash(dir.path(), line, &env)
+}
+
+#[test]
+fn documented_shell_commands_fail_on_a_bad_branch() {
+    let (dir, env) = pull_request();
+    let page = file("docs/guide/ci.md");
+    let shell = page
+        .split("```sh\n")
+        .find_map(|block| block.strip_prefix("git fetch origin main\n"))
+        .unwrap();
+    let ran = run(&dir, shell.split("```").next().unwrap(), &env);
+    assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
+    let readme = file("README.md");
+    let line = readme
+        .split('`')
+        .find(|text| text.starts_with("cpcap diff --git "))
+        .unwrap();
+    let ran = run(&dir, line, &env);
+    assert!(
+        ran.status.code() == Some(1) && text(&ran).starts_with("### ❌"),
+        "{}",
+        text(&ran)
+    );
+}
+
+#[test]
+fn hooks_have_what_pre_commit_needs() {
+    let hooks = yaml(&file(".pre-commit-hooks.yaml"));
+    let hooks = hooks.as_array().unwrap();
+    let ids: Vec<&str> = hooks
+        .iter()
+        .map(|hook| hook["id"].as_str().unwrap())
+        .collect();
+    assert_eq!(ids, ["cpcap-lint", "cpcap-fix"]);
+    for hook in hooks {
+        for key in ["name", "description", "entry", "language"] {
+            assert!(
+                hook[key].as_str().is_some_and(|text| !text.is_empty()),
+                "{hook}"
+            );
+        }
+        assert_eq!(hook["language"], "rust");
+        assert!(
+            hook["types_or"]
+                .as_array()
+                .unwrap()
+                .contains(&Value::from("yaml"))
+        );
+        assert!(hook["require_serial"].as_bool().unwrap());
+    }
+    // As pre-commit calls it: the entry, the arguments, the files.
+    let page = file("docs/guide/ci.md");
+    let dir = directory(&page);
+    let config = yaml(&example_files(&page)[".pre-commit-config.yaml"]);
+    for used in config["repos"][0]["hooks"].as_array().unwrap() {
+        let hook = hooks
+            .iter()
+            .find(|hook| hook["id"] == used["id"])
+            .expect("a hook of this repository");
+        let args: Vec<&str> = used["args"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .map(|arg| arg.as_str().unwrap())
+            .collect();
+        let line = format!(
+            "{} {} landscape/profile.yaml",
+            hook["entry"].as_str().unwrap(),
+            args.join(" ")
+        );
+        let output = bash(dir.path(), &line, &[]);
+        assert_eq!(output.status.code(), Some(1), "{line}: {}", text(&output));
+        assert!(text(&output).contains("suported"));
+    }
+    dir.write(
+        ".vscode/settings.json",
+        "{\n  // A comment\n  \"path\": \"${workspaceFolder}\"\n}\n",
+    );
+    dir.write(".cpcap.yaml", "exclude: [landscape/]\n");
+    for hook in hooks {
+        for file in [".vscode/settings.json", "landscape/profile.yaml"] {
+            let output = bash(
+                dir.path(),
+                &format!("{} {file}", hook["entry"].as_str().unwrap()),
+                &[],
+            );
+            assert!(output.status.success(), "{}", text(&output));
+        }
+    }
+}
+
+/// Every documented command line uses existing commands and flags.
+#[test]
+fn documented_command_lines_parse() {
+    use clap::CommandFactory;
+    let mut pages: Vec<_> = crate::common::files_below("docs")
+        .into_iter()
+        .filter(|path| path.extension().is_some_and(|end| end == "md"))
+        .collect();
+    pages.push(root().join("README.md"));
+    let (mut understood, mut wrong) = (0, Vec::new());
+    for page in pages {
+        let page = std::fs::read_to_string(&page).unwrap();
+        let mut block = None;
+        for line in page.lines() {
+            if let Some(language) = line.strip_prefix("```") {
+                block = if block.is_none() {
+                    Some(language.to_owned())
+                } else {
+                    None
+                };
+                continue;
+            }
+            let lines: Vec<&str> = match block.as_deref() {
+                Some("sh") => vec![line],
+                Some("console") => line.strip_prefix("$ ").into_iter().collect(),
+                Some("text") => line.strip_prefix("  ").into_iter().collect(),
+                Some(_) => continue,
+                None => line.split('`').skip(1).step_by(2).collect(),
+            };
+            for command in lines
+                .iter()
+                .flat_map(|line| line.split(['|', ';', '&']))
+                .map(|command| command.trim().trim_start_matches("$ "))
+            {
+                let command = command.strip_prefix("kubectl ").unwrap_or(command);
+                let command = command
+                    .split(" #")
+                    .next()
+                    .unwrap()
+                    .split("  ")
+                    .next()
+                    .unwrap()
+                    .split(" >")
+                    .next()
+                    .unwrap();
+                let is_prose = ["…", "[", "$("].iter().any(|mark| command.contains(mark))
+                    || command.ends_with(':');
+                if !command.starts_with("cpcap ")
+                    || is_prose
+                    || command.starts_with("cpcap COMMAND")
+                    || command.contains("says")
+                {
+                    continue;
+                }
+                let words: Vec<String> = command
+                    .split_whitespace()
+                    .map(|word| word.trim_matches(['\'', '"', ')']).to_owned())
+                    .collect();
+                let parsed = cpcap::cli::Cli::command().try_get_matches_from(&words);
+                if let Err(error) = parsed {
+                    use clap::error::ErrorKind as Kind;
+                    // Prose may omit required arguments and use placeholders.
+                    let fine = match error.kind() {
+                        Kind::DisplayHelp
+                        | Kind::DisplayVersion
+                        | Kind::MissingRequiredArgument => true,
+                        Kind::InvalidValue | Kind::ValueValidation => {
+                            words
+                                .iter()
+                                .any(|word| word.chars().any(char::is_uppercase))
+                                || words.last().is_some_and(|word| word.starts_with("--"))
+                        }
+                        _ => false,
+                    };
+                    if !fine {
+                        wrong.push(format!("{command}: {error}"));
+                    }
+                }
+                understood += 1;
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(understood > 300, "{understood}");
+}
