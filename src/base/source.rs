@@ -129,6 +129,8 @@ pub struct Source {
     patch_of: Option<String>,
     rendered_from: Option<Arc<[FileId]>>,
     pub(crate) embedding: Option<Embedding>,
+    /// The file may hold secrets, so excerpts show only the values that they point to.
+    pub(crate) is_confidential: bool,
     lines: OnceLock<Vec<u32>>,
     /// The character count before each block of bytes, for fast column lookup in very long lines.
     characters: OnceLock<Vec<u32>>,
@@ -181,6 +183,7 @@ impl Source {
             name: format!("{}#{label}", self.name),
             path: Some(format!("{}#{}", self.path(), label.replace('/', "_"))),
             embedding: Some(embedding),
+            is_confidential: false,
             ..self.with_text(text)
         }
     }
@@ -278,6 +281,7 @@ impl Source {
             patch_of: self.patch_of.clone(),
             rendered_from: self.rendered_from.clone(),
             embedding: self.embedding,
+            is_confidential: self.is_confidential,
             release: self.release,
             ..Self::default()
         }
@@ -448,6 +452,17 @@ fn count_characters(bytes: &[u8]) -> u32 {
     Span::at(bytes.iter().filter(|byte| **byte & 0xC0 != 0x80).count()).start
 }
 
+/// When an [`InputGap`] makes the verdict unknown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum GapEffect {
+    /// Never.
+    Note,
+    /// If a profile changes in a way that can affect its users.
+    MayHideUsers,
+    /// Always.
+    Blocking,
+}
+
 /// A file that may define or modify Gardener objects, but whose effect is missing from the input.
 #[derive(Clone, Debug)]
 pub(crate) struct InputGap {
@@ -457,11 +472,19 @@ pub(crate) struct InputGap {
     pub code: &'static str,
     pub message: String,
     pub help: String,
-    /// The gap makes every verdict unknown. Otherwise it matters only if a profile changes in a way
-    /// that can affect its users.
-    pub is_blocking: bool,
+    pub effect: GapEffect,
+    /// Another landscape has the same gap, and lists it if it does not affect the verdict.
+    pub is_repeated: bool,
     /// Paths of manifests that were validated against a profile which this file patches.
     pub unreliable_paths: Vec<String>,
+}
+
+impl InputGap {
+    pub fn block_if(&mut self, condition: bool) {
+        if condition {
+            self.effect = GapEffect::Blocking;
+        }
+    }
 }
 
 /// All source files of a run. Clones share the contents.

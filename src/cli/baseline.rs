@@ -10,6 +10,7 @@ use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
 use crate::cli::paths::normalize_path;
+use crate::cli::repository::Confinement;
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::settings::{LoadedConfig, relative_path};
 use crate::cli::{CliError, CliResult, Io, disk, inputs};
@@ -41,6 +42,14 @@ pub(super) fn load(
     io: &mut Io<'_>,
 ) -> CliResult<Baseline> {
     let absolute = io.cwd.join(path);
+    Confinement::new(&io.cwd)
+        .check(&absolute)
+        .map_err(|error| {
+            CliError::Config(format!(
+                "cannot read the baseline {}: {error}",
+                path.display()
+            ))
+        })?;
     let input = inputs::read_file(&absolute, path, limit, sources).map_err(|reason| {
         let help = if absolute.symlink_metadata().is_ok() {
             ""
@@ -95,6 +104,9 @@ pub(super) fn save(
 ) -> std::io::Result<()> {
     let written = accept(findings, &relative_input_names(path, inputs, sources, cwd));
     let text = serde_json::to_string_pretty(&written)? + "\n";
+    Confinement::new(cwd)
+        .check(&cwd.join(path))
+        .map_err(std::io::Error::other)?;
     disk::write_output(&cwd.join(path), text.as_bytes())
 }
 

@@ -9,6 +9,7 @@ use clap::error::ErrorKind;
 use clap::{Arg, Command, Error, ValueEnum};
 
 use crate::cli::paths::normalize_path;
+use crate::cli::repository::Confinement;
 use crate::cli::{CliError, CliResult, Io, inputs};
 use crate::output::findings::{Checkout, FindingFormat};
 
@@ -101,7 +102,13 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
             destination.file = Some(output.clone());
         }
     }
+    let confinement = Confinement::new(&io.cwd);
     for (index, destination) in all.iter().enumerate() {
+        if let Some(file) = &destination.file {
+            confinement
+                .check(&io.cwd.join(file))
+                .map_err(|error| CliError::write(file.display(), std::io::Error::other(error)))?;
+        }
         let same = |file: &PathBuf, other: &Destination<F>| {
             other
                 .file

@@ -22,7 +22,7 @@ use crate::cli::flags::InputArgs;
 use crate::cli::memory;
 use crate::cli::patches;
 use crate::cli::paths::{matches_patterns, normalize_path};
-use crate::cli::repository::skipped_tracked_files;
+use crate::cli::repository::{Confinement, skipped_tracked_files};
 use crate::cli::values;
 
 /// A path that could not be read.
@@ -60,6 +60,15 @@ pub(super) fn collect_inputs(
             );
         }
     }
+    let confinement = Confinement::new(&io.cwd);
+    files.retain(|(name, _), file| {
+        let error = confinement.check(&file.path).err();
+        failures.extend(error.map(|error| UnreadablePath {
+            path: name.clone(),
+            reason: error.to_string(),
+        }));
+        error.is_none()
+    });
     let mut inputs = Vec::new();
     let stdin = stdin.then(|| read_limited(&mut *io.stdin, options.max_file_size, 0));
     let stdin_size = stdin

@@ -113,6 +113,10 @@ impl<'a> ExcerptRenderer<'a> {
             .texts
             .entry(excerpt.place.file)
             .or_insert_with(|| sanitize::mask_unsafe_characters(source.text()));
+        let concealed = source
+            .is_confidential
+            .then(|| conceal_values(text, source, excerpt));
+        let text = concealed.as_deref().unwrap_or(text);
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
         let label = |(span, text): &(Span, &str)| {
             let hook = span.start as usize + first_line_span(source, *span).len() / 2;
@@ -240,6 +244,39 @@ impl Diagnostic for ExcerptDiagnostic<'_> {
     fn labels(&self) -> Option<Box<dyn Iterator<Item = LabeledSpan> + '_>> {
         Some(Box::new(self.labels.iter().cloned()))
     }
+}
+
+/// Masks the lines that an excerpt can show, except for the labelled values and the keys that start
+/// a line. Byte offsets are preserved.
+fn conceal_values(text: &str, source: &Source, excerpt: &Excerpt<'_>) -> String {
+    let spans = excerpt.labels.iter().map(|(span, _)| *span);
+    let spans: Vec<Span> = spans.chain([excerpt.place.span]).collect();
+    let mut bytes = text.as_bytes().to_vec();
+    for span in &spans {
+        let line = source.line_index(span.start);
+        let last = (line + CONTEXT_LINES).min(source.line_starts().len() - 1);
+        for line in line.saturating_sub(CONTEXT_LINES)..=last {
+            let range = source.line_span(line).range();
+            let content = &text[range.clone()];
+            let value = content.trim_start_matches([' ', '-']);
+            let rest = value.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+            let is_key = rest == ":" || rest.starts_with(": ");
+            let hidden = if is_key {
+                rest[1..].trim_start()
+            } else {
+                value
+            };
+            bytes[range.end - hidden.len()..range.end].fill(b'*');
+        }
+    }
+    for span in spans {
+        let line = source.line_span(source.line_index(span.start));
+        let shown = span.start as usize..span.end.min(line.end).max(span.start) as usize;
+        if let Some(value) = text.as_bytes().get(shown.clone()) {
+            bytes[shown].copy_from_slice(value);
+        }
+    }
+    String::from_utf8(bytes).unwrap_or_else(|_| "*".repeat(text.len()))
 }
 
 /// A miette source that uses the line table. The built-in sources rescan the file for every span.

@@ -80,7 +80,7 @@ impl ManifestLoader<'_> {
                     .any(|chart| chart.reads_values(path, &text))
             {
                 self.add_gap(path, UNRENDERED, NOT_RENDERED, CONFIGURE_HELM)
-                    .is_blocking |= search.selects(path);
+                    .block_if(search.selects(path));
             } else if search.mode == LoadMode::Configured
                 && !self.cache.loaded_paths.contains(path)
                 && names_gardener_kind(&text)
@@ -92,7 +92,7 @@ impl ManifestLoader<'_> {
                     problem,
                     "add it to the sources of a landscape",
                 )
-                .is_blocking |= search.selects(path);
+                .block_if(search.selects(path));
             }
         }
     }
@@ -156,7 +156,7 @@ impl ManifestLoader<'_> {
             }
             let root = &self.head.root;
             let gap = self.add_gap(path, UNRENDERED, NOT_RENDERED, help);
-            gap.is_blocking |= is_changed && is_selected;
+            gap.block_if(is_changed && is_selected);
             if is_changed && text.contains("CloudProfile") {
                 gap.unreliable_paths.extend(
                     kustomization
@@ -194,7 +194,7 @@ impl ManifestLoader<'_> {
                 let problem =
                     "defines a chart that produces Gardener objects, but no landscape renders it";
                 self.add_gap(&chart.file, UNRENDERED, problem, &help)
-                    .is_blocking = true;
+                    .block_if(true);
                 continue;
             }
             let changed: Vec<&String> = chart
@@ -209,7 +209,7 @@ impl ManifestLoader<'_> {
             }
             for path in changed {
                 self.add_gap(path, UNRENDERED, NOT_RENDERED, CONFIGURE_HELM)
-                    .is_blocking |= search.selects(path);
+                    .block_if(search.selects(path));
             }
         }
     }

@@ -10,10 +10,10 @@ use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::{LandscapeConfig, ManifestSource, NAME};
-use crate::base::source::{FileId, InputGap, Source, Sources};
+use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
 use crate::cli::inputs;
 use crate::cli::landscapes::error::{RenderError, SourceError};
-use crate::cli::landscapes::inventory::{SourceInventory, top_level_value};
+use crate::cli::landscapes::inventory::{SourceInventory, names_gardener_kind, top_level_value};
 use crate::cli::landscapes::render::{RenderJob, RenderOptions, Renderer, resolve_path};
 use crate::cli::landscapes::variables::substitute_variables;
 use crate::cli::paths::matches_patterns;
@@ -31,6 +31,8 @@ pub(in crate::cli) struct LandscapeManifests {
     pub old: Vec<InputFile>,
     pub new: Vec<InputFile>,
     pub gaps: Vec<InputGap>,
+    /// Whether Flux applies the manifests, which implies its apply mode.
+    pub uses_flux: bool,
 }
 
 impl LandscapeManifests {
@@ -194,7 +196,7 @@ impl<'a> ManifestLoader<'a> {
                     &format!("was skipped: {reason}"),
                     reason.help(),
                 )
-                .is_blocking |= is_changed;
+                .block_if(is_changed);
                 None
             }
         }
@@ -222,11 +224,26 @@ impl<'a> ManifestLoader<'a> {
                 code,
                 message: format!("{name} {problem}"),
                 help: format!("{help}. To ignore this file, add it to `exclude` in {NAME}"),
-                is_blocking: false,
+                effect: GapEffect::MayHideUsers,
+                is_repeated: false,
                 unreliable_paths: Vec::new(),
             });
         }
         &mut self.cache.gaps[position]
+    }
+
+    /// Records a remark about `path` that does not affect the verdict.
+    pub fn add_note(&mut self, path: &str, code: &'static str, message: String, help: &str) {
+        let source = self.empty_source(self.display_name(self.head, path), path);
+        self.cache.gaps.push(InputGap {
+            file: self.sources.add(source),
+            code,
+            message,
+            help: help.to_owned(),
+            effect: GapEffect::Note,
+            is_repeated: false,
+            unreliable_paths: Vec::new(),
+        });
     }
 
     pub fn take_gaps(&mut self) -> Vec<InputGap> {
@@ -301,7 +318,7 @@ impl<'a> ManifestLoader<'a> {
             ManifestSource::Kustomize(path) => {
                 RenderJob::kustomize(tree, resolve_path(directory, path)?, &self.options)?
             }
-            ManifestSource::Path(path) => {
+            ManifestSource::Path(path) | ManifestSource::Flux(path) => {
                 let path = resolve_path(directory, path)?;
                 // git has no empty directories, so deleting the last manifest removes the source.
                 if self
@@ -356,7 +373,7 @@ impl<'a> ManifestLoader<'a> {
                         &problem,
                         "add the referenced files to the repository",
                     )
-                    .is_blocking |= is_changed;
+                    .block_if(is_changed);
                 }
             }
         }
@@ -417,6 +434,14 @@ impl<'a> ManifestLoader<'a> {
             .into_iter()
             .filter_map(|path| Some(self.read(tree, path, false).ok()?.file))
             .collect();
+        if job.may_hold_secrets(tree) {
+            for file in files.iter() {
+                let mut source = self.sources.get(*file).clone();
+                source.is_confidential =
+                    !names_gardener_kind(source.text()) || job.renderer == Renderer::Helm;
+                self.sources.reuse(*file, source);
+            }
+        }
         let suffix = match job.renderer {
             Renderer::Helm => format!("@{landscape}"),
             Renderer::Kustomize => String::new(),

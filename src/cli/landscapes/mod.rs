@@ -9,6 +9,7 @@ mod loader;
 mod mentions;
 mod proposal;
 mod render;
+mod secrets;
 mod sections;
 mod selection;
 mod variables;

@@ -10,8 +10,9 @@ use crate::base::config::file::HelmRelease;
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::helm::{CHART_FILE, RenderInput, chart_inputs};
 use crate::cli::landscapes::kustomize::Kustomization;
+use crate::cli::landscapes::secrets::{SecretWords, may_hold_secrets};
 use crate::cli::process::{ProcessError, ProcessLimits, capture_output};
-use crate::cli::repository::{FileTree, join_path};
+use crate::cli::repository::{FileTree, is_manifest_name, join_path, split_path};
 
 #[derive(Clone, Debug)]
 pub(in crate::cli) struct RenderOptions {
@@ -180,9 +181,46 @@ impl RenderJob {
                 {
                     *message = message.replace(&*real.to_string_lossy(), ".");
                 }
+                if let ProcessError::Failed(message) = &mut error {
+                    *message = self.secret_words(tree).mask(message);
+                }
                 Err(RenderError::Renderer(program, error))
             }
         }
+    }
+
+    /// Returns whether the job may produce a Secret. A packaged chart cannot be inspected.
+    pub fn may_hold_secrets(&self, tree: &FileTree) -> bool {
+        self.inputs.iter().any(|input| {
+            input.path.ends_with(".tgz") || may_hold_secrets(&tree.read_lossy(&input.path))
+        })
+    }
+
+    fn secret_words(&self, tree: &FileTree) -> SecretWords {
+        let mut words = SecretWords::default();
+        if !self.may_hold_secrets(tree) {
+            return words;
+        }
+        for RenderInput { path, .. } in &self.inputs {
+            let text = tree.read_lossy(path);
+            let is_public = match self.renderer {
+                Renderer::Helm => {
+                    path.ends_with(".md")
+                        || path.ends_with(CHART_FILE)
+                        || path.split('/').any(|part| part == "templates")
+                }
+                Renderer::Kustomize => {
+                    is_manifest_name(path) && text.contains("kind:") && !may_hold_secrets(&text)
+                }
+            };
+            if !is_public {
+                words.add_file(&text);
+            }
+        }
+        for input in &self.inputs {
+            words.allow(split_path(&input.path).1);
+        }
+        words
     }
 
     fn export(&self, tree: &FileTree, directory: &Path) -> Result<(), RenderError> {

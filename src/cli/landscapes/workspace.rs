@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::analysis::landscape::InputFile;
-use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
+use crate::analysis::messages::pluralize;
+use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource, NAME};
 use crate::base::source::{InputGap, Source, Sources};
 use crate::cli::flags::InputArgs;
 use crate::cli::landscapes::error::RenderError;
@@ -21,7 +22,7 @@ use crate::cli::{CliError, CliResult, Io, settings};
 const DEFAULT_RENDER_TIMEOUT: u32 = 120;
 
 /// Lists the git work tree that contains `directory`, or else `directory` itself.
-pub(super) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
+pub(in crate::cli) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
     let directory = normalize_path(directory);
     if let Ok(repository) = Repository::discover(&directory) {
         let tree =
@@ -100,8 +101,7 @@ impl<'a> Workspace<'a> {
     /// Loads the configured landscapes or, without any, what it finds in `directories`.
     pub fn load_rendered(&mut self, directories: &[String]) -> CliResult<Vec<LandscapeManifests>> {
         if let Some(name) = &self.args.landscapes.landscape {
-            let landscape = self.find_landscape(name)?;
-            return Ok(vec![self.load_landscape(landscape)?]);
+            return Ok(vec![self.load_named(name)?]);
         }
         if self.landscapes.is_empty() {
             return Ok(vec![self.discover(directories)?]);
@@ -123,6 +123,12 @@ impl<'a> Workspace<'a> {
         }
         loaded[0].gaps.extend(self.loader.take_gaps());
         Ok(loaded)
+    }
+
+    /// Loads one configured landscape.
+    pub fn load_named(&mut self, name: &str) -> CliResult<LandscapeManifests> {
+        let landscape = self.find_landscape(name)?;
+        self.load_landscape(landscape)
     }
 
     fn find_landscape(&self, name: &str) -> CliResult<&'a LandscapeConfig> {
@@ -172,6 +178,10 @@ impl<'a> Workspace<'a> {
             old,
             new,
             gaps: loader.take_gaps(),
+            uses_flux: landscape
+                .sources
+                .iter()
+                .any(|source| matches!(source, ManifestSource::Flux(_))),
         })
     }
 
@@ -245,7 +255,7 @@ impl<'a> Workspace<'a> {
                             "was skipped: it is hidden",
                             "use --no-ignore",
                         )
-                        .is_blocking |= is_blocking;
+                        .block_if(is_blocking);
                 }
             }
             loader.add_embedded(inputs);
@@ -273,6 +283,19 @@ impl<'a> Workspace<'a> {
                 selected,
             },
         );
+    }
+
+    /// Notes that the target branch has moved. Call it before the landscapes are loaded.
+    pub fn note_newer_commits(&mut self, newer_commits: Option<(String, usize)>) {
+        if let Some((branch, count)) = newer_commits {
+            let message = format!(
+                "{branch} has moved: this branch is {} behind, so the result of the merge was not checked",
+                pluralize(count, "commit")
+            );
+            let help = format!("rebase on {branch} or merge it, and run the check again");
+            self.loader
+                .add_note("", "check/target-moved", message, &help);
+        }
     }
 
     /// Keeps untracked inputs and outputs that the command line names out of the landscapes.

@@ -92,8 +92,20 @@ impl Repository {
         Ok(self.text(&["rev-parse", "--is-inside-work-tree"])? == "true")
     }
 
+    /// Unlike git, prefers the remote branch `origin/main` to a tag or local branch of that name,
+    /// which a contributor could have pushed.
     pub fn resolve(&self, name: &str) -> Result<Commit, GitError> {
-        let commit = format!("{name}^{{commit}}");
+        match name
+            .contains('/')
+            .then(|| self.resolve_in("refs/remotes/", name))
+        {
+            Some(Ok(commit)) => Ok(commit),
+            _ => self.resolve_in("", name),
+        }
+    }
+
+    pub(super) fn resolve_in(&self, namespace: &str, name: &str) -> Result<Commit, GitError> {
+        let commit = format!("{namespace}{name}^{{commit}}");
         let id = self.query(&[
             "rev-parse",
             "--verify",
@@ -118,18 +130,19 @@ impl Repository {
 
     /// Resolves a branch on `origin`, or else the local branch of that name.
     pub fn branch(&self, name: &str) -> Result<Commit, GitError> {
-        self.resolve(&format!("origin/{name}"))
-            .or_else(|error| self.resolve(name).or(Err(error)))
+        self.resolve_in("refs/remotes/", &format!("origin/{name}"))
+            .or_else(|error| self.resolve_in("refs/heads/", name).or(Err(error)))
+    }
+
+    /// Counts the commits that `to` has and `from` lacks.
+    pub(super) fn count_commits(&self, from: &Commit, to: &Commit) -> Result<usize, GitError> {
+        let count = self.text(&["rev-list", "--count", &format!("{}..{}", from.id, to.id)])?;
+        Ok(count.parse().unwrap_or_default())
     }
 
     pub fn default_branch(&self) -> Result<Commit, GitError> {
-        if let Some(name) = self.query(&[
-            "symbolic-ref",
-            "--quiet",
-            "--short",
-            "refs/remotes/origin/HEAD",
-        ])? {
-            return self.resolve(&name);
+        if let Some(name) = self.query(&["symbolic-ref", "--quiet", "refs/remotes/origin/HEAD"])? {
+            return self.resolve(name.trim_start_matches("refs/remotes/"));
         }
         self.branch("main")
             .or_else(|_| self.branch("master"))

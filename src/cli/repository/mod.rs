@@ -2,12 +2,16 @@
 //!
 //! Paths are relative to the root and use `/`. The root itself is the empty string.
 
+mod base;
 mod blobs;
+mod confinement;
 mod git;
 mod listing;
 mod tracked;
 mod tree;
 
+pub(super) use base::find_base;
+pub(super) use confinement::Confinement;
 pub(super) use git::{Commit, Repository, ref_names};
 pub(super) use tracked::skipped_tracked_files;
 pub(super) use tree::{FileTree, SkipReason};

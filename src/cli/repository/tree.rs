@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use crate::cli::process::ProcessError;
 use crate::cli::repository::blobs::BlobReader;
-use crate::cli::repository::{is_manifest_name, is_within, split_path};
+use crate::cli::repository::{Confinement, is_manifest_name, is_within, split_path};
 use crate::cli::{disk, values};
 
 /// Why the contents of a path are unavailable.
@@ -66,6 +66,7 @@ impl From<io::Error> for SkipReason {
 pub(super) enum FileStorage {
     Disk,
     Git(Rc<BlobReader>),
+    Memory(Rc<[u8]>),
     Unavailable(SkipReason),
 }
 
@@ -92,6 +93,7 @@ impl TreeEntry {
 }
 
 /// The files of one revision, with submodules and symbolic links expanded.
+#[derive(Clone)]
 pub(in crate::cli) struct FileTree {
     pub root: PathBuf,
     /// The name of the revision. `None` for files on disk.
@@ -101,6 +103,19 @@ pub(in crate::cli) struct FileTree {
 }
 
 impl FileTree {
+    /// Returns a copy in which `path`, and every link to it, has other contents. Nothing is written.
+    pub fn with_contents(&self, path: &str, bytes: Vec<u8>) -> Self {
+        let entry = TreeEntry::new(FileStorage::Memory(bytes.into()), None);
+        let (mut tree, path) = (self.clone(), self.real_path(path));
+        for link in tree.entries.values_mut() {
+            if link.link_target.as_deref() == Some(path) {
+                (link.storage, link.id) = (entry.storage.clone(), None);
+            }
+        }
+        tree.entries.insert(path.to_owned(), entry);
+        tree
+    }
+
     /// Lists `path` itself if it is a file, or the files inside it, in order.
     pub fn files_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
         let from = self
@@ -178,6 +193,7 @@ impl FileTree {
         let bytes = match &entry.storage {
             FileStorage::Unavailable(reason) => return Err(reason.clone()),
             FileStorage::Disk => self.read_from_disk(self.real_path(path))?,
+            FileStorage::Memory(bytes) => bytes.to_vec(),
             FileStorage::Git(blobs) => {
                 let id = entry.id.as_deref().unwrap_or_default();
                 let stored = blobs.read(id, limit)?.ok_or(SkipReason::TooLarge(limit))?;
@@ -215,9 +231,9 @@ impl FileTree {
 
     /// Reads a regular file from disk even if git ignores it, unless it resolves outside the root.
     pub fn read_ignored(&self, path: &str) -> Option<Vec<u8>> {
-        let real = self.root.join(path).canonicalize().ok()?;
-        let is_inside = real.starts_with(self.root.canonicalize().ok()?) && real.is_file();
-        is_inside.then(|| self.read_from_disk(path).ok())?
+        let absolute = self.root.join(path);
+        Confinement::at(&self.root).check(&absolute).ok()?;
+        absolute.is_file().then(|| self.read_from_disk(path).ok())?
     }
 
     fn read_from_disk(&self, path: &str) -> Result<Vec<u8>, SkipReason> {

@@ -18,6 +18,7 @@ use crate::base::source::{FileId, LineColumn, Place, Sources};
 use crate::check::lint;
 use crate::cli::flags::{ConfigFileArgs, ProviderArgs};
 use crate::cli::paths::{matches_patterns, normalize_path};
+use crate::cli::repository::Confinement;
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::{CliError, CliResult, Io, inputs, values};
 use crate::output::findings::{self, FindingDisplayOptions};
@@ -73,12 +74,17 @@ pub(super) fn load_config(
         .clone()
         .unwrap_or_else(|| relative_path(&io.cwd, &path));
     let mut sources = Sources::default();
-    let input = inputs::read_file(&path, &name, MAX_FILE_SIZE, &mut sources).map_err(|reason| {
+    let unreadable = |reason: &dyn std::fmt::Display| {
         CliError::Config(format!(
             "cannot read the configuration file {}: {reason}",
             name.display()
         ))
-    })?;
+    };
+    Confinement::new(&io.cwd)
+        .check(&path)
+        .map_err(|error| unreadable(&error))?;
+    let input = inputs::read_file(&path, &name, MAX_FILE_SIZE, &mut sources)
+        .map_err(|error| unreadable(&error))?;
     let file = parse_or_report(input, &sources, io)?;
     let dir = path
         .parent()

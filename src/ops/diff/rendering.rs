@@ -3,10 +3,28 @@
 use std::collections::HashSet;
 
 use crate::analysis::impact::ImpactKind;
+use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::{Place, Sources, Span};
+use crate::base::source::{GapEffect, Place, Sources, Span};
 use crate::ops::diff::Diff;
+
+/// More unchanged files than this share one note, because every pull request repeats them.
+const MAX_LISTED_GAPS: usize = 3;
+
+fn summarize_gaps(mut notes: Vec<Finding>, sources: &Sources) -> Vec<Finding> {
+    if notes.len() > MAX_LISTED_GAPS {
+        let names = notes.iter().map(|note| sources.get(note.place.file).name());
+        let names: Vec<&str> = names.collect();
+        notes.truncate(1);
+        notes[0].message = format!(
+            "{} files were not rendered or read: {}. The verdict does not take them into account",
+            names.len(),
+            join_truncated(&names, MAX_LISTED_GAPS, MAX_LISTED_GAPS)
+        );
+    }
+    notes
+}
 
 impl Diff<'_> {
     /// Reports the files that were not rendered or read, and traces rendered locations to their
@@ -26,13 +44,14 @@ impl Diff<'_> {
                     | ImpactKind::Stuck
             )
         });
+        let mut ignored = Vec::new();
         for gap in &sources.gaps {
             let place = Place {
                 file: gap.file,
                 span: Span::at(0),
             };
             let finding = Finding {
-                help: Some(gap.help.clone()),
+                help: Some(gap.help.clone()).filter(|help| !help.is_empty()),
                 ..Finding::without_rule(
                     gap.code,
                     Severity::Warning,
@@ -41,18 +60,23 @@ impl Diff<'_> {
                     gap.message.clone(),
                 )
             };
-            if gap.is_blocking || affects_users || may_harm_users {
-                self.unchecked.push(finding);
-            } else {
-                self.notes.push(Finding {
+            match gap.effect {
+                GapEffect::Blocking => self.unchecked.push(finding),
+                GapEffect::MayHideUsers if affects_users || may_harm_users => {
+                    self.unchecked.push(finding);
+                }
+                _ if gap.is_repeated => {}
+                GapEffect::MayHideUsers => ignored.push(Finding {
                     message: format!(
                         "{}. The verdict does not take this file into account",
                         gap.message
                     ),
                     ..finding
-                });
+                }),
+                GapEffect::Note => self.notes.push(finding),
             }
         }
+        self.notes.extend(summarize_gaps(ignored, sources));
         // An unrendered patch may add the very entry that a Shoot was rejected for.
         let unreliable: HashSet<&str> = sources
             .gaps

@@ -15,8 +15,15 @@ const LANDSCAPE_KEYS: [&str; 5] = [
     "gardener-version",
     "feature-gates",
 ];
-const SOURCE_KEYS: [&str; 3] = ["path", "kustomize", "helm"];
-const HELM_KEYS: [&str; 4] = ["chart", "values", "release", "namespace"];
+const SOURCE_KEYS: [&str; 4] = ["path", "kustomize", "helm", "flux"];
+const HELM_KEYS: [&str; 6] = [
+    "chart",
+    "values",
+    "release",
+    "namespace",
+    "kube-version",
+    "api-versions",
+];
 
 /// A Gardener installation. References between objects resolve within it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,6 +51,8 @@ pub enum ManifestSource {
     Kustomize(String),
     /// A chart to render with Helm.
     Helm(HelmRelease),
+    /// A directory that Flux synchronizes, or a file of Flux Kustomizations and HelmReleases.
+    Flux(String),
 }
 
 /// The arguments of `helm template`.
@@ -58,6 +67,10 @@ pub struct HelmRelease {
     pub release: Option<String>,
     /// The release namespace.
     pub namespace: Option<String>,
+    /// The Kubernetes version that the chart sees.
+    pub(crate) kube_version: Option<String>,
+    /// The API versions that the chart sees in addition to those of Kubernetes and Gardener.
+    pub(crate) api_versions: Vec<String>,
 }
 
 impl ConfigParser<'_, '_> {
@@ -108,7 +121,8 @@ impl ConfigParser<'_, '_> {
 
     fn manifest_source(&mut self, item: NodeId, field: &str) -> Option<ManifestSource> {
         if self.tree.entries(item).count() != 1 {
-            let message = "a source has exactly one of the keys `path`, `kustomize` and `helm`";
+            let message =
+                "a source has exactly one of the keys `path`, `kustomize`, `helm` and `flux`";
             self.problem(self.tree.span(item), field, message);
             return None;
         }
@@ -116,6 +130,7 @@ impl ConfigParser<'_, '_> {
         let path = format!("{field}.{key}");
         match key {
             "path" => self.string(node, &path, "a path").map(ManifestSource::Path),
+            "flux" => self.string(node, &path, "a path").map(ManifestSource::Flux),
             "kustomize" => self
                 .string(node, &path, "a directory")
                 .map(ManifestSource::Kustomize),
@@ -132,6 +147,11 @@ impl ConfigParser<'_, '_> {
                 "values" => {
                     let files = self.texts(node, &path, "paths");
                     release.values = files.into_iter().map(|file| file.value).collect();
+                }
+                "kube-version" => release.kube_version = self.identifier(node, &path),
+                "api-versions" => {
+                    let versions = self.texts(node, &path, "API versions");
+                    release.api_versions = versions.into_iter().map(|text| text.value).collect();
                 }
                 "release" => release.release = self.identifier(node, &path),
                 _ => release.namespace = self.identifier(node, &path),

@@ -87,7 +87,15 @@ enum SourceSchema {
         release: Option<String>,
         /// The release namespace. Default: `default`.
         namespace: Option<String>,
+        /// The Kubernetes version that the chart sees, such as "1.33.0".
+        #[schemars(rename = "kube-version")]
+        kube_version: Option<Version>,
+        /// API versions that the chart sees in addition to those of Kubernetes and Gardener.
+        #[schemars(rename = "api-versions")]
+        api_versions: Option<Texts>,
     },
+    /// A directory that Flux synchronizes, or a file of Flux Kustomizations and HelmReleases.
+    Flux(String),
 }
 
 /// Decides which risks to existing Shoots fail `cpcap check`.

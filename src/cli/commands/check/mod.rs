@@ -13,7 +13,7 @@ use crate::cli::destination::resolve_destinations;
 use crate::cli::landscapes::{LandscapeManifests, Workspace, require_one_landscape};
 use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
-use crate::cli::repository::{Commit, FileTree, Repository};
+use crate::cli::repository::{Confinement, FileTree, Repository, find_base};
 use crate::cli::settings::server::configure_server;
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, settings};
@@ -28,7 +28,8 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let (reader, cwd) = (InputReader::new(&args.input, io)?, io.cwd.clone());
     let repository = Repository::discover(&cwd)?;
     reject_external_paths(&reader, &repository.root)?;
-    let base = find_merge_base(&repository, args.base.as_deref(), io)?;
+    let revision = find_base(&repository, args.base.as_deref(), io)?;
+    let base = revision.commit;
     let old = FileTree::from_commit(&repository, &base, args.input.max_file_size)?;
     let new = FileTree::from_work_tree(&repository, args.input.max_file_size)?;
 
@@ -39,6 +40,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let outputs = destinations.iter().flat_map(|output| &output.file);
     let named = args.apply.stored.iter().chain(&args.settings.context.with);
     workspace.ignore_files(named.chain(outputs), &cwd);
+    workspace.note_newer_commits(revision.newer_commits);
     let landscapes = workspace.load_rendered(&[String::new()])?;
     let base_config = workspace.base_config.take();
     if !args.apply.stored.is_empty() {
@@ -205,36 +207,6 @@ fn report_config_changes(
     }
 }
 
-/// Finds the commit at which `HEAD` diverged from the branch that it will be merged into.
-fn find_merge_base(repository: &Repository, base: Option<&str>, io: &Io<'_>) -> CliResult<Commit> {
-    let variable = |names: &[&str]| {
-        names
-            .iter()
-            .find_map(|name| (io.env)(name).filter(|value| !value.is_empty()))
-    };
-    // The first is only set in GitLab's merged results pipelines, where `HEAD` includes the target.
-    let commit = variable(&[
-        "CI_MERGE_REQUEST_TARGET_BRANCH_SHA",
-        "CI_MERGE_REQUEST_DIFF_BASE_SHA",
-    ]);
-    let branch = variable(&[
-        "GITHUB_BASE_REF",
-        "CI_MERGE_REQUEST_TARGET_BRANCH_NAME",
-        "CI_DEFAULT_BRANCH",
-    ]);
-    let target = match (base.or(commit.as_deref()), branch) {
-        (Some(revision), _) => repository.resolve(revision)?,
-        (None, Some(branch)) => repository.branch(&branch)?,
-        (None, None) => repository.default_branch()?,
-    };
-    let merge_base = repository.merge_base(&target, &repository.resolve("HEAD")?)?;
-    Ok(if merge_base.id == target.id && target.label != target.id {
-        target
-    } else {
-        merge_base
-    })
-}
-
 /// A pull request controls the configuration file, so it must not pull outside files into a report.
 fn reject_external_paths(reader: &InputReader<'_>, root: &Path) -> CliResult<()> {
     let Some(config) = reader
@@ -243,26 +215,16 @@ fn reject_external_paths(reader: &InputReader<'_>, root: &Path) -> CliResult<()>
     else {
         return Ok(());
     };
-    let real_root = root.canonicalize().unwrap_or_else(|_| root.to_owned());
     for path in config.file.with.iter().chain(&config.file.baseline) {
-        let absolute = config.dir.join(&path.value);
-        let mut matches = glob::glob(&absolute.to_string_lossy())
-            .into_iter()
-            .flatten()
-            .flatten()
-            .chain([absolute.clone()]);
-        if !normalize_path(&absolute).starts_with(root)
-            || matches.any(|path| {
-                path.canonicalize()
-                    .is_ok_and(|real| !real.starts_with(&real_root))
-            })
-        {
-            return Err(CliError::Config(format!(
-                "{}: `{}` is outside the repository; pass it on the command line instead",
-                config.name(),
-                path.value
-            )));
-        }
+        Confinement::at(root)
+            .require_inside(&config.dir.join(&path.value))
+            .map_err(|error| {
+                CliError::Config(format!(
+                    "{}: cannot read `{}`: {error}",
+                    config.name(),
+                    path.value
+                ))
+            })?;
     }
     Ok(())
 }
