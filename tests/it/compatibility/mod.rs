@@ -3,4 +3,7 @@
 
 mod interfaces;
 mod library;
+#[macro_use]
 mod public_items;
+// Uses the macros above.
+mod layered_items;
