@@ -2,6 +2,7 @@
 
 #[doc(hidden)]
 pub mod add;
+pub(crate) mod assessment;
 pub(crate) mod check;
 pub mod diff;
 pub(crate) mod editing;

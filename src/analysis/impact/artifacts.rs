@@ -8,7 +8,7 @@ use crate::analysis::impact::causes::selection_causes;
 use crate::analysis::impact::compatibility::{MachineTypeGroup, is_own};
 use crate::analysis::impact::revision::{select_flavor, version_key};
 use crate::analysis::impact::{
-    ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ProfileRevision,
+    ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
 };
 use crate::base::model::cursor::Spanned;
 use crate::base::ordering::CollectOrdered as _;
@@ -40,9 +40,9 @@ type FlavorChangeKey = (usize, bool, Option<&'static str>, Vec<ImpactCause>);
 #[derive(Default)]
 struct ArtifactImpacts<'a> {
     /// Changes caused by selecting a different flavor. One impact covers several image versions.
-    by_flavor: BTreeMap<FlavorChangeKey, Impact<'a>>,
+    by_flavor: BTreeMap<FlavorChangeKey, Change<'a>>,
     /// Changes of `providerConfig`. One impact covers all machine types that are affected equally.
-    by_part: Vec<Impact<'a>>,
+    by_part: Vec<Change<'a>>,
 }
 
 pub(super) fn compare_artifacts<'a>(
@@ -50,7 +50,7 @@ pub(super) fn compare_artifacts<'a>(
     new: &ProfileRevision<'a>,
     machines: &[MachineTypeGroup<'a>],
     vocabulary: &[ImpactCause],
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     let (Some(before), Some(after)) = (&old.catalog, &new.catalog) else {
         return;
@@ -189,12 +189,12 @@ fn artifact_impact<'a>(
     machine: &MachineTypeGroup<'a>,
     version: (&'a str, &'a str),
     change: ArtifactChange<'a>,
-) -> Impact<'a> {
+) -> Change<'a> {
     let what = match change.lost {
         Some(lost) => ImpactDetail::NoArtifact(lost, change.moves),
         None => ImpactDetail::Artifact(change.moves),
     };
-    let mut impact = Impact::new(what, causes);
+    let mut impact = Change::new(what, causes);
     impact.machine_types.clone_from(&machine.names);
     impact.images.push(version);
     (impact.old, impact.new) = change.places;

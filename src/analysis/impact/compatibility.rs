@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
 use crate::analysis::impact::revision::{machine_key, select_flavor, version_key};
 use crate::analysis::impact::{
-    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind, ProfileRevision,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
+    ProfileRevision,
 };
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::source::Place;
@@ -34,7 +35,7 @@ pub(super) struct ImageVersionGroup<'a> {
 /// Adds the impacts to `found`, and returns the groups of machine types that both revisions have.
 pub(super) fn compare_compatibility<'a>(
     choice: ProfileComparison<'_, 'a>,
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) -> Vec<MachineTypeGroup<'a>> {
     let ProfileComparison {
         old,
@@ -64,7 +65,7 @@ pub(super) fn compare_compatibility<'a>(
 /// Merges impacts that differ only in their machine types.
 #[derive(Default)]
 struct CompatibilityImpacts<'a> {
-    all: Vec<Impact<'a>>,
+    all: Vec<Change<'a>>,
     by_key: BTreeMap<CompatibilityKey<'a>, usize>,
 }
 
@@ -76,12 +77,12 @@ type CompatibilityKey<'a> = (
     Option<ImpactEntry<'a>>,
     ImpactKind,
     Vec<ImpactCause>,
-    [Option<String>; 2],
+    [Option<ChangeValue>; 2],
     [Option<Place>; 2],
 );
 
 impl<'a> CompatibilityImpacts<'a> {
-    fn add(&mut self, own: bool, version: Option<usize>, impact: Impact<'a>) {
+    fn add(&mut self, own: bool, version: Option<usize>, impact: Change<'a>) {
         let outcome = [impact.before.clone(), impact.after.clone()];
         let key = (
             own,
@@ -94,7 +95,7 @@ impl<'a> CompatibilityImpacts<'a> {
         );
         let at = *self.by_key.entry(key).or_insert(self.all.len());
         match self.all.get_mut(at) {
-            Some(known) => known.machine_types.extend(impact.machine_types),
+            Some(known) => known.machine_types.extend(&impact.machine_types),
             None => self.all.push(impact),
         }
     }
@@ -195,7 +196,7 @@ fn compare_pair<'a>(
     machine: &MachineTypeGroup<'a>,
     version: &ImageVersionGroup<'a>,
     vocabulary: &[ImpactCause],
-) -> Option<Impact<'a>> {
+) -> Option<Change<'a>> {
     let ((fitted, before), (fits, after)) = (
         select_flavor(old, machine.old, version.old),
         select_flavor(new, machine.new, version.new),
@@ -216,7 +217,7 @@ fn compare_pair<'a>(
     let causes = selection_causes(machine.changed, version.changed, vocabulary)
         .into_iter()
         .map(|cause| new.attribute_flavor_change(is, cause));
-    let mut impact = Impact::new(what, causes.collect());
+    let mut impact = Change::new(what, causes.collect());
     impact.machine_types.clone_from(&machine.names);
     impact.images.clone_from(&version.names);
     (impact.before, impact.after) = (before, after);
@@ -249,7 +250,7 @@ fn compare_pair<'a>(
 fn compare_defaults<'a>(
     choice: ProfileComparison<'_, 'a>,
     machine: &MachineTypeGroup<'a>,
-) -> Vec<Impact<'a>> {
+) -> Vec<Change<'a>> {
     let ProfileComparison { old, new, now, .. } = choice;
     let chosen = |side: &ProfileRevision<'a>, at: usize, image: Option<&str>| {
         let machine = &side.matcher.machines()[at];
@@ -298,12 +299,15 @@ fn compare_defaults<'a>(
             .or_else(|| concerned.first().map(|(image, _)| *image))
             .unwrap_or_default();
         let causes = choice.default_causes(image_name, machine.names.first().copied(), &concerned);
-        let mut impact = Impact::new(ImpactDetail::Default, causes);
+        let mut impact = Change::new(ImpactDetail::Default, causes);
         impact.machine_types.clone_from(&machine.names);
         impact.images = image.map(|name| (name, "")).into_iter().collect();
         impact.entry = image.map(|name| ImpactEntry::new(ImpactEntryKind::MachineImage, name));
         let text = |default: &Option<(&str, crate::base::model::cursor::Spanned<&str>)>| {
-            default.map(|(image, version)| format!("{image} {}", *version))
+            default.map(|(image, version)| ChangeValue::Image {
+                name: image.to_owned(),
+                version: version.value.to_owned(),
+            })
         };
         (impact.before, impact.after) = (text(&before), text(&after));
         impact.old = before.and_then(|(_, version)| old.place(version.span));

@@ -4,7 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::{
-    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, Lifecycle,
+    ProfileRevision,
 };
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::CurrentClassification;
@@ -21,7 +22,7 @@ pub(super) fn compare_entries<'a>(
     new: &ProfileRevision<'a>,
     vocabulary: &[ImpactCause],
     now: Time,
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     let regions = new.usable.profile.regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions
@@ -69,8 +70,8 @@ pub(super) fn compare_entries<'a>(
 fn entry_impact<'a>(
     what: ImpactDetail<'a>,
     (list, (image, name)): (ImpactEntryKind, (&'a str, &'a str)),
-) -> Impact<'a> {
-    let mut impact = Impact::new(what, vec![ImpactCause::ChangedLists]);
+) -> Change<'a> {
+    let mut impact = Change::new(what, vec![ImpactCause::ChangedLists]);
     match list {
         ImpactEntryKind::ImageVersion => impact.images.push((image, name)),
         ImpactEntryKind::MachineType => impact.machine_types.push(name),
@@ -163,10 +164,10 @@ fn date_span(version_at: Span, version: &ExpirableVersion<'_>) -> Span {
     if own { date.span } else { version_at }
 }
 
-fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> String {
+fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> ChangeValue {
     let later = |(date, _): &(Time, CurrentClassification<'_>)| just_after(*date) > now;
     let changes = version.transitions().into_iter().filter(later);
-    format_lifecycle(version.classification_at(now), changes)
+    ChangeValue::Lifecycle(Lifecycle::new(version.classification_at(now), changes))
 }
 
 /// Formats a lifecycle, for example `supported; expired after 2030-01-01T00:00:00Z`.
@@ -174,18 +175,14 @@ pub(crate) fn format_lifecycle<'t>(
     first: CurrentClassification<'t>,
     changes: impl IntoIterator<Item = (Time, CurrentClassification<'t>)>,
 ) -> String {
-    let mut text = first.as_str().to_owned();
-    for (date, to) in changes {
-        text += &format!("; {to} after {date}");
-    }
-    text
+    Lifecycle::new(first, changes).to_string()
 }
 
 fn compare_capabilities<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     let (before, after) = (
         &old.usable.profile.machine_capabilities,
@@ -252,7 +249,7 @@ pub(super) fn report_reordering<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     if !causes.contains(&ImpactCause::ReorderedVocabulary) {
         return;
@@ -275,19 +272,20 @@ fn capabilities_impact<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-) -> Impact<'a> {
+) -> Change<'a> {
     let text = |profile: &CloudProfile<'_>| {
         let definitions = profile.machine_capabilities.iter().map(|definition| {
-            let values: Vec<&str> = definition.values.iter().map(|value| value.value).collect();
-            format!("{}: {}", *definition.name, values.join(", "))
+            let values = definition.values.iter().map(|value| value.value.to_owned());
+            (definition.name.value.to_owned(), values.collect())
         });
-        Some(definitions.collect::<Vec<_>>().join("; ")).filter(|text| !text.is_empty())
+        (!profile.machine_capabilities.is_empty())
+            .then(|| ChangeValue::Capabilities(definitions.collect()))
     };
     let format = matches!(
         causes,
         [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]
     );
-    let mut impact = Impact::new(
+    let mut impact = Change::new(
         if format {
             ImpactDetail::Format
         } else {

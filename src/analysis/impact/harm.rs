@@ -1,46 +1,203 @@
-//! Determines whether an impact is harmful, regardless of which Shoots are in the input.
+//! Classifies changes by the harm that they do to existing Shoots.
 
-use super::{Impact, ImpactEntryKind, ImpactKind};
-use crate::base::model::lifecycle::Classification;
+use std::collections::HashSet;
+
+use super::{
+    AffectedPool, ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail,
+    ImpactEntryKind, ImpactKind, RejectionScope, Risk,
+};
+use crate::base::config::risk::RiskKind;
 use crate::base::model::time::Time;
+use crate::base::source::Place;
 
-/// Whether an impact removes a machine type, forces an upgrade or breaks maintenance for any Shoot
-/// that uses its entry.
-pub(crate) fn would_harm_shoots(impact: &Impact<'_>) -> bool {
-    match impact.kind() {
-        ImpactKind::Removed => impact.list() == Some(ImpactEntryKind::MachineType),
-        ImpactKind::Classification => earlier_expiration(impact).is_some(),
-        ImpactKind::Stuck => upgrade_path_lost_at(impact).is_some(),
-        _ => false,
+/// Sets the risk of each change to one object.
+pub(crate) fn classify_changes(changes: &mut [Change<'_>], is_shoot: bool) {
+    let classifier = RiskClassifier::new(changes, is_shoot);
+    let risks: Vec<_> = (changes.iter())
+        .map(|change| classifier.classify(change))
+        .collect();
+    for (change, risk) in changes.iter_mut().zip(risks) {
+        change.risk = risk;
     }
 }
 
+/// Returns the harm that a change would do to any Shoot that uses its entry.
+pub(crate) fn potential_risk(change: &Change<'_>) -> Option<Risk> {
+    let (kind, date) = match change.kind() {
+        ImpactKind::Removed if change.list() == Some(ImpactEntryKind::MachineType) => {
+            (RiskKind::Unavailable, Time::MIN)
+        }
+        ImpactKind::Classification => (RiskKind::ForcedUpgrade, earlier_expiration(change)?),
+        ImpactKind::Stuck => (RiskKind::NoUpgradePath, upgrade_path_lost_at(change)?),
+        _ => return None,
+    };
+    Some(risk_after(kind, date))
+}
+
 /// Returns when a version expires without an upgrade path, unless the change postpones that.
-pub(crate) fn upgrade_path_lost_at(impact: &Impact<'_>) -> Option<Time> {
-    // The value is a timestamp, or `now` for a version that has already expired.
-    let parse = |date: &str| Time::parse(date).unwrap_or(Time::MIN);
-    let date = parse(impact.after.as_deref()?);
-    let postponed = impact
-        .before
-        .as_deref()
-        .is_some_and(|before| parse(before) < date);
-    (!postponed).then_some(date)
+fn upgrade_path_lost_at(change: &Change<'_>) -> Option<Time> {
+    let [old, new] = expirations(change);
+    new.filter(|new| old.is_none_or(|old| *new <= old))
 }
 
 /// Returns the new expiration date of a version if the change adds it or brings it forward.
-pub(crate) fn earlier_expiration(classification: &Impact<'_>) -> Option<Time> {
-    let old = classification.before.as_deref().and_then(expiration);
-    let new = expiration(classification.after.as_deref()?)?;
-    old.is_none_or(|old| new < old).then_some(new)
+fn earlier_expiration(change: &Change<'_>) -> Option<Time> {
+    let [old, new] = expirations(change);
+    new.filter(|new| old.is_none_or(|old| *new < old))
 }
 
-/// Reads the expiration date from the lifecycle notation of impacts, such as
-/// `deprecated; expired after 2030-01-01T00:00:00Z`. Returns [`Time::MIN`] if it has passed.
-fn expiration(stages: &str) -> Option<Time> {
-    stages.split("; ").find_map(|stage| {
-        match stage.strip_prefix(Classification::Expired.as_str())? {
-            "" => Some(Time::MIN),
-            start => Time::parse(start.strip_prefix(" after ")?).ok(),
+fn expirations(change: &Change<'_>) -> [Option<Time>; 2] {
+    [&change.before, &change.after].map(|value| value.as_ref()?.expiration())
+}
+
+fn risk_after(kind: RiskKind, date: Time) -> Risk {
+    let date = (date > Time::MIN).then_some(date);
+    Risk { kind, date }
+}
+
+/// Identifies a worker pool. The name is empty for a control plane.
+type PoolId<'a> = (Place, &'a str);
+
+/// A pool with an image name and a version that it runs. The image is empty for Kubernetes.
+type RunningVersion<'a> = (PoolId<'a>, &'a str, &'a str);
+
+fn pool_id<'a>(pool: &AffectedPool<'a>) -> PoolId<'a> {
+    (pool.at, pool.pool)
+}
+
+fn running_versions<'a>(change: &'a Change<'a>) -> impl Iterator<Item = RunningVersion<'a>> {
+    change.entry.iter().flat_map(move |entry| {
+        let pools = change.pools.iter();
+        pools.map(move |pool| (pool_id(pool), entry.of, &*entry.name))
+    })
+}
+
+/// Holds what the impacts of one object imply for each other.
+struct RiskClassifier<'a> {
+    /// Versions that the change expires immediately, removes or makes unusable for a pool.
+    withdrawn: HashSet<RunningVersion<'a>>,
+    /// Pools whose image version is no longer compatible with their machine type.
+    incompatible: HashSet<PoolId<'a>>,
+    /// Versions for which an impact describes the next maintenance window.
+    maintained: HashSet<RunningVersion<'a>>,
+    /// Pools whose own manifest selects a different machine type, image or architecture.
+    reconfigured: HashSet<PoolId<'a>>,
+}
+
+impl<'a> RiskClassifier<'a> {
+    fn new(changes: &'a [Change<'a>], is_shoot: bool) -> Self {
+        let mut classifier = Self {
+            withdrawn: HashSet::new(),
+            incompatible: HashSet::new(),
+            maintained: HashSet::new(),
+            reconfigured: HashSet::new(),
+        };
+        for change in changes.iter().filter(|change| !change.pools.is_empty()) {
+            let pools = change.pools.iter().map(pool_id);
+            match (change.kind(), change.list()) {
+                (ImpactKind::Impossible, None) => classifier.incompatible.extend(pools),
+                (ImpactKind::Impossible | ImpactKind::Removed, _) => {
+                    classifier.withdrawn.extend(running_versions(change));
+                }
+                (ImpactKind::Classification, _)
+                    if earlier_expiration(change) == Some(Time::MIN) =>
+                {
+                    classifier.withdrawn.extend(running_versions(change));
+                }
+                (ImpactKind::Maintenance, _) if change.after.is_some() => {
+                    classifier.maintained.extend(running_versions(change));
+                }
+                (
+                    ImpactKind::Changed,
+                    Some(
+                        ImpactEntryKind::MachineType
+                        | ImpactEntryKind::ImageVersion
+                        | ImpactEntryKind::Architecture,
+                    ),
+                ) if is_shoot => {
+                    classifier.reconfigured.extend(pools);
+                }
+                _ => {}
+            }
         }
+        classifier
+    }
+
+    fn classify(&self, change: &'a Change<'a>) -> Option<Risk> {
+        let first_pool = pool_id(change.pools.first()?);
+        let kind = match &change.what {
+            ImpactDetail::Impossible { refusal, .. } => match refusal {
+                // The Shoot's own update is rejected, so the running Shoot is unaffected.
+                Some(RejectionScope::Change) => return None,
+                Some(RejectionScope::EveryUpdate) => RiskKind::UpdatesBlocked,
+                _ => RiskKind::Unavailable,
+            },
+            ImpactDetail::NoArtifact(missing, _) if missing.webhook.is_some() => {
+                RiskKind::UpdatesBlocked
+            }
+            ImpactDetail::NoArtifact(..) | ImpactDetail::Maintenance(Some(_)) => {
+                RiskKind::NoArtifact
+            }
+            ImpactDetail::Removed if change.list() == Some(ImpactEntryKind::WorkerPool) => {
+                return None;
+            }
+            ImpactDetail::Removed | ImpactDetail::Incompatible => RiskKind::Unavailable,
+            ImpactDetail::Changed if disables_entry(change) => RiskKind::Unavailable,
+            ImpactDetail::Flavor | ImpactDetail::Artifact(_)
+                if self.reconfigured.contains(&first_pool) =>
+            {
+                return None;
+            }
+            ImpactDetail::Flavor => RiskKind::FlavorChanged,
+            ImpactDetail::Artifact(moves) if replaces_artifact(moves, &change.pools) => {
+                RiskKind::ArtifactChanged
+            }
+            ImpactDetail::Maintenance(None) if change.fails() => RiskKind::MaintenanceFails,
+            ImpactDetail::Maintenance(None) if self.is_forced(change) => RiskKind::ForcedUpgrade,
+            ImpactDetail::Stuck(_) => {
+                return upgrade_path_lost_at(change)
+                    .map(|date| risk_after(RiskKind::NoUpgradePath, date));
+            }
+            ImpactDetail::Classification => return self.forced_by_expiration(change),
+            ImpactDetail::Artifact(_)
+            | ImpactDetail::Maintenance(None)
+            | ImpactDetail::Changed
+            | ImpactDetail::Default
+            | ImpactDetail::Format
+            | ImpactDetail::Vocabulary
+            | ImpactDetail::Compatible
+            | ImpactDetail::Added => return None,
+        };
+        Some(Risk { kind, date: None })
+    }
+
+    fn is_forced(&self, maintenance: &'a Change<'a>) -> bool {
+        maintenance.after.is_some()
+            && running_versions(maintenance).any(|running| {
+                self.withdrawn.contains(&running) || self.incompatible.contains(&running.0)
+            })
+    }
+
+    fn forced_by_expiration(&self, change: &'a Change<'a>) -> Option<Risk> {
+        let date = earlier_expiration(change)?;
+        // A maintenance impact is more specific, because it has the target version.
+        let covered = date == Time::MIN
+            && running_versions(change).all(|running| self.maintained.contains(&running));
+        (!covered).then(|| risk_after(RiskKind::ForcedUpgrade, date))
+    }
+}
+
+/// Returns whether a type becomes unusable or a setting is turned off.
+fn disables_entry(change: &Change<'_>) -> bool {
+    change.causes.contains(&ImpactCause::NotUsable)
+        || change.list() == Some(ImpactEntryKind::Setting)
+            && change.after == Some(ChangeValue::Enabled(false))
+}
+
+/// Returns whether a pool had an artifact before. Adding a missing one does no harm.
+fn replaces_artifact(moves: &[ArtifactReplacement<'_>], pools: &[AffectedPool<'_>]) -> bool {
+    let regions: HashSet<&str> = pools.iter().map(|pool| pool.region).collect();
+    moves.iter().any(|moved| {
+        moved.before.is_some() && (moved.region.is_empty() || regions.contains(moved.region))
     })
 }

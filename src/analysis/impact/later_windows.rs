@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use crate::analysis::impact::causes::ProfileComparison;
-use crate::analysis::impact::merging::ImpactMerger;
+use crate::analysis::impact::merging::ChangeMerger;
 use crate::analysis::impact::revision::missing_artifact;
 use crate::analysis::impact::users::AffectedPool;
 use crate::analysis::impact::{
-    Impact, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+    Change, ChangeValue, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::time::Time;
@@ -20,8 +20,8 @@ const HORIZON_SECONDS: i64 = 365 * 86_400;
 pub(super) fn compare_later_windows<'a>(
     comparison: ProfileComparison<'_, 'a>,
     groups: &BTreeMap<Cluster<'a>, Vec<AffectedPool<'a>>>,
-    profile_impacts: &mut [Impact<'a>],
-    pool_impacts: &mut ImpactMerger<'a>,
+    profile_impacts: &mut [Change<'a>],
+    pool_impacts: &mut ChangeMerger<'a>,
 ) {
     let ProfileComparison { old, new, now, .. } = comparison;
     let until = Time::from_unix(now.unix().saturating_add(HORIZON_SECONDS));
@@ -85,7 +85,7 @@ pub(super) fn compare_later_windows<'a>(
 fn reaches_dead_end(
     cluster: &Cluster<'_>,
     windows: &[SimulatedWindow<'_>],
-    dead_end: &Impact<'_>,
+    dead_end: &Change<'_>,
 ) -> bool {
     let Some(entry) = &dead_end.entry else {
         return false;
@@ -121,16 +121,16 @@ struct UpdateWithoutImage<'a> {
 }
 
 impl<'a> UpdateWithoutImage<'a> {
-    fn into_impact(self, comparison: ProfileComparison<'_, 'a>) -> Impact<'a> {
+    fn into_impact(self, comparison: ProfileComparison<'_, 'a>) -> Change<'a> {
         let versions = [(self.image, self.from), (self.image, self.to)];
         let causes = comparison.maintenance_causes(self.image, Some(self.machine_type), &versions);
-        let mut impact = Impact::new(ImpactDetail::Maintenance(Some(self.missing)), causes);
+        let mut impact = Change::new(ImpactDetail::Maintenance(Some(self.missing)), causes);
         impact.entry = Some(ImpactEntry::nested(
             ImpactEntryKind::ImageVersion,
             self.image,
             self.from,
         ));
-        impact.after = Some(self.to.to_owned());
+        impact.after = Some(ChangeValue::Target(self.to.to_owned()));
         let new = comparison.new;
         impact.new = new
             .versions

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::{
-    ArtifactReplacement, Impact, ImpactCause, ImpactEntry, ImpactKind, MissingUpgradePath,
-    RejectionScope,
+    ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactEntry, ImpactKind,
+    MissingUpgradePath, RejectionScope,
 };
 use crate::base::model::natural::{compare_naturally, natural_all};
 use crate::base::ordering::{CollectOrdered as _, Order as _};
@@ -16,7 +16,7 @@ struct ImpactMergeKey<'a> {
     kind: ImpactKind,
     causes: Vec<ImpactCause>,
     entry: Option<ImpactEntry<'a>>,
-    outcome: (Option<String>, Option<String>),
+    outcome: (Option<ChangeValue>, Option<ChangeValue>),
     stuck: Option<MissingUpgradePath<'a>>,
     refusal: (Option<RejectionScope>, Option<&'static str>),
     machine_types: Vec<&'a str>,
@@ -24,7 +24,7 @@ struct ImpactMergeKey<'a> {
     artifacts: Vec<ArtifactReplacement<'a>>,
 }
 
-fn merge_key<'a>(impact: &Impact<'a>) -> ImpactMergeKey<'a> {
+fn merge_key<'a>(impact: &Change<'a>) -> ImpactMergeKey<'a> {
     let united = is_per_pool(impact);
     let mut artifacts = impact.moves().to_vec();
     artifacts.sort_unstable();
@@ -54,7 +54,7 @@ fn merge_key<'a>(impact: &Impact<'a>) -> ImpactMergeKey<'a> {
 }
 
 /// Whether the impact is computed per worker pool and merged afterwards.
-fn is_per_pool(impact: &Impact<'_>) -> bool {
+fn is_per_pool(impact: &Change<'_>) -> bool {
     matches!(
         impact.kind(),
         ImpactKind::Impossible | ImpactKind::Maintenance
@@ -68,18 +68,17 @@ type IncompatibilityKey<'a> = (Vec<ImpactCause>, Option<RejectionScope>, Vec<&'a
 type TypeNames<'a> = (BTreeSet<&'a str>, BTreeSet<&'a str>);
 
 #[derive(Default)]
-pub struct ImpactMerger<'a> {
-    all: Vec<Impact<'a>>,
+pub(crate) struct ChangeMerger<'a> {
+    all: Vec<Change<'a>>,
     by_key: BTreeMap<ImpactMergeKey<'a>, usize>,
     /// The entries of NamespacedCloudProfiles that reordered capabilities affect.
     machine_types: BTreeSet<&'a str>,
     images: BTreeSet<(&'a str, &'a str)>,
 }
 
-impl<'a> ImpactMerger<'a> {
+impl<'a> ChangeMerger<'a> {
     /// Starts with the impacts of a parent profile.
-    #[must_use]
-    pub fn of_parent(all: Vec<Impact<'a>>) -> Self {
+    pub fn of_parent(all: Vec<Change<'a>>) -> Self {
         let mut by_key = BTreeMap::new();
         for (at, impact) in all.iter().enumerate() {
             by_key.entry(merge_key(impact)).or_insert(at);
@@ -93,7 +92,7 @@ impl<'a> ImpactMerger<'a> {
 
     /// Moves the impacts of an unchanged NamespacedCloudProfile to its parent. Those that concern
     /// its `own` entries remain in `child`.
-    pub fn take(&mut self, child: &mut Vec<Impact<'a>>, own: impl Fn(&Impact<'a>) -> bool) {
+    pub fn take(&mut self, child: &mut Vec<Change<'a>>, own: impl Fn(&Change<'a>) -> bool) {
         for impact in std::mem::take(child) {
             let Some(impact) = self.add_if(impact, is_per_pool) else {
                 continue;
@@ -110,7 +109,7 @@ impl<'a> ImpactMerger<'a> {
         }
     }
 
-    pub(super) fn add(&mut self, impact: Impact<'a>) {
+    pub(super) fn add(&mut self, impact: Change<'a>) {
         self.add_if(impact, |_| true);
     }
 
@@ -118,19 +117,19 @@ impl<'a> ImpactMerger<'a> {
     /// it.
     fn add_if(
         &mut self,
-        impact: Impact<'a>,
-        may: impl Fn(&Impact<'a>) -> bool,
-    ) -> Option<Impact<'a>> {
+        impact: Change<'a>,
+        may: impl Fn(&Change<'a>) -> bool,
+    ) -> Option<Change<'a>> {
         let key = merge_key(&impact);
         match self.by_key.get(&key).and_then(|at| self.all.get_mut(*at)) {
             Some(known) => {
                 if is_per_pool(known) {
-                    known.machine_types.extend(impact.machine_types);
-                    known.images.extend(impact.images);
-                    known.volume_types.extend(impact.volume_types);
-                    known.regions.extend(impact.regions);
+                    known.machine_types.extend(&impact.machine_types);
+                    known.images.extend(&impact.images);
+                    known.volume_types.extend(&impact.volume_types);
+                    known.regions.extend(&impact.regions);
                 }
-                known.pools.extend(impact.pools);
+                known.pools.extend(&impact.pools);
                 None
             }
             None if may(&impact) => {
@@ -143,8 +142,7 @@ impl<'a> ImpactMerger<'a> {
     }
 
     /// Returns the merged impacts in report order.
-    #[must_use]
-    pub fn done(mut self) -> Vec<Impact<'a>> {
+    pub fn done(mut self) -> Vec<Change<'a>> {
         for impact in &mut self.all {
             if is_per_pool(impact) {
                 deduplicate_names(impact);
@@ -158,7 +156,7 @@ impl<'a> ImpactMerger<'a> {
                 impact.images.extend(&self.images);
             }
         }
-        let mut all: Vec<Impact<'a>> = Vec::with_capacity(self.all.len());
+        let mut all: Vec<Change<'a>> = Vec::with_capacity(self.all.len());
         // Groups image versions that become incompatible with the same machine types.
         let mut alike: BTreeMap<IncompatibilityKey<'a>, usize> = BTreeMap::new();
         for impact in self.all {
@@ -171,8 +169,8 @@ impl<'a> ImpactMerger<'a> {
                     ))
                     .or_insert(all.len());
                 if let Some(known) = all.get_mut(at) {
-                    known.images.extend(impact.images);
-                    known.pools.extend(impact.pools);
+                    known.images.extend(&impact.images);
+                    known.pools.extend(&impact.pools);
                     deduplicate_names(known);
                     continue;
                 }
@@ -186,7 +184,7 @@ impl<'a> ImpactMerger<'a> {
 }
 
 /// Sorts and deduplicates the names in an impact.
-fn deduplicate_names(impact: &mut Impact<'_>) {
+fn deduplicate_names(impact: &mut Change<'_>) {
     sort_names(impact);
     impact.machine_types.dedup();
     impact.volume_types.sort_unstable();
@@ -196,7 +194,7 @@ fn deduplicate_names(impact: &mut Impact<'_>) {
     impact.images.dedup();
 }
 
-fn sort_names(impact: &mut Impact<'_>) {
+fn sort_names(impact: &mut Change<'_>) {
     impact
         .machine_types
         .order_by(|a, b| compare_naturally(a, b));
@@ -209,7 +207,7 @@ fn sort_names(impact: &mut Impact<'_>) {
 }
 
 /// Lists the regions of affected worker pools first.
-fn in_use_first(impact: &mut Impact<'_>) {
+fn in_use_first(impact: &mut Change<'_>) {
     let used: BTreeSet<&str> = impact
         .pools
         .iter()
@@ -224,7 +222,7 @@ fn in_use_first(impact: &mut Impact<'_>) {
 }
 
 /// Merges the removal of an entry into the impact for the worker pools that it invalidates.
-pub(super) fn merge_removals(all: &mut Vec<Impact<'_>>) {
+pub(super) fn merge_removals(all: &mut Vec<Change<'_>>) {
     let mut gone: BTreeMap<ImpactEntry<'_>, usize> = BTreeMap::new();
     for (at, impact) in all.iter().enumerate() {
         if let (true, Some(entry)) = (impact.is_gone(), &impact.entry) {
@@ -247,7 +245,7 @@ pub(super) fn merge_removals(all: &mut Vec<Impact<'_>>) {
 }
 
 /// Drops property changes that an impact on invalidated worker pools already covers.
-fn drop_covered_changes(all: &mut Vec<Impact<'_>>) {
+fn drop_covered_changes(all: &mut Vec<Change<'_>>) {
     let mut reported: BTreeMap<(ImpactEntry<'_>, ImpactCause), TypeNames<'_>> = BTreeMap::new();
     for impact in all
         .iter()
@@ -278,8 +276,8 @@ fn drop_covered_changes(all: &mut Vec<Impact<'_>>) {
 }
 
 /// Sorts impacts by severity and entry, and their lists by name.
-pub(super) fn sort_impacts(all: &mut [Impact<'_>]) {
-    let by_entry = |a: &Impact<'_>, b: &Impact<'_>| match (&a.entry, &b.entry) {
+pub(super) fn sort_impacts(all: &mut [Change<'_>]) {
+    let by_entry = |a: &Change<'_>, b: &Change<'_>| match (&a.entry, &b.entry) {
         (Some(a), Some(b)) => a
             .list
             .cmp(&b.list)

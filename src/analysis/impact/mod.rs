@@ -3,6 +3,7 @@
 
 mod artifacts;
 mod causes;
+mod change;
 mod compatibility;
 mod entries;
 pub(crate) mod harm;
@@ -12,7 +13,9 @@ mod pools;
 mod properties;
 mod rejected_pools;
 mod rejected_upgrades;
+mod released;
 mod revision;
+mod risk;
 mod shoots;
 mod upgrade_paths;
 mod users;
@@ -22,10 +25,15 @@ use std::fmt;
 
 use crate::base::source::Place;
 
+pub(crate) use change::{Change, ChangeValue, Lifecycle};
 pub(crate) use entries::format_lifecycle;
-pub use merging::ImpactMerger;
+pub(crate) use merging::ChangeMerger;
+pub use released::{ImpactMerger, compare_profiles, compare_shoots};
 pub use revision::ProfileRevision;
-pub use shoots::{ShootRevision, compare as compare_shoots};
+pub use risk::Risk;
+pub(crate) use risk::ShootRisk;
+pub use shoots::ShootRevision;
+pub(crate) use shoots::shoot_changes;
 pub use users::{AffectedPool, ReferencingShoot};
 
 use crate::base::model::time::Time;
@@ -406,15 +414,13 @@ impl<'a> Impact<'a> {
     }
 }
 
-/// Computes the impacts of a profile change applied at `now`. `users` are the Shoots that reference
-/// the profile in both revisions.
-#[must_use]
-pub fn compare_profiles<'a>(
+/// Compares two revisions of a profile at `now`. `users` are the Shoots that reference it in both.
+pub(crate) fn profile_changes<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     users: &[ReferencingShoot<'a>],
     now: Time,
-) -> Vec<Impact<'a>> {
+) -> Vec<Change<'a>> {
     let mut found = Vec::new();
     let vocabulary = revision::vocabulary_causes(old, new);
     let choice = causes::ProfileComparison {

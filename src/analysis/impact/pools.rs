@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
 use crate::analysis::impact::later_windows::compare_later_windows;
-use crate::analysis::impact::merging::ImpactMerger;
+use crate::analysis::impact::merging::ChangeMerger;
 use crate::analysis::impact::properties::PROVIDER_TYPE;
 use crate::analysis::impact::rejected_pools::RejectedPools;
 use crate::analysis::impact::rejected_upgrades::{
@@ -14,8 +14,8 @@ use crate::analysis::impact::rejected_upgrades::{
 use crate::analysis::impact::revision::{machine_key, missing_artifact, version_key};
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
-    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind, ProfileRevision,
-    RejectionScope,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
+    ProfileRevision, RejectionScope,
 };
 use crate::base::model::shoot::Worker;
 use crate::base::ordering::CollectOrdered as _;
@@ -93,7 +93,7 @@ impl<'a> PoolIndex<'a> {
 pub(super) fn compare_pools<'a>(
     choice: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     // Groups equivalent worker pools.
     let mut alike: BTreeMap<Cluster<'a>, Vec<AffectedPool<'a>>> = BTreeMap::new();
@@ -175,7 +175,7 @@ pub(super) fn compare_pools<'a>(
         }
     }
     attach_affected_pools(found, &uses);
-    let mut united = ImpactMerger::default();
+    let mut united = ChangeMerger::default();
     let rejected = report_rejected_upgrades(choice, &alike, users, &mut united);
     for (cluster, users) in &alike {
         let pool = cluster.pools.first();
@@ -204,7 +204,7 @@ fn machine_and_image<'a>(pool: &MaintainedPool<'a>) -> (&'a str, (&'a str, &'a s
 }
 
 /// Adds the affected worker pools to each impact.
-fn attach_affected_pools<'a>(found: &mut [Impact<'a>], uses: &PoolIndex<'a>) {
+fn attach_affected_pools<'a>(found: &mut [Change<'a>], uses: &PoolIndex<'a>) {
     let mut by_version: BTreeMap<(&str, &str), Vec<AffectedPool<'a>>> = BTreeMap::new();
     let mut by_type: BTreeMap<&str, Vec<AffectedPool<'a>>> = BTreeMap::new();
     for ((machine_type, image, version), users) in &uses.pairs {
@@ -289,7 +289,7 @@ fn attach_affected_pools<'a>(found: &mut [Impact<'a>], uses: &PoolIndex<'a>) {
 
 /// The worker pools in the regions where the provider image changes.
 fn pools_with_changed_artifact<'a>(
-    impact: &Impact<'a>,
+    impact: &Change<'a>,
     uses: &PoolIndex<'a>,
 ) -> Vec<AffectedPool<'a>> {
     let mut users = Vec::new();
@@ -321,7 +321,7 @@ fn invalidated_pools<'a>(
     choice: ProfileComparison<'_, 'a>,
     pool: &MaintainedPool<'a>,
     users: &[AffectedPool<'a>],
-) -> Option<Impact<'a>> {
+) -> Option<Change<'a>> {
     let ProfileComparison { old, new, .. } = choice;
     let image = pool.image?;
     let runs = |side: &ProfileRevision<'a>| {
@@ -371,7 +371,7 @@ fn invalidated_pools<'a>(
         refusal,
         gone: !listed,
     };
-    let mut impact = Impact::new(what, causes);
+    let mut impact = Change::new(what, causes);
     impact.machine_types.push(pool.machine_type);
     impact.images.push((image.name, image.version));
     impact.entry = (!listed).then(|| {
@@ -396,7 +396,7 @@ fn blocked_by_new_capabilities<'a>(
     choice: ProfileComparison<'_, 'a>,
     pool: &MaintainedPool<'a>,
     users: &[AffectedPool<'a>],
-) -> Option<Impact<'a>> {
+) -> Option<Change<'a>> {
     if *choice.vocabulary != [ImpactCause::FirstMigration] {
         return None;
     }
@@ -413,7 +413,7 @@ fn blocked_by_new_capabilities<'a>(
         return None;
     }
     let gone = machine.is_none();
-    let mut impact = Impact::new(
+    let mut impact = Change::new(
         ImpactDetail::Impossible {
             refusal: Some(RejectionScope::EveryUpdate),
             gone,
@@ -433,7 +433,7 @@ fn compare_maintenance<'a>(
     choice: ProfileComparison<'_, 'a>,
     cluster: &Cluster<'a>,
     users: &[AffectedPool<'a>],
-) -> Vec<Impact<'a>> {
+) -> Vec<Change<'a>> {
     let sides = [choice.old, choice.new];
     let Some(pool) = cluster.pools.first() else {
         return compare_control_plane(choice, cluster, users)
@@ -453,7 +453,7 @@ fn compare_maintenance<'a>(
     });
     let (was, is) = (image_window(&before), image_window(&after));
     // Whether the target has a provider image depends on the region.
-    let mut by_artifact: BTreeMap<Option<&'static str>, Impact<'a>> = BTreeMap::new();
+    let mut by_artifact: BTreeMap<Option<&'static str>, Change<'a>> = BTreeMap::new();
     let mut answers: BTreeMap<&'a str, (Option<MissingArtifact>, bool)> = BTreeMap::new();
     for user in users {
         let (missing, is_changed) = answers.entry(user.region).or_insert_with(|| {
@@ -477,7 +477,7 @@ fn compare_maintenance<'a>(
                 } else {
                     choice.maintenance_causes(image.name, Some(pool.machine_type), &concerned)
                 };
-                let mut impact = Impact::new(ImpactDetail::Maintenance(missing.clone()), causes);
+                let mut impact = Change::new(ImpactDetail::Maintenance(missing.clone()), causes);
                 impact.entry = Some(ImpactEntry::nested(
                     ImpactEntryKind::ImageVersion,
                     image.name,
@@ -519,7 +519,7 @@ fn compare_control_plane<'a>(
     choice: ProfileComparison<'_, 'a>,
     cluster: &Cluster<'a>,
     users: &[AffectedPool<'a>],
-) -> Option<Impact<'a>> {
+) -> Option<Change<'a>> {
     let [before, after] =
         [choice.old, choice.new].map(|side| side.maintenance.plan(cluster, choice.now));
     let (was, is, current) = (
@@ -537,7 +537,7 @@ fn compare_control_plane<'a>(
     let concerned: Vec<&str> = std::iter::once(current)
         .chain(targets.into_iter().flatten())
         .collect();
-    let mut impact = Impact::new(
+    let mut impact = Change::new(
         ImpactDetail::Maintenance(None),
         choice.kubernetes_causes(&concerned),
     );
@@ -556,27 +556,28 @@ fn is_machine_type_removed(choice: ProfileComparison<'_, '_>, pool: &MaintainedP
         && !choice.new.machines.contains_key(pool.machine_type)
 }
 
-/// The result of a window for the control plane: the target version, `fails`, or `None` for no
-/// update.
-pub(super) fn kubernetes_window(plan: &MaintenancePlan<'_>) -> Option<String> {
+/// The result of a window for the control plane, or `None` for no update.
+pub(super) fn kubernetes_window(plan: &MaintenancePlan<'_>) -> Option<ChangeValue> {
     describe_outcome(&plan.kubernetes.outcome)
 }
 
 /// The result of a window for the image of a single pool.
-pub(super) fn image_window(images: &Result<Vec<ImageStep<'_>>, ImagesFault>) -> Option<String> {
+pub(super) fn image_window(
+    images: &Result<Vec<ImageStep<'_>>, ImagesFault>,
+) -> Option<ChangeValue> {
     match images {
         Ok(steps) => steps
             .first()
             .and_then(|step| describe_outcome(&step.outcome)),
-        Err(_) => Some("fails".to_owned()),
+        Err(_) => Some(ChangeValue::Fails),
     }
 }
 
-fn describe_outcome(outcome: &Outcome<'_>) -> Option<String> {
+fn describe_outcome(outcome: &Outcome<'_>) -> Option<ChangeValue> {
     if outcome.fails() {
-        Some("fails".to_owned())
+        Some(ChangeValue::Fails)
     } else {
-        target_version(outcome).map(str::to_owned)
+        target_version(outcome).map(|version| ChangeValue::Target(version.to_owned()))
     }
 }
 

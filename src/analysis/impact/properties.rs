@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::impact::{
-    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
 use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
 use crate::base::model::cursor::Spanned;
@@ -24,7 +24,7 @@ struct ChangedProperty {
 pub(super) fn compare_properties<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     for (name, at) in &new.machines {
         let Some(before) = old.machines.get(name) else {
@@ -113,11 +113,11 @@ pub(super) fn compare_properties<'a>(
         let place = |side: &ProfileRevision<'a>, limit: Spanned<Option<i64>>| {
             limit.value.and_then(|_| side.place(limit.span))
         };
-        let mut impact = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+        let mut impact = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
         impact.entry = Some(ImpactEntry::new(ImpactEntryKind::Limit, "maxNodesTotal"));
         (impact.before, impact.after) = (
-            limits[0].map(|limit| limit.to_string()),
-            limits[1].map(|limit| limit.to_string()),
+            limits[0].map(|limit| ChangeValue::Text(limit.to_string())),
+            limits[1].map(|limit| ChangeValue::Text(limit.to_string())),
         );
         (impact.old, impact.new) = (place(old, limits[0]), place(new, limits[1]));
         found.push(impact);
@@ -129,14 +129,15 @@ pub(super) fn compare_properties<'a>(
 fn compare_provider_type<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     let types = [old, new].map(|side| side.usable.profile.provider_type);
     if *types[0] == *types[1] {
         return;
     }
-    let text = |name: Spanned<&'a str>| (!name.is_empty()).then(|| (*name).to_owned());
-    let mut impact = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+    let text =
+        |name: Spanned<&'a str>| (!name.is_empty()).then(|| ChangeValue::Text((*name).to_owned()));
+    let mut impact = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
     impact.entry = Some(ImpactEntry::new(ImpactEntryKind::Setting, PROVIDER_TYPE));
     (impact.before, impact.after) = (text(types[0]), text(types[1]));
     (impact.old, impact.new) = (old.place(types[0].span), new.place(types[1].span));
@@ -147,7 +148,7 @@ fn compare_provider_type<'a>(
 fn compare_zone_pinning<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     let settings = [old, new].map(|side| side.usable.profile.allow_zone_pinning);
     let allowed = settings.map(|setting| *setting == Some(true));
@@ -157,12 +158,12 @@ fn compare_zone_pinning<'a>(
     let place = |side: &ProfileRevision<'a>, setting: Spanned<Option<bool>>| {
         setting.and_then(|_| side.place(setting.span))
     };
-    let mut impact = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+    let mut impact = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
     impact.entry = Some(ImpactEntry::new(
         ImpactEntryKind::Setting,
         "allowZonePinning",
     ));
-    (impact.before, impact.after) = (Some(allowed[0].to_string()), Some(allowed[1].to_string()));
+    [impact.before, impact.after] = allowed.map(ChangeValue::Enabled).map(Some);
     (impact.old, impact.new) = (place(old, settings[0]), place(new, settings[1]));
     found.push(impact);
 }
@@ -171,10 +172,10 @@ fn property_impact<'a>(
     (old, new): (&ProfileRevision<'a>, &ProfileRevision<'a>),
     property: ChangedProperty,
     entry: ImpactEntry<'a>,
-) -> Impact<'a> {
-    let mut impact = Impact::new(ImpactDetail::Changed, vec![property.cause]);
+) -> Change<'a> {
+    let mut impact = Change::new(ImpactDetail::Changed, vec![property.cause]);
     let [(before, old_at), (after, new_at)] = property.sides;
-    (impact.before, impact.after) = (Some(before), Some(after));
+    [impact.before, impact.after] = [before, after].map(ChangeValue::Text).map(Some);
     (impact.old, impact.new) = (old.place(old_at), new.place(new_at));
     impact.entry = Some(entry);
     impact
@@ -321,7 +322,7 @@ fn compare_availability<'a>(
     (old, before): (&ProfileRevision<'a>, &Zone<'a>),
     (new, after): (&ProfileRevision<'a>, &Zone<'a>),
     region: &'a str,
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     let lists = |zone: &Zone<'a>| {
         [

@@ -5,11 +5,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::causes::ProfileComparison;
-use crate::analysis::impact::merging::ImpactMerger;
+use crate::analysis::impact::merging::ChangeMerger;
 use crate::analysis::impact::properties::{constraint_text, usable_text};
 use crate::analysis::impact::users::AffectedPool;
 use crate::analysis::impact::{
-    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
     RejectionScope,
 };
 use crate::base::ordering::CollectOrdered as _;
@@ -24,7 +24,7 @@ type PoolRejectionKey<'a> = (ImpactCause, ImpactEntry<'a>, &'a str);
 /// The new rejections of each group of equivalent worker pools.
 pub(super) struct RejectedPools<'c, 'a> {
     choice: ProfileComparison<'c, 'a>,
-    by_key: BTreeMap<PoolAdmissionKey<'a>, Vec<Impact<'a>>>,
+    by_key: BTreeMap<PoolAdmissionKey<'a>, Vec<Change<'a>>>,
 }
 
 impl<'c, 'a> RejectedPools<'c, 'a> {
@@ -52,7 +52,7 @@ impl<'c, 'a> RejectedPools<'c, 'a> {
         }
     }
 
-    pub fn done(self, united: &mut ImpactMerger<'a>) {
+    pub fn done(self, united: &mut ChangeMerger<'a>) {
         self.by_key
             .into_values()
             .flatten()
@@ -65,17 +65,17 @@ fn new_rejections<'a>(
     choice: ProfileComparison<'_, 'a>,
     pool: StandalonePool<'_, 'a>,
     region: &'a str,
-) -> Vec<Impact<'a>> {
+) -> Vec<Change<'a>> {
     let checker = PoolAdmissionChecker {
         choice,
         pool,
         region,
     };
-    let every: BTreeMap<PoolRejectionKey<'a>, Impact<'a>> = checker
+    let every: BTreeMap<PoolRejectionKey<'a>, Change<'a>> = checker
         .rejections(choice.new, true)
         .into_iter()
         .collect_ordered();
-    let mut all: BTreeMap<PoolRejectionKey<'a>, Impact<'a>> = checker
+    let mut all: BTreeMap<PoolRejectionKey<'a>, Change<'a>> = checker
         .rejections(choice.new, false)
         .into_iter()
         .collect_ordered();
@@ -112,7 +112,7 @@ fn new_rejections<'a>(
         .collect()
 }
 
-fn set_rejection_scope(impact: &mut Impact<'_>, by: RejectionScope) {
+fn set_rejection_scope(impact: &mut Change<'_>, by: RejectionScope) {
     if let ImpactDetail::Impossible { refusal, .. } = &mut impact.what {
         *refusal = Some(by);
     }
@@ -130,7 +130,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         &self,
         side: &ProfileRevision<'a>,
         unchanged: bool,
-    ) -> Vec<(PoolRejectionKey<'a>, Impact<'a>)> {
+    ) -> Vec<(PoolRejectionKey<'a>, Change<'a>)> {
         let mut rejections = Vec::new();
         // A pool without zones still depends on its region.
         if !unchanged && !self.region.is_empty() && side.offer.region(self.region).is_none() {
@@ -145,7 +145,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         rejections
     }
 
-    fn gone_region(&self, side: &ProfileRevision<'a>) -> (PoolRejectionKey<'a>, Impact<'a>) {
+    fn gone_region(&self, side: &ProfileRevision<'a>) -> (PoolRejectionKey<'a>, Change<'a>) {
         let old = self.choice.old;
         let at = old
             .offer
@@ -169,7 +169,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         side: &ProfileRevision<'a>,
         reason: &ShootErrorReason<'a>,
         value: &'a str,
-        rejections: &mut Vec<(PoolRejectionKey<'a>, Impact<'a>)>,
+        rejections: &mut Vec<(PoolRejectionKey<'a>, Change<'a>)>,
     ) {
         let machine_type = *self.pool.worker.machine_type;
         match reason {
@@ -270,7 +270,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         what: &'a str,
         machine: &dyn std::fmt::Display,
         at: Span,
-        rejections: &mut Vec<(PoolRejectionKey<'a>, Impact<'a>)>,
+        rejections: &mut Vec<(PoolRejectionKey<'a>, Change<'a>)>,
     ) {
         let machine_type = *self.pool.worker.machine_type;
         let before = self
@@ -313,7 +313,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         &self,
         side: &ProfileRevision<'a>,
         value: &'a str,
-        rejections: &mut Vec<(PoolRejectionKey<'a>, Impact<'a>)>,
+        rejections: &mut Vec<(PoolRejectionKey<'a>, Change<'a>)>,
     ) {
         let region = |side: &ProfileRevision<'a>| side.offer.region(self.region);
         let zone = region(self.choice.old)
@@ -335,7 +335,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
     fn report_kubelet_constraint(
         &self,
         side: &ProfileRevision<'a>,
-        rejections: &mut Vec<(PoolRejectionKey<'a>, Impact<'a>)>,
+        rejections: &mut Vec<(PoolRejectionKey<'a>, Change<'a>)>,
     ) {
         let text = |side: &ProfileRevision<'a>| {
             self.version(side)
@@ -361,7 +361,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         );
     }
 
-    fn unusable(&self, old: Option<Place>, new: Option<Place>) -> Impact<'a> {
+    fn unusable(&self, old: Option<Place>, new: Option<Place>) -> Change<'a> {
         let [was, is] = [true, false].map(|usable| Some(usable_text(usable).to_owned()));
         rejection_impact(ImpactCause::NotUsable, (was, is), (old, new))
     }
@@ -371,8 +371,8 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         side: &ProfileRevision<'a>,
         zones: &[(&'a str, Span)],
         type_name: &'a str,
-        rejections: &mut Vec<(PoolRejectionKey<'a>, Impact<'a>)>,
-        name: impl Fn(&mut Impact<'a>),
+        rejections: &mut Vec<(PoolRejectionKey<'a>, Change<'a>)>,
+        name: impl Fn(&mut Change<'a>),
     ) {
         let old = self.choice.old;
         for (zone, at) in zones {
@@ -408,7 +408,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         least: &str,
         at: Span,
         by_machine_type: bool,
-    ) -> (PoolRejectionKey<'a>, Impact<'a>) {
+    ) -> (PoolRejectionKey<'a>, Change<'a>) {
         let (old, machine_type) = (self.choice.old, *self.pool.worker.machine_type);
         let volume_type = self.pool.worker.volume_type().map_or("", |name| *name);
         let before = if by_machine_type {
@@ -455,7 +455,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
         &self,
         side: &ProfileRevision<'a>,
         what: String,
-        rejections: &mut Vec<(PoolRejectionKey<'a>, Impact<'a>)>,
+        rejections: &mut Vec<(PoolRejectionKey<'a>, Change<'a>)>,
     ) {
         let at = |side: &ProfileRevision<'a>| {
             self.version(side)
@@ -473,8 +473,8 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
 
     fn image(
         &self,
-        mut impact: Impact<'a>,
-        rejections: &mut Vec<(PoolRejectionKey<'a>, Impact<'a>)>,
+        mut impact: Change<'a>,
+        rejections: &mut Vec<(PoolRejectionKey<'a>, Change<'a>)>,
     ) {
         let Some(image) = self.pool.worker.image else {
             return;
@@ -521,7 +521,7 @@ impl<'a> PoolAdmissionChecker<'_, '_, 'a> {
 }
 
 /// An impact for pools that use a removed entry.
-fn removal_impact<'a>(cause: ImpactCause, places: (Option<Place>, Option<Place>)) -> Impact<'a> {
+fn removal_impact<'a>(cause: ImpactCause, places: (Option<Place>, Option<Place>)) -> Change<'a> {
     let mut impact = rejection_impact(cause, (None, None), places);
     impact.what = ImpactDetail::Impossible {
         refusal: None,
@@ -534,13 +534,13 @@ fn rejection_impact<'a>(
     cause: ImpactCause,
     (was, is): (Option<String>, Option<String>),
     (old, new): (Option<Place>, Option<Place>),
-) -> Impact<'a> {
+) -> Change<'a> {
     let what = ImpactDetail::Impossible {
         refusal: None,
         gone: false,
     };
-    let mut impact = Impact::new(what, vec![cause]);
-    (impact.before, impact.after) = (was, is);
+    let mut impact = Change::new(what, vec![cause]);
+    (impact.before, impact.after) = (was.map(ChangeValue::Text), is.map(ChangeValue::Text));
     (impact.old, impact.new) = (old, new);
     impact
 }

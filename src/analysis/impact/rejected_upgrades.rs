@@ -6,10 +6,10 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use crate::analysis::impact::causes::ProfileComparison;
-use crate::analysis::impact::merging::ImpactMerger;
+use crate::analysis::impact::merging::ChangeMerger;
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
-    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
 use crate::analysis::maintenance_update::update_rejection;
 use crate::base::model::time::Time;
@@ -34,7 +34,7 @@ pub(super) fn report_rejected_upgrades<'a>(
     comparison: ProfileComparison<'_, 'a>,
     groups: &BTreeMap<Cluster<'a>, Vec<AffectedPool<'a>>>,
     shoots: &[ReferencingShoot<'a>],
-    impacts: &mut ImpactMerger<'a>,
+    impacts: &mut ChangeMerger<'a>,
 ) -> RejectedShoots {
     let ProfileComparison { old, new, now, .. } = comparison;
     let mut rejected = HashMap::new();
@@ -110,8 +110,8 @@ fn find_conflict<'a>(
     })
 }
 
-fn conflict_impact<'a>(conflict: KubeletConflict<'a>, affected: AffectedPool<'a>) -> Impact<'a> {
-    let mut impact = Impact::new(
+fn conflict_impact<'a>(conflict: KubeletConflict<'a>, affected: AffectedPool<'a>) -> Change<'a> {
+    let mut impact = Change::new(
         ImpactDetail::Maintenance(None),
         vec![ImpactCause::KubeletConstraint],
     );
@@ -120,7 +120,7 @@ fn conflict_impact<'a>(conflict: KubeletConflict<'a>, affected: AffectedPool<'a>
         conflict.current,
     ));
     impact.images.push(conflict.image);
-    impact.after = Some("fails".to_owned());
+    impact.after = Some(ChangeValue::Fails);
     impact.pools.push(affected);
     impact
 }
@@ -128,14 +128,11 @@ fn conflict_impact<'a>(conflict: KubeletConflict<'a>, affected: AffectedPool<'a>
 /// Adds a maintenance impact. For `rejected` Shoots the update fails, because maintenance sends all
 /// new versions in one request.
 pub(super) fn add_maintenance_impact<'a>(
-    mut impact: Impact<'a>,
+    mut impact: Change<'a>,
     rejected: &RejectedShoots,
-    impacts: &mut ImpactMerger<'a>,
+    impacts: &mut ChangeMerger<'a>,
 ) {
-    let is_update = impact
-        .after
-        .as_deref()
-        .is_some_and(|after| after != "fails");
+    let is_update = impact.after.is_some() && !impact.fails();
     // A missing provider image has to be fixed regardless.
     if is_update && impact.missing().is_none() {
         let (mut failing, updated): (Vec<_>, Vec<_>) = std::mem::take(&mut impact.pools)
@@ -143,12 +140,10 @@ pub(super) fn add_maintenance_impact<'a>(
             .partition(|pool| rejected.contains_key(&pool.at));
         failing.retain(|pool| !pool.pool.is_empty() || rejected.get(&pool.at) == Some(&false));
         if !failing.is_empty() {
-            impacts.add(Impact {
-                causes: vec![ImpactCause::KubeletConstraint],
-                after: Some("fails".to_owned()),
-                pools: failing,
-                ..impact.clone()
-            });
+            let mut failure = impact.clone();
+            failure.causes = vec![ImpactCause::KubeletConstraint];
+            (failure.after, failure.pools) = (Some(ChangeValue::Fails), failing);
+            impacts.add(failure);
         }
         impact.pools = updated;
     }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::impact::ChangeValue;
 use crate::analysis::impact::ImpactCause;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::{
@@ -160,16 +161,11 @@ pub(super) fn flavor_key<'a>(capabilities: &Capabilities<'a>) -> FlavorKey<'a> {
 }
 
 /// Formats capabilities for display.
-pub(super) fn flavor_text(capabilities: &Capabilities<'_>) -> String {
-    let entries: Vec<String> = flavor_key(capabilities)
+fn describe_flavor(capabilities: &Capabilities<'_>) -> Vec<String> {
+    flavor_key(capabilities)
         .into_iter()
         .map(|(name, values)| format!("{name}={}", values.join("|")))
-        .collect();
-    if entries.is_empty() {
-        "any".to_owned()
-    } else {
-        entries.join(" ")
-    }
+        .collect()
 }
 
 /// The properties of a machine type that determine compatibility.
@@ -240,7 +236,7 @@ pub(super) fn select_flavor(
     side: &ProfileRevision<'_>,
     machine: usize,
     version: usize,
-) -> (bool, Option<String>) {
+) -> (bool, Option<ChangeValue>) {
     let (machine, version) = (
         &side.matcher.machines()[machine],
         &side.matcher.versions()[version],
@@ -251,20 +247,14 @@ pub(super) fn select_flavor(
             .version
             .capability_flavors
             .get(*at)
-            .map(|flavor| flavor_text(&flavor.capabilities))
+            .map(|flavor| describe_flavor(&flavor.capabilities))
     };
     let flavor = match &answer.selected {
         SelectionOutcome::Nothing => None,
-        SelectionOutcome::One(at) => text(at),
-        SelectionOutcome::Ambiguous(several) => Some(
-            several
-                .iter()
-                .filter_map(text)
-                .collect::<Vec<_>>()
-                .join(" or "),
-        ),
+        SelectionOutcome::One(at) => text(at).map(|flavor| vec![flavor]),
+        SelectionOutcome::Ambiguous(several) => Some(several.iter().filter_map(text).collect()),
     };
-    (answer.compatible, flavor)
+    (answer.compatible, flavor.map(ChangeValue::Flavors))
 }
 
 /// Why there is no provider image for the `target` version of a pool, if that is certain.

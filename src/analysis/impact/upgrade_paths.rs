@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::analysis::impact::causes::{ProfileComparison, image_requirements};
 use crate::analysis::impact::revision::{machine_key, version_key};
 use crate::analysis::impact::{
-    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, MissingUpgradePath,
-    ProfileRevision,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
+    MissingUpgradePath, ProfileRevision,
 };
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::CurrentClassification;
@@ -84,7 +84,7 @@ fn group_kubernetes_versions<'a>(
 
 pub(super) fn compare_upgrade_paths<'a>(
     choice: ProfileComparison<'_, 'a>,
-    found: &mut Vec<Impact<'a>>,
+    found: &mut Vec<Change<'a>>,
 ) {
     let (old, new) = (choice.old, choice.new);
     if is_maintenance_unchanged(choice) {
@@ -125,11 +125,9 @@ pub(super) fn compare_upgrade_paths<'a>(
             let (types_before, types) = (machines(was, &pools_before), machines(is, &pools));
             let date = |dead_end: Option<&DeadEnd<'a>>, types: &BTreeSet<&'a str>| {
                 let concerns = list == ImpactEntryKind::KubernetesVersion || !types.is_empty();
-                dead_end.filter(|_| concerns).map(|dead_end| {
-                    dead_end
-                        .date
-                        .map_or_else(|| "now".to_owned(), |date| date.to_string())
-                })
+                dead_end
+                    .filter(|_| concerns)
+                    .map(|dead_end| ChangeValue::Expiration(dead_end.date.unwrap_or(Time::MIN)))
             };
             let (date_before, date_after) = (date(was, &types_before), date(is, &types));
             if (&date_before, &types_before) == (&date_after, &types) {
@@ -167,7 +165,7 @@ pub(super) fn compare_upgrade_paths<'a>(
                 in_place,
                 kubernetes,
             });
-            let mut impact = Impact::new(what, causes);
+            let mut impact = Change::new(what, causes);
             impact.machine_types = concerned;
             if list == ImpactEntryKind::ImageVersion {
                 impact.images.push((image, version));

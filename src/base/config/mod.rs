@@ -3,6 +3,7 @@
 pub mod baseline;
 mod choice;
 pub mod file;
+pub(crate) mod risk;
 
 use crate::base::finding::Severity;
 use crate::base::model::spelling::near;

@@ -10,7 +10,7 @@ use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::{lint_parsed, lint_with_context, take_upgrade_findings};
-use crate::ops::diff::{Diff, Revisions, diff};
+use crate::ops::diff::{Comparison, Revisions, compare};
 
 pub use new_findings::LintComparison;
 
@@ -33,7 +33,7 @@ pub struct CheckRequest<'a> {
 /// Unchanged files are parsed once. They are linted against the base only if they have an error.
 pub fn check_change<T>(
     request: CheckRequest<'_>,
-    report: impl FnOnce(&Diff<'_>, LintComparison) -> T,
+    report: impl FnOnce(&Comparison<'_>, LintComparison) -> T,
 ) -> T {
     let CheckRequest {
         sources, settings, ..
@@ -120,9 +120,9 @@ pub fn check_change<T>(
         baseline: None,
         ..settings.clone()
     };
-    diff(revisions, &unsuppressed, |diff| {
-        comparison.reconcile(diff, sources);
-        report(diff, comparison)
+    compare(revisions, &unsuppressed, |compared| {
+        comparison.reconcile(compared, sources);
+        report(compared, comparison)
     })
 }
 

@@ -8,7 +8,8 @@ use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::LintOutcome;
 use crate::check::rules::{self, RuleRole};
-use crate::ops::diff::{ChangeState, Diff};
+use crate::ops::assessment::{Assessment, Category, ExitPolicy, LandscapePolicy};
+use crate::ops::diff::{ChangeState, Comparison};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]
@@ -93,28 +94,42 @@ impl LintComparison {
         result
     }
 
+    /// Assesses the change together with these findings.
+    pub fn assess<'a>(
+        self,
+        comparison: &'a Comparison<'a>,
+        policy: LandscapePolicy<'a>,
+    ) -> Assessment<'a> {
+        let mut assessment = Assessment::new(comparison, policy, ExitPolicy::Gate);
+        assessment.add_findings(Category::Error, self.errors);
+        assessment.add_findings(Category::Warning, self.warnings);
+        assessment.add_findings(Category::Existing, self.existing);
+        assessment.summary.linted_objects = self.objects;
+        assessment.summary.unlisted_findings = self.unlisted;
+        assessment
+    }
+
     /// Drops the findings that `diff` reports more accurately, and traces the rest to their sources.
-    pub(super) fn reconcile(&mut self, diff: &Diff<'_>, sources: &Sources) {
+    pub(super) fn reconcile(&mut self, comparison: &Comparison<'_>, sources: &Sources) {
+        let diff = &comparison.diff;
         // `lint` validates a Shoot as a new one. For an existing Shoot, `diff` has validated the
         // update or reports a risk, which the policy may accept.
         let mut covered = HashSet::new();
-        for object in &diff.objects {
+        for object in comparison.objects() {
             if object.item.object.kind == ObjectKind::Shoot && object.state == ChangeState::Changed
             {
                 covered.insert((object.item.file, object.item.object.qualified()));
             }
-            for (impact, _) in object
-                .classify_impacts()
-                .into_iter()
-                .filter(|(_, risk)| risk.is_some_and(|risk| risk.date.is_none()))
-            {
-                covered.extend(
-                    impact
-                        .pools
-                        .iter()
-                        .map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))),
-                );
-            }
+            let changes = (object.details.changes.iter())
+                .filter(|change| change.risk.is_some_and(|risk| risk.date.is_none()))
+                .flat_map(|change| &change.pools);
+            let risks = (object.details.risks.iter())
+                .filter(|risk| risk.date.is_none())
+                .flat_map(|risk| &risk.pools);
+            covered.extend(
+                (changes.chain(risks))
+                    .map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))),
+            );
         }
         let is_covered = |finding: &Finding| {
             (matches!(finding.origin, Origin::Admission | Origin::Provider)

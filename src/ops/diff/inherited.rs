@@ -2,21 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::impact::{Impact, ImpactKind, ImpactMerger};
+use crate::analysis::impact::{ChangeMerger, Impact, ImpactKind};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::model::natural::natural_all;
 use crate::base::ordering::Order as _;
-use crate::ops::diff::{ChangeState, ChangedObject};
+use crate::ops::diff::{ChangeState, ChangedObject, ObjectDetails};
 
 /// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
 /// on its own entries.
 pub(super) fn merge_into_parents<'m, 'p>(
-    mut views: Vec<ChangedObject<'m>>,
+    mut views: Vec<(ChangedObject<'m>, ObjectDetails<'m>)>,
     parent_of: impl Fn(&'m DecodedObject<'m>) -> Option<ObjectId<'p>>,
-) -> Vec<ChangedObject<'m>> {
+) -> Vec<(ChangedObject<'m>, ObjectDetails<'m>)> {
     let mut families: BTreeMap<ObjectId<'p>, Vec<usize>> = BTreeMap::new();
-    for (at, view) in views.iter().enumerate() {
+    for (at, (view, _)) in views.iter().enumerate() {
         if view.state == ChangeState::Same
             && let Some(parent) = parent_of(view.item)
         {
@@ -24,22 +24,26 @@ pub(super) fn merge_into_parents<'m, 'p>(
         }
     }
     for (standing, children) in families {
-        let is_parent = |view: &ChangedObject<'_>| {
+        let is_parent = |(view, _): &(ChangedObject<'_>, _)| {
             view.state == ChangeState::Changed && view.item.standing() == standing
         };
         let Some(parent) = views.iter().position(is_parent) else {
             continue;
         };
-        let mut all = ImpactMerger::of_parent(std::mem::take(&mut views[parent].impacts));
+        let mut all = ChangeMerger::of_parent(std::mem::take(&mut views[parent].1.changes));
         for child in children {
-            let view = &mut views[child];
+            let (view, details) = &mut views[child];
             let own = child_entries(view.item);
-            all.take(&mut view.impacts, |impact| own.concerns(impact));
+            all.take(&mut details.changes, |change| own.concerns(change));
+            let risks = std::mem::take(&mut details.risks);
+            views[parent].1.risks.extend(risks);
         }
-        views[parent].impacts = all.done();
+        views[parent].1.changes = all.done();
     }
-    views.retain(|view| view.state != ChangeState::Same || !view.impacts.is_empty());
-    views.order_by(|a, b| {
+    views.retain(|(view, details)| {
+        view.state != ChangeState::Same || !details.changes.is_empty() || !details.risks.is_empty()
+    });
+    views.order_by(|(a, _), (b, _)| {
         let key =
             |view: &ChangedObject<'_>| (view.state == ChangeState::Same, view.item.object.kind);
         let (of_a, of_b) = (&a.item.object.meta, &b.item.object.meta);

@@ -3,17 +3,24 @@
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
-use crate::analysis::impact::harm::would_harm_shoots;
+use crate::analysis::impact::Change;
+use crate::analysis::impact::harm::potential_risk;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::ops::diff::ChangedObject;
 
-/// The code of the note. Its subject is the same `Arc` as that of the profile.
+/// The code of the note.
 pub(crate) const NO_SHOOTS: &str = "input/no-shoots";
 
 /// Returns a note if the change would harm the Shoots of a profile, but `revision` has none.
-pub(super) fn note(object: &ChangedObject<'_>, revision: &Snapshot<'_>) -> Option<Finding> {
+pub(super) fn note(
+    object: &ChangedObject<'_>,
+    changes: &[Change<'_>],
+    revision: &Snapshot<'_>,
+) -> Option<Finding> {
     let is_unassessed = object.profiles.is_some()
-        && object.impacts.iter().any(would_harm_shoots)
+        && changes
+            .iter()
+            .any(|change| potential_risk(change).is_some())
         && !revision.has_shoots(object.item);
     is_unassessed.then(|| Finding {
         subject: Arc::clone(object.item.subject()),

@@ -3,6 +3,7 @@
 //! determined, and `verdict` decides the result in [`Diff::verdict`].
 
 mod changed;
+mod comparison;
 mod findings;
 mod inherited;
 mod missing_shoots;
@@ -29,8 +30,10 @@ use crate::base::source::{FileId, Sources};
 use crate::check::apply::MaterializedObjects;
 
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
+pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub use open_questions::{OpenQuestion, OpenReason};
+pub(crate) use unanalyzed::UnanalyzedField;
 pub use verdict::ChangeVerdict;
 
 use objects::pair_objects;
@@ -108,9 +111,18 @@ pub struct Diff<'a> {
 /// assert_eq!(summary, (State::Changed, vec![Kind::Removed]));
 /// ```
 pub fn diff<T>(
-    mut revisions: Revisions<'_>,
+    revisions: Revisions<'_>,
     settings: &Settings,
     consume: impl FnOnce(&Diff<'_>) -> T,
+) -> T {
+    compare(revisions, settings, |comparison| consume(&comparison.diff))
+}
+
+/// Compares two revisions like [`diff`], and passes the complete result to `consume`.
+pub(crate) fn compare<T>(
+    mut revisions: Revisions<'_>,
+    settings: &Settings,
+    consume: impl FnOnce(&Comparison<'_>) -> T,
 ) -> T {
     let sources = revisions.sources;
     let stays = unreadable::unchanged_documents(&revisions.old, &revisions.new);
@@ -188,12 +200,11 @@ pub fn diff<T>(
     let now = settings.now;
     let sides = sides
         .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
-    let objects = landscapes.compare(&jobs, &matchers, sides.as_ref());
+    let (objects, details) = landscapes.compare(&jobs, &matchers, sides.as_ref());
     let [_, after] = &landscapes.snapshots;
     notes.extend(
-        objects
-            .iter()
-            .filter_map(|object| missing_shoots::note(object, after)),
+        (objects.iter().zip(&details))
+            .filter_map(|(object, details)| missing_shoots::note(object, &details.changes, after)),
     );
     // An unchanged unreadable document matters only if it may use something that changes.
     let asks_users = open_questions::any_removes_entries(&all)
@@ -208,18 +219,19 @@ pub fn diff<T>(
         .into_iter()
         .partition(|finding| is_context(finding.place.file));
     unchecked.extend::<Vec<Finding>>(of_context);
-    consume(
-        &Diff {
-            objects,
-            has_objects,
-            unreadable,
-            refused,
-            unchecked,
-            open,
-            notes,
-        }
-        .with_rendering(sources, asks_users),
-    )
+    let diff = Diff {
+        objects,
+        has_objects,
+        unreadable,
+        refused,
+        unchecked,
+        open,
+        notes,
+    }
+    .with_rendering(sources, asks_users);
+    let mut comparison = Comparison { diff, details };
+    comparison.trace_details(sources);
+    consume(&comparison)
 }
 
 impl<'s> Revisions<'s> {

@@ -3,7 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::Snapshot;
-use crate::analysis::impact::{self, AffectedPool, Impact, ProfileRevision, ReferencingShoot};
+use crate::analysis::impact::harm::classify_changes;
+use crate::analysis::impact::{
+    self, AffectedPool, Change, Impact, ProfileRevision, ReferencingShoot,
+};
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
@@ -19,12 +22,12 @@ use crate::base::source::{FileId, Sources};
 use crate::base::threads;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
-use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences};
+use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
 use crate::ops::diff::inherited;
 use crate::ops::diff::shoots::{self, OneSide};
 use crate::ops::diff::stored_shoots::StoredShoots;
-use crate::ops::diff::unanalyzed::unanalyzed_profile_fields;
+use crate::ops::diff::unanalyzed::find_unanalyzed_fields;
 use crate::ops::diff::unreadable::HiddenObjects;
 
 /// The old and the new revision of an object. Either may be absent.
@@ -271,7 +274,7 @@ impl<'a> ComparedRevisions<'a> {
         jobs: &'m [ObjectComparison<'m>],
         matchers: &'m [MatcherPair<'m>],
         shoots: Option<&[OneSide<'m>; 2]>,
-    ) -> Vec<ChangedObject<'m>> {
+    ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
         let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
         let now = self.settings.now;
         let views = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
@@ -283,13 +286,22 @@ impl<'a> ComparedRevisions<'a> {
             .into_iter()
             .flatten()
             .collect();
-        inherited::merge_into_parents(views, |child| {
+        let mut objects = inherited::merge_into_parents(views, |child| {
             let found =
                 self.snapshots[1]
                     .parents()
                     .find(child, as_namespaced(child)?, self.sources)?;
             Some(found.parent.item.standing())
-        })
+        });
+        for (object, details) in &mut objects {
+            let is_shoot = object.item.object.kind == ObjectKind::Shoot;
+            classify_changes(&mut details.changes, is_shoot);
+            object.impacts = details.changes.iter().map(Change::to_impact).collect();
+            let sections = details.unanalyzed.iter().map(|field| &field.section);
+            let sections: BTreeSet<_> = sections.collect();
+            object.not_judged = sections.into_iter().cloned().collect();
+        }
+        objects.into_iter().unzip()
     }
 }
 
@@ -304,56 +316,60 @@ fn duplicate_keys<'a>(all: impl Iterator<Item = &'a DecodedObject<'a>>) -> BTree
     several
 }
 
-/// Computes the impacts on one object. Returns `None` if it is unchanged and unaffected.
+/// Computes the details of one object. Returns `None` if it is unchanged and unaffected.
 fn compare_object<'m>(
     job: &'m ObjectComparison<'m>,
     matchers: &'m MatcherPair<'m>,
     shoots: Option<&[OneSide<'m>; 2]>,
     now: Time,
-) -> Option<ChangedObject<'m>> {
-    let mut impacts = Vec::new();
+) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
+    let mut details = ObjectDetails::default();
     if let (Some((before, after)), Some((fits_before, fits_after))) = (&job.profiles, matchers) {
         let (old, new) = (
             ProfileRevision::new(before, fits_before, now),
             ProfileRevision::new(after, fits_after, now),
         );
-        impacts = impact::compare_profiles(&old, &new, &job.users, now);
+        details.changes = impact::profile_changes(&old, &new, &job.users, now);
+        details.unanalyzed = find_unanalyzed_fields([before.item, after.item], Some(after));
     }
     if let (Some([old, new]), Some(before), Some(after)) = (shoots, job.pair.old, job.pair.new)
         && after.object.kind == ObjectKind::Shoot
     {
         let [before, after] = job.stored_shoot.unwrap_or([before, after]);
-        impacts = shoots::compare(old, new, (before, after), now);
+        details.changes = shoots::compare(old, new, (before, after), now);
     }
     if job.pair.state == ChangeState::Removed && !job.lost.is_empty() {
-        impacts.push(Impact::gone(
+        details.changes.push(Change::from(Impact::gone(
             job.item.name_at(),
             job.lost
                 .shoots
                 .iter()
                 .map(|shoot| AffectedPool::whole(shoot))
                 .collect(),
-        ));
+        )));
+    }
+    if let (Some(before), Some(after)) = (job.pair.old, job.pair.new)
+        && after.object.kind == ObjectKind::Shoot
+    {
+        details.unanalyzed = find_unanalyzed_fields([before, after], None);
     }
     let other = job
         .pair
         .old
         .filter(|_| job.pair.state == ChangeState::Renamed);
-    (job.pair.state != ChangeState::Same || !impacts.is_empty()).then_some(ChangedObject {
+    let object = ChangedObject {
         item: job.item,
         state: job.pair.state,
         profiles: job.profiles.as_ref().map(|(before, after)| [before, after]),
         has_namesake: job.has_namesake,
         other,
-        not_judged: match (&job.profiles, job.pair.old, job.pair.new) {
-            (Some((before, after)), ..) => unanalyzed_profile_fields(before, after),
-            (_, Some(before), Some(after)) => shoots::unanalyzed_shoot_fields(before, after),
-            _ => Vec::new(),
-        },
+        not_judged: Vec::new(),
         lost: job.lost.clone(),
         lacks_flavors: job.lacks_flavors,
-        impacts,
-    })
+        impacts: Vec::new(),
+    };
+    let is_affected = !details.changes.is_empty() || !details.risks.is_empty();
+    (job.pair.state != ChangeState::Same || is_affected).then_some((object, details))
 }
 
 /// Returns a Shoot as a user of its profile, unless it is new or switches profiles.

@@ -1,12 +1,18 @@
-//! Finds the changed fields of a profile that the impact analysis does not cover.
+//! Finds the changed fields whose effect is not analyzed.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, HashSet};
 
+use serde_json::Value;
+
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cursor::Cursor;
+use crate::base::source::{FileId, Place};
+use crate::base::yaml::NodeValue;
 
-/// The fields that the impact analysis compares. `[]` marks a list of named entries.
-const ANALYZED: &[&str] = &[
+/// The analyzed fields of a profile. `[]` marks a list of named entries, whose additions and
+/// removals are analyzed.
+const PROFILE_FIELDS: &[&str] = &[
     "spec.controlPlane.allowZonePinning",
     "spec.kubernetes.versions",
     "spec.limits.maxNodesTotal",
@@ -33,60 +39,177 @@ const ANALYZED: &[&str] = &[
 /// Analyzed only for the providers that cpcap knows.
 const PROVIDER_IMAGES: &str = "spec.providerConfig.machineImages";
 
-/// Returns the paths of the changed fields whose effect is not analyzed, in alphabetical order.
-pub(super) fn unanalyzed_profile_fields(
-    old: &EffectiveProfile<'_>,
-    new: &EffectiveProfile<'_>,
-) -> Vec<String> {
-    let mut paths = BTreeSet::new();
-    let roots = [old.item.cursor(), new.item.cursor()];
-    for name in ["annotations", "labels"] {
-        let values = roots.map(|root| root.field("metadata").field(name));
-        collect_differences(values, &format!("metadata.{name}"), &mut paths);
-    }
-    collect_differences(roots.map(|root| root.field("spec")), "spec", &mut paths);
-    let images = roots.map(|root| PROVIDER_IMAGES.split('.').fold(root, Cursor::field));
-    if new.artifacts.is_none() && !images[0].same_as(images[1]) {
-        paths.insert(PROVIDER_IMAGES.to_owned());
-    }
-    paths.into_iter().collect()
+/// The analyzed fields of a Shoot.
+const SHOOT_FIELDS: &[&str] = &[
+    "metadata.labels",
+    "spec.accessRestrictions",
+    "spec.cloudProfile",
+    "spec.cloudProfileName",
+    "spec.controlPlane.zones",
+    "spec.kubernetes.kubelet.kubeReserved",
+    "spec.kubernetes.version",
+    "spec.maintenance.autoUpdate",
+    "spec.provider.type",
+    "spec.provider.workers[].kubernetes.kubelet.kubeReserved",
+    "spec.provider.workers[].kubernetes.version",
+    "spec.provider.workers[].machine.architecture",
+    "spec.provider.workers[].machine.image.name",
+    "spec.provider.workers[].machine.image.version",
+    "spec.provider.workers[].machine.type",
+    "spec.provider.workers[].maximum",
+    "spec.provider.workers[].minimum",
+    "spec.provider.workers[].volume",
+    "spec.provider.workers[].zones",
+    "spec.region",
+];
+
+/// A changed value whose effect is not analyzed.
+#[derive(Clone, Debug)]
+pub(crate) struct UnanalyzedField {
+    /// The outermost field that is not analyzed, such as `spec.provider.workers[].providerConfig`.
+    pub section: String,
+    /// The path of the value, such as `spec.provider.workers[main].providerConfig.volume.iops`.
+    pub path: String,
+    /// The value in the new revision, or the key that enclosed a removed one.
+    pub place: Place,
+    /// The old and the new value. `None` if it is not set.
+    pub values: [Option<Value>; 2],
 }
 
-fn collect_differences([old, new]: [Cursor<'_>; 2], path: &str, paths: &mut BTreeSet<String>) {
-    if ANALYZED.contains(&path) || path == PROVIDER_IMAGES {
-        return;
+/// Compares two revisions of a Shoot, or of a profile if its new effective `profile` is given.
+pub(super) fn find_unanalyzed_fields(
+    items: [&DecodedObject<'_>; 2],
+    profile: Option<&EffectiveProfile<'_>>,
+) -> Vec<UnanalyzedField> {
+    let mut analyzed = profile.map_or(SHOOT_FIELDS, |_| PROFILE_FIELDS).to_vec();
+    if profile.is_some_and(|profile| profile.artifacts.is_some()) {
+        analyzed.push(PROVIDER_IMAGES);
     }
-    let continues_with = |separator: char| {
-        let mut suffixes = ANALYZED.iter().filter_map(|field| field.strip_prefix(path));
-        suffixes.any(|suffix| suffix.starts_with(separator))
+    let mut finder = FieldFinder {
+        analyzed,
+        file: items[1].file,
+        found: Vec::new(),
     };
-    if continues_with('[') {
-        // Added and removed entries have impacts of their own.
-        let [old, new] = [old, new].map(|list| {
-            list.list(|entry| (*entry.field("name").string(), entry))
-                .value
-        });
-        let old: HashMap<_, _> = old.into_iter().collect();
-        let path = format!("{path}[]");
-        for (name, entry) in new {
-            if let Some(previous) = old.get(name) {
-                collect_differences([*previous, entry], &path, paths);
-            }
-        }
-    } else if continues_with('.') {
-        let mut fields: HashMap<&str, [Option<Cursor<'_>>; 2]> = HashMap::new();
-        for (side, mapping) in [old, new].into_iter().enumerate() {
-            for (name, value) in mapping.map(|name, value| (*name, value)).value {
-                fields.entry(name).or_default()[side] = Some(value);
-            }
-        }
-        let absent = new.field("");
-        #[expect(clippy::iter_over_hash_type, reason = "`paths` is an ordered set")]
-        for (name, values) in fields {
-            let values = values.map(|value| value.unwrap_or(absent));
-            collect_differences(values, &format!("{path}.{name}"), paths);
-        }
-    } else if !old.same_as(new) {
-        paths.insert(path.to_owned());
+    for path in ["metadata.annotations", "metadata.labels", "spec"] {
+        let values = items.map(|item| path.split('.').fold(item.cursor(), Cursor::field));
+        finder.find_sections(values, path, path);
     }
+    finder.found
+}
+
+struct FieldFinder {
+    analyzed: Vec<&'static str>,
+    file: FileId,
+    found: Vec<UnanalyzedField>,
+}
+
+impl FieldFinder {
+    /// Descends through the fields that are partly analyzed. `pattern` is `path` without names.
+    fn find_sections(&mut self, values: [Cursor<'_>; 2], pattern: &str, path: &str) {
+        if self.analyzed.contains(&pattern) {
+            return;
+        }
+        let continues_with = |separator: char| {
+            let mut suffixes =
+                (self.analyzed.iter()).filter_map(|field| field.strip_prefix(pattern));
+            suffixes.any(|suffix| suffix.starts_with(separator))
+        };
+        if continues_with('[') {
+            let pattern = format!("{pattern}[]");
+            for (name, entries) in pair_entries(values) {
+                if entries.iter().all(|entry| entry.is_set()) {
+                    self.find_sections(entries, &pattern, &format!("{path}[{name}]"));
+                }
+            }
+        } else if continues_with('.') {
+            for (name, fields) in pair_fields(values) {
+                let [pattern, path] = [pattern, path].map(|parent| format!("{parent}.{name}"));
+                self.find_sections(fields, &pattern, &path);
+            }
+        } else {
+            self.find_values(values, pattern, path);
+        }
+    }
+
+    /// Adds the innermost values that differ.
+    fn find_values(&mut self, values: [Cursor<'_>; 2], section: &str, path: &str) {
+        let [old, new] = values;
+        if old.same_as(new) {
+            return;
+        }
+        let count = self.found.len();
+        let are = |kind| (values.iter()).all(|value| value.value() == kind || !value.is_set());
+        if are(NodeValue::Mapping) {
+            for (name, fields) in pair_fields(values) {
+                self.find_values(fields, section, &format!("{path}.{name}"));
+            }
+        } else if are(NodeValue::Sequence) && values.into_iter().all(has_named_entries) {
+            for (name, entries) in pair_entries(values) {
+                let path = format!("{path}[{name}]");
+                if entries.iter().all(|entry| entry.is_set()) {
+                    self.find_values(entries, section, &path);
+                } else {
+                    self.add(entries, section, path);
+                }
+            }
+        }
+        if self.found.len() == count {
+            self.add(values, section, path.to_owned());
+        }
+    }
+
+    fn add(&mut self, values: [Cursor<'_>; 2], section: &str, path: String) {
+        self.found.push(UnanalyzedField {
+            section: section.to_owned(),
+            path,
+            place: Place {
+                file: self.file,
+                span: values[1].at(),
+            },
+            values: values.map(|value| {
+                let node = value.node().filter(|_| value.is_set())?;
+                Some(value.tree().to_json(node))
+            }),
+        });
+    }
+}
+
+/// A cursor for a value that `parent` lacks.
+fn absent(parent: Cursor<'_>) -> Cursor<'_> {
+    parent.field("\0")
+}
+
+/// Pairs the fields of two maps, in alphabetical order.
+fn pair_fields<'t>(maps: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> {
+    let (mut fields, neither) = (BTreeMap::new(), maps.map(absent));
+    for (side, map) in maps.into_iter().enumerate() {
+        for (name, value) in map.map(|name, value| (*name, value)).value {
+            fields.entry(name).or_insert(neither)[side] = value;
+        }
+    }
+    fields
+}
+
+/// Pairs the entries of two lists by name.
+fn pair_entries<'t>(lists: [Cursor<'t>; 2]) -> BTreeMap<&'t str, [Cursor<'t>; 2]> {
+    let (mut entries, neither) = (BTreeMap::new(), lists.map(absent));
+    for (side, list) in lists.into_iter().enumerate() {
+        for entry in list.list(|entry| entry).value {
+            entries.entry(entry_name(entry)).or_insert(neither)[side] = entry;
+        }
+    }
+    entries
+}
+
+/// Whether every entry of a list has a name of its own.
+fn has_named_entries(list: Cursor<'_>) -> bool {
+    let mut seen = HashSet::new();
+    let mut names = list.list(entry_name).value.into_iter();
+    names.all(|name| !name.is_empty() && seen.insert(name))
+}
+
+fn entry_name(entry: Cursor<'_>) -> &str {
+    let mut names = ["name", "key", "type"].into_iter();
+    let name = names.find_map(|key| *entry.field(key).optional_string());
+    name.unwrap_or_default()
 }

@@ -7,11 +7,12 @@ use crate::analysis::impact::ImpactKind;
 use crate::analysis::messages::{quoted, quoted_list};
 use crate::base::model::time::Time;
 use crate::base::sanitize::{escape_line, escape_name, escape_prose};
+use crate::ops::assessment::Category;
 use crate::ops::maintain::VersionCalendar;
 use crate::output::html::prose as text;
 use crate::output::pages::{PageSection, calendar, render_page};
 use crate::output::views::diff::{
-    CellChange, ChangeMatrix, ChangeReport, ReportEntry, ReportSection, ReportStatus,
+    CellChange, ChangeMatrix, ChangeReport, ReportEntry, ReportStatus,
 };
 use crate::output::views::maintain::changes;
 
@@ -83,7 +84,7 @@ pub(crate) fn diff(
         ));
     }
     for (section, entries) in report.sections() {
-        sections.push(report_section(section, &entries));
+        sections.push(report_section(section, &entries, report.status));
     }
     if !report.matrices.is_empty() {
         let body = html! { @for matrix in &report.matrices { (matrix_table(matrix)) } };
@@ -149,36 +150,48 @@ fn verdict_banner(report: &ChangeReport) -> Markup {
     };
     html! {
         p.verdict.(class) { b { (report.status.symbol()) } " " (text(&escape_prose(&report.headline))) }
-        @if !report.summary.is_empty() { p { (text(&escape_prose(&report.summary))) } }
+        @for line in [&report.summary, &report.hint] {
+            @if !line.is_empty() { p { (text(&escape_prose(line))) } }
+        }
     }
 }
 
-fn report_section(section: ReportSection, entries: &[&ReportEntry]) -> PageSection {
+fn report_section(
+    section: Category,
+    entries: &[&ReportEntry],
+    status: ReportStatus,
+) -> PageSection {
     let (id, class) = match section {
-        ReportSection::Rejected => ("errors", "wrong"),
-        ReportSection::Risk => ("risks", "mixed"),
-        ReportSection::Denied => ("denied", "wrong"),
-        ReportSection::Unknown => ("open", "mixed"),
-        ReportSection::Policy => ("policy", "mixed"),
-        ReportSection::Accepted => ("accepted", "mixed"),
-        ReportSection::Warning => ("warnings", "mixed"),
-        ReportSection::Existing => ("existing", "plain"),
-        ReportSection::Advice => ("advice", "plain"),
-        ReportSection::Unanalyzed => ("unanalyzed", "plain"),
-        ReportSection::Routine => ("objects", "plain"),
-        ReportSection::Note => ("notes", "plain"),
+        Category::Error => ("errors", "wrong"),
+        Category::Risk if status == ReportStatus::Failed => ("risks", "wrong"),
+        Category::Risk => ("risks", "mixed"),
+        Category::Denied => ("denied", "wrong"),
+        Category::Unknown => ("open", "mixed"),
+        Category::Policy => ("policy", "mixed"),
+        Category::Accepted => ("accepted", "accepted"),
+        Category::Warning => ("warnings", "mixed"),
+        Category::Existing => ("existing", "plain"),
+        Category::Advice => ("advice", "plain"),
+        Category::Unanalyzed => ("unanalyzed", "plain"),
+        Category::Routine => ("objects", "plain"),
+        Category::Note => ("notes", "plain"),
     };
     let body = html! {
         @for (object, entries) in ReportEntry::group_by_object(entries) {
             @if !object.is_empty() { h3 { (escape_line(object)) } }
             ul.impacts {
-                @for similar in entries.chunk_by(|previous, next| next.repeats(previous)) {
-                    li.(if similar[0].symbol == "✗" { "wrong" } else { class }) {
-                        (entry_body(similar[0]))
-                        @if similar.len() > 1 {
+                @for entry in entries {
+                    li.(if entry.symbol == "✗" { "wrong" } else { class }) {
+                        (entry_body(entry))
+                        @if !entry.similar.is_empty() {
                             details {
-                                summary { (similar.len() - 1) " more like this" }
-                                @for entry in &similar[1..] { div { (entry_body(entry)) } }
+                                summary { (entry.similar.len()) " more like this" }
+                                @for entry in &entry.similar {
+                                    div {
+                                        @if entry.object != object { (escape_line(&entry.object)) ": " }
+                                        (entry_body(entry))
+                                    }
+                                }
                             }
                         }
                     }
@@ -194,6 +207,12 @@ fn entry_body(entry: &ReportEntry) -> Markup {
         b.kind { (entry.symbol) } " " (text(&escape_prose(&entry.text)))
         @if !entry.location.is_empty() { " " span.place { "(" (escape_line(&entry.location)) ")" } }
         @for detail in &entry.details { div.impact-detail { (text(&escape_prose(detail))) } }
+        @if !entry.affected.is_empty() {
+            details.impact-detail {
+                summary { "Show all " (entry.affected.len()) }
+                div.affected { @for name in &entry.affected { div { (escape_line(name)) } } }
+            }
+        }
     }
 }
 

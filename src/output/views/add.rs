@@ -9,9 +9,7 @@ use crate::base::finding::Finding;
 use crate::base::model::time::Time;
 use crate::ops::add::{Addition, FlavorGroup, RelatedChanges};
 use crate::ops::diff::ChangeVerdict;
-use crate::output::views::diff::{
-    self, ChangeReport, DiffReport, EditEffects, ReportExtent, ReportStatus,
-};
+use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent, ReportStatus};
 use crate::output::views::retire::{EditedObjectJson, capitalize};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
@@ -184,7 +182,7 @@ impl<'a> AddReport<'a> {
             deprecated: Vec::new(),
             deprecated_until: None,
             filled_artifacts: 0,
-            diff: diff::json(changes.view()),
+            diff: changes.json(),
         }
     }
 
@@ -310,7 +308,7 @@ impl<'a> AddReport<'a> {
             out.push(DocumentBlock::Table(self.flavor_table()));
         }
         out.blank();
-        let mut report = ChangeReport::new(changes.view(), false);
+        let mut report = changes.report();
         // The comparison assumes that the references have been filled in.
         if !self.artifacts.is_empty() && report.status <= ReportStatus::Risky {
             report.status = ReportStatus::Risky;

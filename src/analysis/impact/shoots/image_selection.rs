@@ -1,7 +1,7 @@
 //! Resolves a worker pool against a profile.
 
 use crate::analysis::impact::revision::select_flavor;
-use crate::analysis::impact::{ProfileRevision, artifacts};
+use crate::analysis::impact::{ChangeValue, ProfileRevision, artifacts};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::provider::lookup::MissingArtifact;
@@ -10,7 +10,7 @@ use crate::gardener::provider::lookup::MissingArtifact;
 #[derive(Default)]
 pub(super) struct PoolImageSelection {
     pub fits: bool,
-    pub flavor: Option<String>,
+    pub flavor: Option<ChangeValue>,
     pub artifact: Option<String>,
     /// Why there is no provider image, if that is certain.
     pub missing: Option<MissingArtifact>,

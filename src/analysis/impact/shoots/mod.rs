@@ -11,8 +11,8 @@ use readable::ReadableShootParts;
 
 use crate::analysis::impact::users::AffectedPool;
 use crate::analysis::impact::{
-    ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
-    ProfileRevision, RejectionScope,
+    ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry,
+    ImpactEntryKind, ProfileRevision, RejectionScope,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Gates;
@@ -51,12 +51,11 @@ impl<'s, 'a> ShootRevision<'s, 'a> {
 
 /// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that
 /// keep their machine type and image are reported with the profile instead.
-#[must_use]
-pub fn compare<'a>(
+pub(crate) fn shoot_changes<'a>(
     old: ShootRevision<'_, 'a>,
     new: ShootRevision<'_, 'a>,
     now: Time,
-) -> Vec<Impact<'a>> {
+) -> Vec<Change<'a>> {
     let (Some(written_before), Some(written)) = (old.item.shoot(), new.item.shoot()) else {
         return Vec::new();
     };
@@ -243,7 +242,7 @@ struct ShootComparison<'s, 'a> {
     user: AffectedPool<'a>,
     moved: bool,
     now: Time,
-    found: Vec<Impact<'a>>,
+    found: Vec<Change<'a>>,
 }
 
 impl<'a> ShootComparison<'_, 'a> {
@@ -251,9 +250,9 @@ impl<'a> ShootComparison<'_, 'a> {
         &mut self,
         what: ImpactDetail<'a>,
         causes: Vec<ImpactCause>,
-        (was, is): (Option<String>, Option<String>),
-    ) -> &mut Impact<'a> {
-        let mut impact = Impact::new(what, causes);
+        (was, is): (Option<ChangeValue>, Option<ChangeValue>),
+    ) -> &mut Change<'a> {
+        let mut impact = Change::new(what, causes);
         (impact.before, impact.after) = (was, is);
         impact.pools.push(self.user);
         self.found.push(impact);
@@ -269,13 +268,14 @@ impl<'a> ShootComparison<'_, 'a> {
         at: (Span, Span),
     ) {
         let name = is.clone().or_else(|| was.clone()).unwrap_or_default();
-        self.report_entry(ImpactEntry::new(list, name), (was, is), at);
+        let values = (was.map(ChangeValue::Text), is.map(ChangeValue::Text));
+        self.report_entry(ImpactEntry::new(list, name), values, at);
     }
 
     fn report_entry(
         &mut self,
         entry: ImpactEntry<'a>,
-        (was, is): (Option<String>, Option<String>),
+        (was, is): (Option<ChangeValue>, Option<ChangeValue>),
         at: (Span, Span),
     ) {
         if was == is {
@@ -340,16 +340,8 @@ impl<'a> ShootComparison<'_, 'a> {
         let describe = |shoot: &Shoot<'a>| {
             let auto = Cluster::new(shoot).auto_update;
             let images = auto.images && !shoot.workers.is_empty();
-            let moves = [
-                (auto.kubernetes, "Kubernetes version"),
-                (images, "machine images"),
-            ];
-            let moves: Vec<&str> = moves
-                .into_iter()
-                .filter(|(on, _)| *on)
-                .map(|(_, what)| what)
-                .collect();
-            non_empty(&moves.join(" and "))
+            let kubernetes = auto.kubernetes;
+            (kubernetes || images).then_some(ChangeValue::AutoUpdate { kubernetes, images })
         };
         let at = |shoot: &Shoot<'a>| shoot.auto_update.map_or(shoot.at, |auto| auto.at);
         self.report_entry(
@@ -373,10 +365,10 @@ impl<'a> ShootComparison<'_, 'a> {
             return;
         }
         let describe = |sum: i64, limit: Option<i64>| {
-            Some(limit.map_or_else(
+            Some(ChangeValue::Text(limit.map_or_else(
                 || format!("at least {sum} nodes"),
                 |most| format!("at least {sum} nodes of {most}"),
-            ))
+            )))
         };
         self.report_entry(
             ImpactEntry::new(ImpactEntryKind::Limit, "maxNodesTotal"),
@@ -493,9 +485,9 @@ impl<'a> ShootComparison<'_, 'a> {
             what,
             vec![ImpactCause::ChangedShoot],
             if went {
-                (Some(gets), None)
+                (Some(ChangeValue::Text(gets)), None)
             } else {
-                (None, Some(gets))
+                (None, Some(ChangeValue::Text(gets)))
             },
         );
         impact.entry = Some(ImpactEntry::new(ImpactEntryKind::WorkerPool, *worker.name));

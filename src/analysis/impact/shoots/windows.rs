@@ -3,7 +3,9 @@
 use super::ShootComparison;
 use crate::analysis::impact::pools::{image_window, kubernetes_window};
 use crate::analysis::impact::revision::missing_artifact;
-use crate::analysis::impact::{ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision};
+use crate::analysis::impact::{
+    ChangeValue, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+};
 use crate::base::source::Place;
 use crate::gardener::maintenance::{Cluster, MaintainedPool, MaintenancePlan};
 
@@ -56,7 +58,7 @@ impl<'a> ShootComparison<'_, 'a> {
     fn plans(
         &mut self,
         (before, after): &(Cluster<'a>, Cluster<'a>),
-        outcome: impl Fn(&MaintenancePlan<'a>) -> Option<String>,
+        outcome: impl Fn(&MaintenancePlan<'a>) -> Option<ChangeValue>,
         entry: ImpactEntry<'a>,
         (old, new): (Option<Place>, Option<Place>),
     ) {
@@ -69,16 +71,17 @@ impl<'a> ShootComparison<'_, 'a> {
         };
         let (was, is) = (result(profile_before, before), result(profile, after));
         let region = self.user.region;
-        let missing = |side: &ProfileRevision<'a>, cluster: &Cluster<'a>, target: Option<&str>| {
-            missing_artifact(
-                side,
-                cluster.pools.first()?,
-                target.filter(|target| *target != "fails"),
-                region,
-            )
-        };
-        let was_missing = missing(profile_before, before, was.as_deref()).is_some();
-        let missing = missing(profile, after, is.as_deref());
+        let missing =
+            |side: &ProfileRevision<'a>, cluster: &Cluster<'a>, outcome: Option<&ChangeValue>| {
+                missing_artifact(
+                    side,
+                    cluster.pools.first()?,
+                    outcome.and_then(ChangeValue::target),
+                    region,
+                )
+            };
+        let was_missing = missing(profile_before, before, was.as_ref()).is_some();
+        let missing = missing(profile, after, is.as_ref());
         if is.is_none() || was == is && (was_missing || missing.is_none()) {
             return;
         }

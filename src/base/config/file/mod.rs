@@ -14,8 +14,9 @@ use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
 
+pub use super::risk::RISK_NAMES;
 pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
-pub use policy::{AcceptedRisk, CheckPolicy, RISK_NAMES};
+pub use policy::{AcceptedRisk, CheckPolicy};
 pub use read::{KEYS, ValueParsers, read, read_configuration};
 pub use schema::Schema;
 

@@ -1,23 +1,12 @@
 //! The `check` section: which risks fail `cpcap check`.
 
 use crate::base::config::file::read::{ConfigEntry, ConfigParser};
+use crate::base::config::risk::RISK_NAMES;
 use crate::base::model::time::Time;
 use crate::base::yaml::NodeId;
 
 const POLICY_KEYS: [&str; 3] = ["fail-on", "forced-upgrade-days", "accept"];
 const ACCEPTANCE_KEYS: [&str; 5] = ["risk", "reason", "landscape", "shoots", "until"];
-
-/// The names of the risks that a policy can refer to.
-pub const RISK_NAMES: &[&str] = &[
-    "updatesBlocked",
-    "unavailable",
-    "noArtifact",
-    "maintenanceFails",
-    "noUpgradePath",
-    "forcedUpgrade",
-    "flavorChanged",
-    "artifactChanged",
-];
 
 /// Decides which risks to existing Shoots fail `cpcap check`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -17,7 +17,8 @@ use crate::cli::repository::{Confinement, FileTree, Repository, find_base};
 use crate::cli::settings::server::configure_server;
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, settings};
-use crate::ops::check::policy::{LandscapePolicy, describe_config_changes};
+use crate::ops::assessment::LandscapePolicy;
+use crate::ops::check::policy::describe_config_changes;
 use crate::ops::check::{CheckRequest, check_change};
 use crate::output::views::check::CheckReport;
 
@@ -94,13 +95,14 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
             landscape: landscape.name(),
             now: rules.now,
         };
-        check_change(request, |diff, lint| {
+        check_change(request, |comparison, lint| {
+            let diff = &comparison.diff;
             let is_empty =
                 !diff.has_objects && diff.unchecked.is_empty() && diff.unreadable.is_empty();
             if lint.objects == 0 && is_empty {
                 return Err(nothing_to_check(landscape.name()));
             }
-            Ok(report.add_landscape(diff, lint, policy, &sources)?)
+            Ok(report.add_landscape(&lint.assess(comparison, policy), &sources)?)
         })?;
     }
     if let Some((_, old_text)) = &base_config {
@@ -118,7 +120,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         );
     }
     output::write_report(args, &destinations, (&report, &sources), rules.now, io)?;
-    Ok(if report.passed() {
+    Ok(if report.summary.exit_code() == 0 {
         Exit::Success
     } else {
         Exit::Findings

@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 
-use crate::analysis::impact::{Impact, ImpactKind};
 use crate::base::model::time::Time;
 use crate::cli::flags::{ApplyArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::values::{self, TimeArg};
+use crate::ops::assessment::DeniedKind;
 use crate::output::pages::{ComparedInputs, ComparisonInfo};
 use crate::output::views::diff::ReportExtent;
 
@@ -71,9 +71,9 @@ pub(in crate::cli) struct DiffArgs {
     #[command(flatten)]
     pub display: DisplayArgs,
 
-    /// Also fail on this kind of impact, or `any`.
-    #[arg(long, value_name = "KIND", value_delimiter = ',', value_parser = parse_impact_kind, help_heading = "Rules")]
-    pub deny_impact: Vec<DeniedImpact>,
+    /// Also fail on this kind of impact or risk, or `any`.
+    #[arg(long, value_name = "KIND", value_delimiter = ',', value_parser = parse_denied_kind, help_heading = "Rules")]
+    pub deny_impact: Vec<DeniedKind>,
     /// Also fail if the verdict is unknown.
     ///
     /// This happens, for example, when a profile or its Shoots are missing from the input.
@@ -148,6 +148,7 @@ Values for --deny-impact:
   vocabulary      `machineCapabilities` changes
   compatible      A machine type and an image become compatible
   added           An entry is added
+  RISK            A risk, such as forcedUpgrade. `cpcap explain risks` lists them
 
 Verdicts:
   Accepted  The API server would accept the change
@@ -176,34 +177,11 @@ Examples:
   cpcap diff --deny-impact incompatible,flavor old.yaml new.yaml
   cpcap diff --now 2030-01-01 old.yaml new.yaml";
 
-/// Kinds of impact that fail a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::cli) enum DeniedImpact {
-    Any,
-    One(ImpactKind),
-}
-
-impl DeniedImpact {
-    /// Whether `impact` is denied. One impact can count as several kinds: a removal that
-    /// invalidates worker pools is both `impossible` and `removed`.
-    pub fn covers(self, impact: &Impact<'_>) -> bool {
-        self == Self::Any
-            || self == Self::One(impact.kind())
-            || self == Self::One(ImpactKind::Removed) && impact.is_gone()
-            || self == Self::One(ImpactKind::NoArtifact) && impact.missing().is_some()
-    }
-}
-
-fn parse_impact_kind(text: &str) -> Result<DeniedImpact, values::ValueError> {
-    if text == "any" {
-        return Ok(DeniedImpact::Any);
-    }
-    let known = || ImpactKind::ALL.iter().map(ImpactKind::code);
-    ImpactKind::ALL
-        .into_iter()
+fn parse_denied_kind(text: &str) -> Result<DeniedKind, values::ValueError> {
+    let known = || DeniedKind::all().map(DeniedKind::code);
+    DeniedKind::all()
         .find(|kind| kind.code() == text)
-        .map(DeniedImpact::One)
-        .ok_or_else(|| values::ValueError::unknown("kind of impact", text, known().chain(["any"])))
+        .ok_or_else(|| values::ValueError::unknown("kind of impact", text, known()))
 }
 
 /// The output format.

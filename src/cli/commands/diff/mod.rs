@@ -3,22 +3,20 @@
 pub(in crate::cli) mod args;
 mod revisions;
 
-use std::collections::BTreeSet;
 use std::io;
 
-use crate::analysis::impact::ImpactKind;
 use crate::analysis::landscape::parse_files;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Sources;
 use crate::cli::landscapes::{LandscapeManifests, for_each_landscape, require_one_landscape};
 use crate::cli::reader::InputReader;
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
-use crate::ops::diff::{ChangeState, ChangeVerdict, Diff, OpenReason, Revisions, diff};
+use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
+use crate::ops::diff::{ChangeState, Revisions, compare};
 use crate::ops::maintain;
 use crate::output::pages;
-use crate::output::views::diff::{ChangeReport, DiffOutcome, DiffView, json, markdown};
+use crate::output::views::diff::{ChangeReport, DiffReport};
 
 use args::{DiffArgs, DiffFormat};
 use revisions::DiffInputs;
@@ -66,76 +64,61 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
             let lacks_separator =
                 input_errors::print_syntax_problems(&revisions.texts(), &sources, io);
             let is_complete = inputs.failures.is_empty() && !lacks_separator;
-            diff(revisions, &settings, |diff| {
-                report(args, diff, is_complete, &sources, now, io)
+            let policy = reader.config().map(|config| &config.file.policy);
+            let policy = LandscapePolicy::new(policy, landscape.name(), now);
+            let exit = ExitPolicy::Report {
+                denied: &args.deny_impact,
+                deny_unknown: args.deny_unchecked,
+                is_complete,
+            };
+            compare(revisions, &settings, |comparison| {
+                let assessment = Assessment::new(comparison, policy, exit);
+                report(args, &assessment, &sources, io)
             })
         },
     )
 }
 
-/// Prints the result and returns the exit code. `is_complete` is whether all inputs could be read.
+/// Prints the result and returns the exit code.
 fn report(
     args: &DiffArgs,
-    diff: &Diff<'_>,
-    is_complete: bool,
+    assessment: &Assessment<'_>,
     sources: &Sources,
-    now: Time,
     io: &mut Io<'_>,
 ) -> CliResult {
+    let diff = &assessment.comparison.diff;
     if !diff.has_objects && diff.unreadable.is_empty() && sources.gaps.is_empty() {
         return Err(CliError::input(
             "found no CloudProfile, NamespacedCloudProfile or Shoot in either revision",
         ));
     }
-    let impacts = diff.objects.iter().flat_map(|object| &object.impacts);
-    let denied: BTreeSet<ImpactKind> = impacts
-        .filter(|impact| args.deny_impact.iter().any(|denied| denied.covers(impact)))
-        .map(|impact| match impact.missing() {
-            // A maintenance update to a version without an artifact also matches `noArtifact`.
-            Some(_)
-                if args
-                    .deny_impact
-                    .contains(&args::DeniedImpact::One(ImpactKind::NoArtifact)) =>
-            {
-                ImpactKind::NoArtifact
-            }
-            _ => impact.kind(),
-        })
-        .collect_ordered();
-    let verdict = diff.verdict();
-    let (end, exit) = if !is_complete || !diff.unreadable.is_empty() {
-        (DiffOutcome::Failed, Exit::Failure)
-    } else if diff
-        .open
-        .iter()
-        .any(|open| matches!(open.why, OpenReason::Pairing(_)))
-    {
-        (DiffOutcome::Unpaired, Exit::Failure)
-    } else if verdict == ChangeVerdict::Refused
-        || !denied.is_empty()
-        || verdict == ChangeVerdict::NotKnown && args.deny_unchecked
-    {
-        (DiffOutcome::Denied, Exit::Findings)
-    } else {
-        (DiffOutcome::Fine, Exit::Success)
-    };
-    DiffView::with(diff, &denied, end, sources, |view| {
-        print(args, view, now, io)
-    })?;
-    Ok(exit)
+    print(args, assessment, sources, io)?;
+    Ok(match assessment.summary.exit_code() {
+        0 => Exit::Success,
+        1 => Exit::Findings,
+        _ => Exit::Failure,
+    })
 }
 
-fn print(args: &DiffArgs, view: DiffView<'_>, now: Time, io: &mut Io<'_>) -> io::Result<()> {
-    let quiet = args.display.quiet;
+fn print(
+    args: &DiffArgs,
+    assessment: &Assessment<'_>,
+    sources: &Sources,
+    io: &mut Io<'_>,
+) -> io::Result<()> {
+    let (quiet, now) = (args.display.quiet, assessment.policy.now);
+    let report = |expand| ChangeReport::from_assessment(assessment, sources, expand);
     let text = match args.format {
-        DiffFormat::Human => io.render(view.text(args.extent()), quiet, args.display.color),
-        DiffFormat::Markdown => markdown(view),
+        DiffFormat::Human => {
+            let document = report(args.expand).document(args.extent());
+            io.render(document, quiet, args.display.color)
+        }
+        DiffFormat::Markdown => report(args.expand).markdown(),
         DiffFormat::Html => {
-            let report = ChangeReport::new(view, args.expand);
-            let calendar = |profile| {
-                maintain::build_calendar(profile, now, (Time::MIN, Time::MAX), view.sources)
-            };
-            let calendars = view.objects.iter().filter_map(|object| {
+            let calendar =
+                |profile| maintain::build_calendar(profile, now, (Time::MIN, Time::MAX), sources);
+            let objects = &assessment.comparison.diff.objects;
+            let calendars = objects.iter().filter_map(|object| {
                 // Inherited changes are already in the parent's calendar.
                 let [old, new] = object
                     .profiles
@@ -143,14 +126,14 @@ fn print(args: &DiffArgs, view: DiffView<'_>, now: Time, io: &mut Io<'_>) -> io:
                 maintain::compare_calendars(calendar(old), calendar(new))
             });
             pages::diff(
-                &report,
+                &report(args.expand),
                 &args.compared(now),
                 calendars.collect(),
-                &json(view),
+                &DiffReport::new(assessment, sources),
                 quiet,
             )
         }
-        DiffFormat::Json => return io.print_json(&json(view)),
+        DiffFormat::Json => return io.print_json(&DiffReport::new(assessment, sources)),
     };
     io.stdout.write_all(text.as_bytes())
 }

@@ -3,10 +3,10 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{CheckFinding, CheckReport, FindingCategory};
-use crate::base::finding::Subject;
+use super::CheckReport;
 use crate::base::source::Sources;
-use crate::output::views::diff::DiffReport;
+use crate::ops::assessment::Verdict;
+use crate::output::views::diff::{DiffReport, FindingJson};
 
 const SCHEMA_VERSION: u32 = 1;
 
@@ -24,7 +24,7 @@ pub(crate) struct CheckJson<'a> {
     /// The revision that the work tree was compared with.
     base: &'a str,
     /// The findings of all landscapes.
-    findings: Vec<CheckFindingJson<'a>>,
+    findings: Vec<FindingJson>,
     /// The landscapes that were checked.
     landscapes: &'a [LandscapeJson],
 }
@@ -53,63 +53,20 @@ pub(super) struct LandscapeJson {
     pub diff: serde_json::Value,
 }
 
-/// An error, a risk or another result of the check.
-#[derive(Serialize, JsonSchema)]
-struct CheckFindingJson<'a> {
-    /// What the finding means for the check.
-    category: FindingCategory,
-    /// Whether it fails the check.
-    fails: bool,
-    /// The landscape in which it was found.
-    landscape: Option<&'a str>,
-    /// The name of a rule, or a code that starts with `check/` or `input/`.
-    rule: &'a str,
-    /// For a risk, the name that the policy uses.
-    risk: Option<&'a str>,
-    /// The object that it is about.
-    object: &'a Subject,
-    /// A file, or the name of a rendered object.
-    file: &'a str,
-    /// The line, starting at 1.
-    line: u32,
-    /// The column, starting at 1.
-    column: u32,
-    /// The description, preceded by the field path if there is one.
-    message: String,
-    /// How to resolve it.
-    help: Option<&'a str>,
-}
-
 impl CheckReport {
-    pub fn json<'a>(&'a self, sources: &'a Sources) -> CheckJson<'a> {
-        let convert = |entry: &'a CheckFinding| {
-            let finding = &entry.finding;
-            let source = sources.get(finding.place.file);
-            let position = source.position(finding.place.span.start);
-            CheckFindingJson {
-                category: entry.category,
-                fails: entry.fails,
-                landscape: entry.landscape.as_deref(),
-                rule: finding.rule,
-                risk: entry.risk,
-                object: &finding.subject,
-                file: source.name(),
-                line: position.line,
-                column: position.column,
-                message: format!("{}{}", finding.lead(), finding.says()),
-                help: finding.help.as_deref(),
-            }
-        };
+    pub fn json(&self, sources: &Sources) -> CheckJson<'_> {
         CheckJson {
             schema_version: SCHEMA_VERSION,
-            exit_code: u8::from(!self.passed()),
-            verdict: match self.count(FindingCategory::Error) + self.count(FindingCategory::Risk) {
-                0 if self.passed() => CheckVerdict::Passed,
-                0 => CheckVerdict::NotKnown,
-                _ => CheckVerdict::Failed,
+            exit_code: self.summary.exit_code(),
+            verdict: match self.summary.verdict() {
+                Verdict::Passed | Verdict::Risky | Verdict::Unknown => CheckVerdict::Passed,
+                Verdict::Incomplete => CheckVerdict::NotKnown,
+                Verdict::Denied | Verdict::Rejected => CheckVerdict::Failed,
             },
             base: &self.base,
-            findings: self.findings.iter().map(convert).collect(),
+            findings: (self.findings.iter())
+                .map(|finding| finding.json(sources))
+                .collect(),
             landscapes: &self.landscapes,
         }
     }

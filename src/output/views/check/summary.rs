@@ -1,120 +1,122 @@
 //! The verdict and the totals of `cpcap check`.
 
-use super::{CheckReport, FindingCategory};
+use super::CheckReport;
 use crate::analysis::messages::{join_with_and, pluralize};
-use crate::output::views::diff::{ChangeReport, ReportEntry, ReportSection, ReportStatus};
+use crate::ops::assessment::{Category, Summary, Verdict};
+use crate::output::views::diff::{
+    ChangeReport, ReportStatus, describe_effects, describe_unanalyzed,
+};
 
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
     pub fn change_report(&self) -> ChangeReport {
-        let (status, headline) = self.verdict();
-        let mut entries = self.entries.clone();
-        if let Some(risk) = self
-            .findings
-            .iter()
-            .find_map(|finding| finding.risk.filter(|_| finding.fails))
-            && self.count(FindingCategory::Error) == 0
-        {
-            let advice = format!(
-                "if a risk is intended, accept it in .cpcap.yaml: `check: {{accept: [{{risk: {risk}, shoots: [NAMESPACE/NAME], until: DATE, reason: TEXT}}]}}`"
-            );
-            entries.push(ReportEntry::new(ReportSection::Advice, "", advice));
-        }
+        let summary = &self.summary;
+        let (status, headline) = match summary.verdict() {
+            Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => {
+                (ReportStatus::Failed, describe_failure(summary))
+            }
+            verdict => (verdict.into(), describe_pass(summary)),
+        };
         ChangeReport {
             command: "cpcap check",
             status,
             headline,
-            entries,
+            entries: self.entries.clone(),
             summary: self.totals(),
+            hint: self.hint().unwrap_or_default(),
             title: format!("Changes since {}", self.base),
             matrices: self.matrices.clone(),
         }
     }
 
-    pub(super) fn count(&self, category: FindingCategory) -> usize {
-        self.findings
-            .iter()
-            .filter(|finding| finding.category == category)
-            .count()
-    }
-
-    fn verdict(&self) -> (ReportStatus, String) {
-        let describe = |categories: &[(FindingCategory, &str, &str)]| {
-            let present = categories
-                .iter()
-                .filter(|(category, ..)| self.count(*category) > 0);
-            let parts: Vec<String> = present
-                .map(|(category, noun, rest)| pluralize(self.count(*category), noun) + *rest)
-                .collect();
-            (!parts.is_empty()).then(|| join_with_and(&parts))
+    /// Shows how to accept the first failing risk, unless there are errors to fix first.
+    fn hint(&self) -> Option<String> {
+        let mut failing = self.findings.iter().filter(|finding| finding.fails);
+        let (risk, shoots) = failing.find_map(|finding| Some((finding.risk?, &finding.shoots)))?;
+        let shoots = match shoots.as_slice() {
+            [shoot] => shoot,
+            _ => "NAMESPACE/NAME",
         };
-        let failures = describe(&[
-            (FindingCategory::Error, "error", ""),
-            (FindingCategory::Risk, "risk", " to running Shoots"),
-            (
-                FindingCategory::Unknown,
-                "item",
-                " that could not be checked",
-            ),
-        ]);
-        let caveats = describe(&[
-            (FindingCategory::Accepted, "accepted risk", ""),
-            (FindingCategory::Policy, "policy change", ""),
-        ]);
-        // A risk that does not fail the check has no known Shoots.
-        let has_risks = self
-            .entries
-            .iter()
-            .any(|entry| entry.section == ReportSection::Risk);
-        match (failures, caveats) {
-            (Some(failures), _) => (ReportStatus::Failed, format!("Failed: {failures}")),
-            (None, caveats) if self.removed_shoots > 0 || has_risks => {
-                let caveats = caveats
-                    .map(|caveats| format!(" with {caveats}"))
-                    .unwrap_or_default();
-                let effect = match self.removed_shoots {
-                    0 => "may harm Shoots that are not in the input".to_owned(),
-                    shoots => format!("removes {}", pluralize(shoots, "Shoot")),
-                };
-                (
-                    ReportStatus::Risky,
-                    format!("Passed{caveats}, but the change {effect}"),
-                )
-            }
-            (None, Some(caveats)) => (ReportStatus::Risky, format!("Passed with {caveats}")),
-            (None, None) if self.changed_objects == 0 => (
-                ReportStatus::Passed,
-                "Passed: no Gardener object changed".to_owned(),
-            ),
-            (None, None) => (
-                ReportStatus::Passed,
-                "Passed: no new errors, and no Shoot in the input is at risk".to_owned(),
-            ),
-        }
+        let risk = risk.code();
+        (self.summary.verdict() != Verdict::Rejected).then(|| {
+            format!(
+                "See `cpcap explain {risk}`. If the risk is intended, accept it in .cpcap.yaml: \
+                 `check: {{accept: [{{risk: {risk}, shoots: [{shoots}], until: DATE, reason: TEXT}}]}}`"
+            )
+        })
     }
 
     fn totals(&self) -> String {
-        let objects: usize = self
-            .landscapes
-            .iter()
-            .map(|landscape| landscape.objects)
-            .sum();
+        let summary = &self.summary;
         let names: Vec<String> = self
             .landscapes
             .iter()
             .filter_map(|landscape| landscape.name.clone())
             .collect();
-        let mut line = format!("{} checked", pluralize(objects, "object"));
+        let mut line = format!("{} checked", pluralize(summary.linted_objects, "object"));
         if !names.is_empty() {
             line += &format!(" in {}", join_with_and(&names));
         }
-        line += &format!("; {} changed since {}", self.changed_objects, self.base);
-        if self.unlisted_findings > 0 {
+        line += &format!("; {} changed since {}", summary.changed_objects, self.base);
+        if summary.unlisted_findings > 0 {
             line += &format!(
                 "; `cpcap lint` shows {}",
-                pluralize(self.unlisted_findings, "other finding")
+                pluralize(summary.unlisted_findings, "other finding")
             );
         }
         line
     }
+}
+
+fn describe_failure(summary: &Summary) -> String {
+    let count = |category| summary.failing(category);
+    let failures = describe_counts(&[
+        (count(Category::Error), "error", ""),
+        (count(Category::Risk), "risk", " to running Shoots"),
+        (
+            count(Category::Unknown),
+            "item",
+            " that could not be checked",
+        ),
+    ]);
+    format!("Failed: {}", failures.unwrap_or_default())
+}
+
+fn describe_pass(summary: &Summary) -> String {
+    let caveats = describe_counts(&[
+        (summary.count(Category::Accepted), "accepted risk", ""),
+        (summary.count(Category::Policy), "policy change", ""),
+    ]);
+    let effects = describe_effects(summary);
+    let unchecked = describe_counts(&[(
+        summary.count(Category::Unknown),
+        "item",
+        " could not be checked",
+    )]);
+    let gaps: Vec<String> = unchecked
+        .into_iter()
+        .chain(describe_unanalyzed(summary))
+        .collect();
+    let mut headline = match caveats {
+        Some(caveats) => format!("Passed with {caveats}"),
+        None if !effects.is_empty() => "Passed".to_owned(),
+        None if !gaps.is_empty() => "Passed: no new errors".to_owned(),
+        None if summary.changed_objects == 0 => "Passed: no Gardener object changed".to_owned(),
+        None => "Passed: no new errors, and no Shoot in the input is at risk".to_owned(),
+    };
+    if !effects.is_empty() {
+        headline += &format!(", but the change {}", join_with_and(&effects));
+    }
+    if !gaps.is_empty() {
+        headline += &format!("; {}", join_with_and(&gaps));
+    }
+    headline
+}
+
+/// Joins the nonzero counts. Each has a noun and the text that follows it.
+fn describe_counts(counts: &[(usize, &str, &str)]) -> Option<String> {
+    let parts: Vec<String> = (counts.iter().filter(|(count, ..)| *count > 0))
+        .map(|(count, noun, rest)| pluralize(*count, noun) + *rest)
+        .collect();
+    (!parts.is_empty()).then(|| join_with_and(&parts))
 }

@@ -1,20 +1,20 @@
-//! Presents the effects of an edit by `add` or `retire` as a `diff` report.
+//! Presents the effects of an edit by `add`, `retire` or `migrate` as a `diff` report.
 
 use std::collections::BTreeSet;
+use std::fmt;
 
-use crate::analysis::impact::ImpactKind;
-use crate::base::finding::Finding;
+use super::released::with_assessment;
+use super::{ChangeReport, DiffFindings, DiffOutcome, DiffReport, DiffView};
 use crate::base::source::Sources;
-use crate::ops::diff::{ChangeVerdict, Diff};
-use crate::output::views::diff::{DiffFindings, DiffOutcome, DiffView};
+use crate::ops::assessment::Assessment;
+use crate::ops::diff::Diff;
 
-/// Owns the lists that a [`DiffView`] borrows.
-#[derive(Debug)]
+/// The effects of an edit on the Shoots in the input.
 pub struct EditEffects<'a> {
     diff: &'a Diff<'a>,
+    /// `None` if a caller of the library has only the `diff`.
+    assessment: Option<&'a Assessment<'a>>,
     sources: &'a Sources,
-    findings: [Vec<&'a Finding>; 4],
-    denied: BTreeSet<ImpactKind>,
 }
 
 impl<'a> EditEffects<'a> {
@@ -22,38 +22,58 @@ impl<'a> EditEffects<'a> {
     pub fn new(diff: &'a Diff<'a>, sources: &'a Sources) -> Self {
         Self {
             diff,
+            assessment: None,
             sources,
-            findings: [
-                &diff.unreadable,
-                &diff.refused,
-                &diff.unchecked,
-                &diff.notes,
-            ]
-            .map(|findings| findings.iter().collect()),
-            denied: BTreeSet::new(),
         }
     }
 
-    pub(crate) fn view(&'a self) -> DiffView<'a> {
-        let [unreadable, refused, unchecked, notes] = &self.findings;
-        let verdict = self.diff.verdict();
-        DiffView {
-            objects: &self.diff.objects,
+    pub(crate) fn assessed(assessment: &'a Assessment<'a>, sources: &'a Sources) -> Self {
+        Self {
+            assessment: Some(assessment),
+            ..Self::new(&assessment.comparison.diff, sources)
+        }
+    }
+
+    pub(crate) fn report(&self) -> ChangeReport {
+        self.with(|assessment| ChangeReport::from_assessment(assessment, self.sources, false))
+    }
+
+    pub(crate) fn json(&self) -> DiffReport<'a> {
+        self.with(|assessment| DiffReport::of_diff(self.diff, assessment, self.sources))
+    }
+
+    fn with<T>(&self, render: impl FnOnce(&Assessment<'_>) -> T) -> T {
+        if let Some(assessment) = self.assessment {
+            return render(assessment);
+        }
+        let diff = self.diff;
+        let [unreadable, refused, unchecked, notes] = &[
+            &diff.unreadable,
+            &diff.refused,
+            &diff.unchecked,
+            &diff.notes,
+        ]
+        .map(|findings| findings.iter().collect::<Vec<_>>());
+        let view = DiffView {
+            objects: &diff.objects,
             findings: DiffFindings {
                 unreadable,
                 refused,
                 unchecked,
-                open: &self.diff.open,
+                open: &diff.open,
                 notes,
             },
-            denied: &self.denied,
-            verdict,
-            end: if verdict == ChangeVerdict::Refused {
-                DiffOutcome::Denied
-            } else {
-                DiffOutcome::Fine
-            },
+            denied: &BTreeSet::new(),
+            verdict: diff.verdict(),
+            end: DiffOutcome::Fine,
             sources: self.sources,
-        }
+        };
+        with_assessment(view, render)
+    }
+}
+
+impl fmt::Debug for EditEffects<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.diff.fmt(out)
     }
 }

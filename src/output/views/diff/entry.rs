@@ -2,12 +2,16 @@
 
 use std::collections::HashMap;
 
+use super::messages::{MAX_NAMES, abbreviate, count_pools, pool_names};
+use crate::analysis::impact::AffectedPool;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
+use crate::ops::assessment::{Category, Verdict};
 
 /// The overall result, best first. Only `Passed` is shown in green.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ReportStatus {
+    #[default]
     Passed,
     Risky,
     Unknown,
@@ -27,43 +31,23 @@ impl ReportStatus {
     }
 }
 
-/// A part of the report, in display order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ReportSection {
-    Rejected,
-    Risk,
-    /// Otherwise routine changes that match `--deny-impact`.
-    Denied,
-    Unknown,
-    Policy,
-    Accepted,
-    Advice,
-    Warning,
-    Unanalyzed,
-    Routine,
-    Existing,
-    Note,
+impl From<Verdict> for ReportStatus {
+    fn from(verdict: Verdict) -> Self {
+        match verdict {
+            Verdict::Passed => Self::Passed,
+            Verdict::Risky => Self::Risky,
+            Verdict::Unknown => Self::Unknown,
+            Verdict::Incomplete => Self::Incomplete,
+            Verdict::Denied | Verdict::Rejected => Self::Failed,
+        }
+    }
 }
 
-impl ReportSection {
-    pub const ALL: [Self; 12] = [
-        Self::Rejected,
-        Self::Risk,
-        Self::Denied,
-        Self::Unknown,
-        Self::Policy,
-        Self::Accepted,
-        Self::Advice,
-        Self::Warning,
-        Self::Unanalyzed,
-        Self::Routine,
-        Self::Existing,
-        Self::Note,
-    ];
-
+/// Each category is a section of the report.
+impl Category {
     pub fn heading(self) -> &'static str {
         match self {
-            Self::Rejected => "Errors",
+            Self::Error => "Errors",
             Self::Risk => "Risks to running Shoots",
             Self::Denied => "Denied by --deny-impact",
             Self::Unknown => "Could not be checked",
@@ -85,7 +69,7 @@ impl ReportSection {
 
     fn default_symbol(self) -> &'static str {
         match self {
-            Self::Rejected | Self::Denied => "✗",
+            Self::Error | Self::Denied => "✗",
             Self::Risk | Self::Policy | Self::Accepted | Self::Warning => "!",
             Self::Unknown => "?",
             Self::Unanalyzed | Self::Routine => "~",
@@ -97,7 +81,7 @@ impl ReportSection {
 /// One item of the report. Its strings are plain text, which each format escapes.
 #[derive(Clone, Debug)]
 pub(crate) struct ReportEntry {
-    pub section: ReportSection,
+    pub section: Category,
     /// The heading that the entry is listed under, such as `CloudProfile aws`. May be empty.
     pub object: String,
     pub symbol: &'static str,
@@ -106,12 +90,16 @@ pub(crate) struct ReportEntry {
     pub location: String,
     /// Additional lines, such as `help: …`.
     pub details: Vec<String>,
-    /// Shared by findings that report the same mistake for different list entries.
-    pub group: Option<usize>,
+    /// Every affected pool and Shoot, if the details name only some of them.
+    pub affected: Vec<String>,
+    /// Further occurrences of the same thing, which only HTML lists.
+    pub similar: Vec<Self>,
+    /// Whether it is about a file that was not read, and so belongs to no landscape.
+    pub is_about_file: bool,
 }
 
 impl ReportEntry {
-    pub fn new(section: ReportSection, object: impl Into<String>, text: impl Into<String>) -> Self {
+    pub fn new(section: Category, object: impl Into<String>, text: impl Into<String>) -> Self {
         Self {
             section,
             object: object.into(),
@@ -119,11 +107,13 @@ impl ReportEntry {
             text: text.into(),
             location: String::new(),
             details: Vec::new(),
-            group: None,
+            affected: Vec::new(),
+            similar: Vec::new(),
+            is_about_file: false,
         }
     }
 
-    pub fn from_finding(section: ReportSection, finding: &Finding, sources: &Sources) -> Self {
+    pub fn from_finding(section: Category, finding: &Finding, sources: &Sources) -> Self {
         let object = format!("{} {}", finding.subject.kind(), finding.subject.qualified());
         let related = finding.related.iter();
         let mut details: Vec<String> = related
@@ -134,6 +124,7 @@ impl ReportEntry {
         if finding.rule.starts_with("input/") {
             return Self {
                 details,
+                is_about_file: true,
                 ..Self::new(section, "", &finding.message)
             };
         }
@@ -149,9 +140,57 @@ impl ReportEntry {
         }
     }
 
-    /// Returns whether both entries report the same mistake. HTML lists those together.
-    pub fn repeats(&self, other: &Self) -> bool {
-        self.group.is_some() && self.group == other.group
+    /// Lists more than `limit` similar entries as one, unless they are to be expanded.
+    pub fn fold(mut entries: Vec<Self>, limit: usize, expand: bool) -> Vec<Self> {
+        if !expand && entries.len() > limit.max(1) {
+            entries[0].similar = entries.split_off(1);
+        }
+        entries
+    }
+
+    pub fn add_detail(&mut self, label: &str, text: Option<String>) {
+        self.details
+            .extend(text.map(|text| format!("{label}: {text}")));
+    }
+
+    pub fn add_affected(&mut self, pools: &[AffectedPool<'_>], sources: &Sources, expand: bool) {
+        let names = pool_names(pools, sources);
+        let list = abbreviate(names.iter().cloned(), &count_pools(pools), expand);
+        self.add_detail("affects", (!names.is_empty()).then_some(list));
+        if !expand && names.len() > MAX_NAMES {
+            self.affected = names;
+        }
+    }
+
+    /// Returns the main line with its location.
+    pub fn line(&self) -> String {
+        match self.location.as_str() {
+            "" => self.text.clone(),
+            location => format!("{} ({location})", self.text),
+        }
+    }
+
+    /// Returns the details, followed by a line that stands for the similar entries.
+    pub fn detail_lines(&self) -> Vec<String> {
+        let mut lines = self.details.clone();
+        if !self.similar.is_empty() {
+            let places = self.similar.iter().map(|entry| match &entry.object {
+                object if *object != self.object => object,
+                _ => &entry.location,
+            });
+            let mut places: Vec<&str> = places.map(String::as_str).collect();
+            places.retain(|place| !place.is_empty());
+            places.dedup();
+            if places.len() > MAX_NAMES {
+                places.splice(MAX_NAMES - 1.., ["…"]);
+            }
+            let count = self.similar.len();
+            lines.push(match places.join(", ") {
+                places if places.is_empty() => format!("and {count} more like this (use --expand)"),
+                places => format!("and {count} more like this: {places} (use --expand)"),
+            });
+        }
+        lines
     }
 
     /// Groups entries by their object heading, in order of first appearance.

@@ -1,44 +1,42 @@
-//! Describes one impact: what changes, its effect, its cause and the affected Shoots.
+//! Describes one change: what differs, its effect and its cause.
 
 use super::messages::{
     MAX_NAMES, abbreviate, artifact_transition, name_list, remaining_references, transition,
+    value_transition,
 };
 use crate::analysis::impact::{
-    AffectedPool, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
-    MissingUpgradePath, RejectionScope,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
+    Lifecycle, MissingUpgradePath, RejectionScope, Risk,
 };
 use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::{self, QuoteStyle, format_date, pluralize};
-use crate::base::model::object::{ObjectKind, qualified_name};
+use crate::base::config::risk::RiskKind;
+use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::ops::diff::{ChangeState, ChangedObject};
-use crate::ops::risk::{Risk, RiskKind};
+use crate::ops::diff::{ChangeState, ComparedObject};
 
-/// An impact with the context that is needed to describe it.
-pub(super) struct ImpactDescription<'a> {
-    pub object: &'a ChangedObject<'a>,
-    pub impact: &'a Impact<'a>,
+/// A change with the context that is needed to describe it.
+pub(super) struct ChangeDescription<'a> {
+    pub object: ComparedObject<'a>,
+    pub change: &'a Change<'a>,
+    /// The risk as which the change is reported.
     pub risk: Option<Risk>,
     /// Print lists of names in full.
     pub expand: bool,
 }
 
-impl ImpactDescription<'_> {
+impl ChangeDescription<'_> {
     /// Returns the main line of the entry.
     pub fn text(&self) -> String {
-        let impact = self.impact;
-        if !self.is_shoot_change() {
-            return self.change();
+        let change = self.change;
+        if !self.object.is_shoot() {
+            return self.difference();
         }
-        let pool = impact.pools.first().map_or("", |pool| pool.pool);
-        let value = impact
-            .after
-            .as_deref()
-            .or(impact.before.as_deref())
-            .unwrap_or_default();
-        let change = match (&impact.what, impact.list()) {
+        let pool = change.pools.first().map_or("", |pool| pool.pool);
+        let value = change.after.as_ref().or(change.before.as_ref());
+        let value = value.map(ToString::to_string).unwrap_or_default();
+        let text = match (&change.what, change.list()) {
             (ImpactDetail::Added, _) => return format!("added worker pool {pool}: {value}"),
             (ImpactDetail::Removed, _) => return format!("removed worker pool {pool}: {value}"),
             (ImpactDetail::Changed, Some(ImpactEntryKind::Zone)) => {
@@ -48,44 +46,27 @@ impl ImpactDescription<'_> {
             (ImpactDetail::Changed, Some(list)) => {
                 format!("{}: {}", entry_noun(list), self.values())
             }
-            _ => self.change(),
+            _ => self.difference(),
         };
         if pool.is_empty() {
-            change
+            text
         } else {
-            format!("worker pool {pool}: {change}")
+            format!("worker pool {pool}: {text}")
         }
     }
 
-    /// Returns the labelled lines below the main line.
-    pub fn details(&self, sources: &Sources) -> Vec<String> {
-        let details = [
-            ("effect", self.effect()),
-            ("cause", self.cause()),
-            ("affects", self.affected_pools(sources)),
-        ];
-        details
-            .into_iter()
-            .filter_map(|(label, text)| Some(format!("{label}: {}", text?)))
-            .collect()
-    }
-
-    fn is_shoot_change(&self) -> bool {
-        self.object.item.object.kind == ObjectKind::Shoot
-    }
-
-    fn change(&self) -> String {
-        let impact = self.impact;
+    fn difference(&self) -> String {
+        let change = self.change;
         let (entry, values) = (self.entry(), self.values());
         let (machines, images) = (self.machine_types(), self.images());
-        match &impact.what {
-            ImpactDetail::Removed if impact.entry.is_none() => {
+        match &change.what {
+            ImpactDetail::Removed if change.entry.is_none() => {
                 format!(
                     "the profile is removed, but {}",
                     remaining_references(&self.object.lost, self.expand)
                 )
             }
-            ImpactDetail::Removed if impact.pools.is_empty() => format!("removed {entry}"),
+            ImpactDetail::Removed if change.pools.is_empty() => format!("removed {entry}"),
             ImpactDetail::Removed | ImpactDetail::Impossible { gone: true, .. } => {
                 format!("{entry} is removed but still in use")
             }
@@ -102,11 +83,11 @@ impl ImpactDescription<'_> {
             ImpactDetail::NoArtifact(..) => {
                 format!("provider image is missing for {}", self.artifact_changes())
             }
-            ImpactDetail::Default => match impact.images.first() {
+            ImpactDetail::Default => match change.images.first() {
                 Some((image, _)) => format!(
                     "default {image} version for {}: {}",
                     self.labelled_machine_types(),
-                    values.replace(&format!("{image} "), "")
+                    self.versions()
                 ),
                 None => format!(
                     "default image for {}: {values}",
@@ -115,7 +96,7 @@ impl ImpactDescription<'_> {
             },
             ImpactDetail::Stuck(stuck) => self.upgrade_path(stuck),
             ImpactDetail::Maintenance(_) => self.maintenance(),
-            ImpactDetail::Vocabulary if impact.causes == [ImpactCause::ReorderedVocabulary] => {
+            ImpactDetail::Vocabulary if change.causes == [ImpactCause::ReorderedVocabulary] => {
                 format!(
                     "`machineCapabilities` reordered: {}",
                     self.capability_difference()
@@ -124,11 +105,11 @@ impl ImpactDescription<'_> {
             ImpactDetail::Format | ImpactDetail::Vocabulary => {
                 format!("`machineCapabilities`: {}", self.capability_difference())
             }
-            ImpactDetail::Added => match &impact.after {
-                Some(stages) => format!("added {entry} as {}", lifecycle(stages)),
+            ImpactDetail::Added => match &change.after {
+                Some(stages) => format!("added {entry} as {}", describe_lifecycle(stages)),
                 None => format!("added {entry}"),
             },
-            ImpactDetail::Changed if impact.list() == Some(ImpactEntryKind::Zone) => {
+            ImpactDetail::Changed if change.list() == Some(ImpactEntryKind::Zone) => {
                 format!("{} in {entry}: {values}", self.types())
             }
             ImpactDetail::Changed => format!("{entry}: {values}"),
@@ -144,13 +125,13 @@ impl ImpactDescription<'_> {
 
     /// Describes why a worker pool becomes invalid although its entries are still listed.
     fn restriction(&self) -> String {
-        let (impact, entry) = (self.impact, self.entry());
+        let (change, entry) = (self.change, self.entry());
         let pair = format!("{} with {}", self.machine_types(), self.images());
-        match (impact.before.as_deref(), &impact.after) {
-            _ if impact.refusal() == Some(RejectionScope::Change) => {
+        match (&change.before, &change.after) {
+            _ if change.refusal() == Some(RejectionScope::Change) => {
                 "rejected (see the errors)".to_owned()
             }
-            _ if impact.causes.first() == Some(&ImpactCause::UnavailableInZone) => {
+            _ if change.causes.first() == Some(&ImpactCause::UnavailableInZone) => {
                 format!("no longer available in {entry}: {}", self.types())
             }
             (Some(before), None) => format!("{entry} no longer {before}"),
@@ -161,15 +142,19 @@ impl ImpactDescription<'_> {
 
     /// Returns `automatic updates for machine images: on → off`.
     fn automatic_updates(&self) -> String {
-        let changes = ["Kubernetes version", "machine images"]
-            .into_iter()
-            .filter_map(|component| {
-                let [before, after] =
-                    [&self.impact.before, &self.impact.after].map(|enabled| match enabled {
-                        Some(enabled) if enabled.contains(component) => "on",
-                        _ => "off",
-                    });
-                (before != after).then(|| format!("{component}: {before} → {after}"))
+        let [before, after] = [&self.change.before, &self.change.after].map(|value| match *value {
+            Some(ChangeValue::AutoUpdate { kubernetes, images }) => [kubernetes, images],
+            _ => [false; 2],
+        });
+        if before == after {
+            return format!("automatic updates: {}", self.values());
+        }
+        let components = ["Kubernetes version", "machine images"].into_iter();
+        let changes = (components.zip(before).zip(after))
+            .filter(|((_, before), after)| before != after)
+            .map(|((component, _), after)| match after {
+                true => format!("{component}: off → on"),
+                false => format!("{component}: on → off"),
             });
         format!(
             "automatic updates for {}",
@@ -178,18 +163,20 @@ impl ImpactDescription<'_> {
     }
 
     fn maintenance(&self) -> String {
-        let impact = self.impact;
+        let change = self.change;
         let mut subject = self.entry();
         // A Kubernetes update lists the images that it would run with, not the current ones.
-        if !impact.images.is_empty() && impact.list() != Some(ImpactEntryKind::KubernetesVersion) {
+        if !change.images.is_empty() && change.list() != Some(ImpactEntryKind::KubernetesVersion) {
             subject += &format!(" with {}", self.images());
         }
         let forced = self
             .risk
             .is_some_and(|risk| risk.kind == RiskKind::ForcedUpgrade);
-        let mut text = match (impact.before.as_deref(), impact.after.as_deref()) {
-            (_, Some("fails")) => format!("maintenance will fail for Shoots that use {subject}"),
-            (Some("fails") | None, None) => {
+        let mut text = match (&change.before, &change.after) {
+            (_, Some(ChangeValue::Fails)) => {
+                format!("maintenance will fail for Shoots that use {subject}")
+            }
+            (Some(ChangeValue::Fails) | None, None) => {
                 return format!("maintenance no longer fails for Shoots that use {subject}");
             }
             (Some(target), None) => {
@@ -202,16 +189,16 @@ impl ImpactDescription<'_> {
                 format!("maintenance will update Shoots from {subject} to {target}")
             }
         };
-        match impact
+        match change
             .before
-            .as_deref()
-            .filter(|_| impact.before != impact.after)
+            .as_ref()
+            .filter(|_| change.before != change.after)
         {
-            Some("fails") => text += " (previously failing)",
+            Some(ChangeValue::Fails) => text += " (previously failing)",
             Some(target) => text += &format!(" (previous target: {target})"),
             None => {}
         }
-        if impact.missing().is_some() {
+        if change.missing().is_some() {
             text += &format!(", which has no provider image{}", self.in_regions());
         }
         text
@@ -219,7 +206,7 @@ impl ImpactDescription<'_> {
 
     fn upgrade_path(&self, stuck: &MissingUpgradePath<'_>) -> String {
         let mut subject = self.entry();
-        if !self.impact.machine_types.is_empty() {
+        if !self.change.machine_types.is_empty() {
             subject += &format!(" on {}", self.labelled_machine_types());
         }
         if !stuck.kubernetes.is_empty() {
@@ -231,13 +218,11 @@ impl ImpactDescription<'_> {
         if stuck.in_place {
             subject += " (in-place updates only)";
         }
-        let expiry = |date: &str| {
-            Time::parse(date).map_or_else(
-                |_| "has already expired".to_owned(),
-                |date| format!("expires on {}", format_date(date)),
-            )
+        let expiry = |value: &ChangeValue| match value.expiration() {
+            Some(date) if date > Time::MIN => format!("expires on {}", format_date(date)),
+            _ => "has already expired".to_owned(),
         };
-        match (self.impact.before.as_deref(), self.impact.after.as_deref()) {
+        match (&self.change.before, &self.change.after) {
             (_, None) => format!("{subject} no longer expires without an upgrade path"),
             (Some(before), Some(after)) if before != after => {
                 format!(
@@ -254,8 +239,8 @@ impl ImpactDescription<'_> {
 
     /// Returns `m5.large with gardenlinux 1877.2.0 in eu, us: ami-1 → ami-2 (eu), ami-3 → ami-4 (us)`.
     fn artifact_changes(&self) -> String {
-        let impact = self.impact;
-        let groups = messages::group_by_key(impact.moves().iter().map(|moved| {
+        let change = self.change;
+        let groups = messages::group_by_key(change.moves().iter().map(|moved| {
             (
                 (moved.image, moved.before.as_deref(), moved.after.as_deref()),
                 moved.region,
@@ -269,21 +254,21 @@ impl ImpactDescription<'_> {
         let mut changes = Vec::new();
         for ((image, before, after), regions) in &groups[..shown] {
             let mut scope = Vec::new();
-            if let Some((image, version)) = impact
+            if let Some((image, version)) = change
                 .images
                 .get(*image)
-                .filter(|_| impact.images.len() > 1)
+                .filter(|_| change.images.len() > 1)
             {
                 scope.push(messages::image_version(image, version));
             }
-            if !impact.regions.is_empty() && groups.len() > 1 {
+            if !change.regions.is_empty() && groups.len() > 1 {
                 scope.push(name_list(regions, "region", self.expand));
             }
-            let change = artifact_transition(*before, *after);
+            let text = artifact_transition(*before, *after);
             changes.push(if scope.is_empty() {
-                change
+                text
             } else {
-                format!("{change} ({})", scope.join(" in "))
+                format!("{text} ({})", scope.join(" in "))
             });
         }
         if shown < groups.len() {
@@ -298,18 +283,18 @@ impl ImpactDescription<'_> {
         )
     }
 
-    fn effect(&self) -> Option<String> {
-        let impact = self.impact;
-        if let Some(missing) = impact.missing() {
+    pub fn effect(&self) -> Option<String> {
+        let change = self.change;
+        if let Some(missing) = change.missing() {
             return Some(describe_consequence(missing.webhook));
         }
-        let effect = match (impact.kind(), impact.refusal()) {
+        let effect = match (change.kind(), change.refusal()) {
             (ImpactKind::Format, _) => return Some(self.format_effect()),
             (ImpactKind::Vocabulary, _) => return self.capability_effect(),
             (ImpactKind::Classification, _) if self.risk.is_some() && self.lacks_upgrade_path() => {
                 "the upgrade will fail for the Shoots that have no upgrade path"
             }
-            _ if impact.fails_updates() => {
+            _ if change.fails_updates() => {
                 "the affected Shoots must stop using this machine type. Until then, their \
                  updates fail with an internal error"
             }
@@ -317,7 +302,7 @@ impl ImpactDescription<'_> {
                 "existing worker pools are kept, but no other pool can use it"
             }
             (_, Some(RejectionScope::EveryUpdate))
-                if impact.list() == Some(ImpactEntryKind::Setting) =>
+                if change.list() == Some(ImpactEntryKind::Setting) =>
             {
                 "the affected Shoots can no longer be updated"
             }
@@ -330,18 +315,18 @@ impl ImpactDescription<'_> {
         Some(effect.to_owned())
     }
 
-    /// Whether another impact reports that Shoots on this version have no upgrade path.
+    /// Whether another change reports that Shoots on this version have no upgrade path.
     fn lacks_upgrade_path(&self) -> bool {
-        self.object.impacts.iter().any(|other| {
+        self.object.details.changes.iter().any(|other| {
             other.kind() == ImpactKind::Stuck
                 && other.after.is_some()
                 && !other.pools.is_empty()
-                && other.entry == self.impact.entry
+                && other.entry == self.change.entry
         })
     }
 
     fn format_effect(&self) -> String {
-        if self.impact.causes.contains(&ImpactCause::BackToLegacy) {
+        if self.change.causes.contains(&ImpactCause::BackToLegacy) {
             return "the API server silently drops all flavors and capabilities".to_owned();
         }
         let conversion = if self.object.state == ChangeState::Same {
@@ -352,9 +337,9 @@ impl ImpactDescription<'_> {
         } else {
             "the API server converts the profile's architectures to capabilities"
         };
-        let impacts = self.object.impacts.iter();
-        match impacts
-            .filter(|impact| impact.causes.contains(&ImpactCause::FirstMigration))
+        let changes = self.object.details.changes.iter();
+        match changes
+            .filter(|change| change.causes.contains(&ImpactCause::FirstMigration))
             .count()
         {
             1 => format!("{conversion}. Compatibility and known provider images are unchanged"),
@@ -366,7 +351,7 @@ impl ImpactDescription<'_> {
         let mut entries = vec![self.machine_types(), self.images()];
         entries.retain(|names| !names.is_empty());
         match (
-            self.impact.causes == [ImpactCause::ReorderedVocabulary],
+            self.change.causes == [ImpactCause::ReorderedVocabulary],
             entries.is_empty(),
         ) {
             (true, true) => {
@@ -384,24 +369,24 @@ impl ImpactDescription<'_> {
         }
     }
 
-    /// Returns the cause of an indirect impact. An edit to the entry itself needs none.
-    fn cause(&self) -> Option<String> {
-        let impact = self.impact;
-        if let Some(missing) = impact.missing() {
+    /// Returns the cause of an indirect change. An edit to the entry itself needs none.
+    pub fn cause(&self) -> Option<String> {
+        let change = self.change;
+        if let Some(missing) = change.missing() {
             return Some(describe_lookup_failure(&missing.why));
         }
-        let cause = *impact.causes.first()?;
+        let cause = *change.causes.first()?;
         let is_list_edit = matches!(
             cause,
             ImpactCause::ChangedLists | ImpactCause::ChangedParent
         );
-        match &impact.what {
-            ImpactDetail::Stuck(stuck) if impact.after.is_some() => Some(
+        match &change.what {
+            ImpactDetail::Stuck(stuck) if change.after.is_some() => Some(
                 describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain),
             ),
             ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
             ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => {
-                let images = if impact.images.is_empty() {
+                let images = if change.images.is_empty() {
                     "the image version".to_owned()
                 } else {
                     self.images()
@@ -411,7 +396,7 @@ impl ImpactDescription<'_> {
                      (see `kubeletVersionConstraint`)"
                 ))
             }
-            ImpactDetail::Maintenance(_) if impact.list() == Some(ImpactEntryKind::MachineType) => {
+            ImpactDetail::Maintenance(_) if change.list() == Some(ImpactEntryKind::MachineType) => {
                 Some("the machine type is no longer in the profile".to_owned())
             }
             ImpactDetail::Added
@@ -425,34 +410,8 @@ impl ImpactDescription<'_> {
         }
     }
 
-    fn affected_pools(&self, sources: &Sources) -> Option<String> {
-        let pools = &self.impact.pools;
-        if pools.is_empty() || self.is_shoot_change() || self.object.is_removed_in_use() {
-            return None;
-        }
-        let duplicates = messages::names_in_several_files(
-            pools
-                .iter()
-                .map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
-        );
-        let names = pools.iter().map(|pool| {
-            let name = qualified_name(pool.namespace, pool.shoot);
-            let file = sources.get(pool.at.file).name();
-            match (
-                duplicates.contains(&(pool.namespace, pool.shoot)),
-                pool.pool,
-            ) {
-                (false, "") => name,
-                (true, "") => format!("{name} ({file})"),
-                (false, pool) => format!("{name} (pool {pool})"),
-                (true, pool) => format!("{name} ({file}, pool {pool})"),
-            }
-        });
-        Some(abbreviate(names, &count_pools(pools), self.expand))
-    }
-
     fn entry(&self) -> String {
-        self.impact
+        self.change
             .entry
             .as_ref()
             .map(describe_entry)
@@ -460,18 +419,31 @@ impl ImpactDescription<'_> {
     }
 
     fn values(&self) -> String {
-        transition(self.impact.before.as_deref(), self.impact.after.as_deref())
+        value_transition(self.change)
+    }
+
+    /// Returns `1.0.0 → 2.0.0`, for two versions of the same image.
+    fn versions(&self) -> String {
+        let [before, after] = [&self.change.before, &self.change.after].map(|value| match value {
+            Some(ChangeValue::Image { version, .. }) => Some(version.clone()),
+            other => other.as_ref().map(ToString::to_string),
+        });
+        transition(before.as_deref(), after.as_deref())
     }
 
     /// Returns `boot=uefi → boot=bios`, omitting the capabilities that both flavors share.
     fn flavor_difference(&self) -> String {
-        let [before, after] = [&self.impact.before, &self.impact.after]
-            .map(|flavor| flavor.as_deref().unwrap_or_default());
-        let only_in = |flavor: &str, other: &str| {
-            let differing = flavor
-                .split(' ')
-                .filter(|part| other.split(' ').all(|shared| shared != *part));
-            differing.collect::<Vec<_>>().join(" ")
+        let (Some(ChangeValue::Flavors(before)), Some(ChangeValue::Flavors(after))) =
+            (&self.change.before, &self.change.after)
+        else {
+            return self.values();
+        };
+        let ([before], [after]) = (&before[..], &after[..]) else {
+            return self.values();
+        };
+        let only_in = |flavor: &[String], other: &[String]| {
+            let differing = flavor.iter().filter(|part| !other.contains(part));
+            differing.cloned().collect::<Vec<_>>().join(" ")
         };
         match (only_in(before, after), only_in(after, before)) {
             (old, new) if old.is_empty() || new.is_empty() => self.values(),
@@ -481,20 +453,16 @@ impl ImpactDescription<'_> {
 
     /// Returns `boot [uefi, bios] → boot [bios, uefi]`, omitting the unchanged capabilities.
     fn capability_difference(&self) -> String {
-        let [before, after] = [&self.impact.before, &self.impact.after].map(|text| {
-            text.iter()
-                .flat_map(|text| text.split("; "))
-                .collect::<Vec<_>>()
+        let [before, after] = [&self.change.before, &self.change.after].map(|value| match value {
+            Some(ChangeValue::Capabilities(definitions)) => (definitions.iter())
+                .map(|(name, values)| format!("{name} [{}]", values.join(", ")))
+                .collect(),
+            other => other.iter().map(ToString::to_string).collect::<Vec<_>>(),
         });
-        let describe = |side: &[&str], other: &[&str]| {
-            let changed: Vec<_> = side
-                .iter()
-                .enumerate()
+        let describe = |side: &[String], other: &[String]| {
+            let changed: Vec<_> = (side.iter().enumerate())
                 .filter(|(index, entry)| side.len() != other.len() || other[*index] != **entry)
-                .map(|(_, entry)| match entry.split_once(": ") {
-                    Some((name, values)) => format!("{name} [{values}]"),
-                    None => (*entry).to_owned(),
-                })
+                .map(|(_, entry)| entry.as_str())
                 .collect();
             (!changed.is_empty()).then(|| changed.join(", "))
         };
@@ -506,7 +474,7 @@ impl ImpactDescription<'_> {
 
     /// The machine types with a noun, because a name such as `small` is unclear on its own.
     fn labelled_machine_types(&self) -> String {
-        let names: Vec<_> = (self.impact.machine_types.iter())
+        let names: Vec<_> = (self.change.machine_types.iter())
             .map(|name| messages::quoted(name))
             .collect();
         let list = name_list(&names, "machine type", self.expand);
@@ -518,33 +486,34 @@ impl ImpactDescription<'_> {
     }
 
     fn lifecycles(&self) -> String {
-        let [before, after] = [&self.impact.before, &self.impact.after]
-            .map(|stages| stages.as_deref().map(lifecycle));
-        if let Some((before, after)) = before.as_deref().zip(after.as_deref())
-            && let Some(schedule) = after
-                .strip_prefix(before)
-                .and_then(|rest| rest.strip_prefix(" (expires "))
+        let (before, after) = (&self.change.before, &self.change.after);
+        if let (Some(ChangeValue::Lifecycle(before)), Some(ChangeValue::Lifecycle(after))) =
+            (before, after)
+            && before.current == after.current
+            && let ([], [(date, stage)]) = (&before.later[..], &after.later[..])
+            && stage == Classification::Expired.as_str()
         {
-            return format!("now expires {}", schedule.trim_end_matches(')'));
+            return format!("now expires {}", format_date(*date));
         }
+        let [before, after] = [before, after].map(|value| value.as_ref().map(describe_lifecycle));
         transition(before.as_deref(), after.as_deref())
     }
 
     fn machine_types(&self) -> String {
-        name_list(&self.impact.machine_types, "machine type", self.expand)
+        name_list(&self.change.machine_types, "machine type", self.expand)
     }
 
     fn types(&self) -> String {
         let types = [
-            &self.impact.machine_types[..],
-            &self.impact.volume_types[..],
+            &self.change.machine_types[..],
+            &self.change.volume_types[..],
         ]
         .concat();
         name_list(&types, "type", self.expand)
     }
 
     fn images(&self) -> String {
-        let images = &self.impact.images;
+        let images = &self.change.images;
         let names = images
             .iter()
             .map(|(image, version)| format!("{image} {version}").trim_end().to_owned());
@@ -556,35 +525,25 @@ impl ImpactDescription<'_> {
     }
 
     fn in_regions(&self) -> String {
-        match &self.impact.regions[..] {
+        match &self.change.regions[..] {
             [] => String::new(),
             regions => format!(" in {}", name_list(regions, "region", self.expand)),
         }
     }
 }
 
-/// Shortens the JSON notation of a lifecycle to `deprecated (expires 2027-01-15)`.
-fn lifecycle(stages: &str) -> String {
-    let stages = stages
-        .replace("; expired after ", "; expires ")
-        .replace("T23:59:59Z", "");
-    match stages.split_once("; ") {
-        Some((current, later)) => format!("{current} ({})", later.replace("; ", ", ")),
-        None => stages,
-    }
-}
-
-/// Returns `3 worker pools and 2 Shoots`. A use without a pool name refers to the whole Shoot.
-fn count_pools(pools: &[AffectedPool<'_>]) -> String {
-    let shoots = pools.iter().filter(|pool| pool.pool.is_empty()).count();
-    match (pools.len() - shoots, shoots) {
-        (0, shoots) => pluralize(shoots, "Shoot"),
-        (pools, 0) => pluralize(pools, "worker pool"),
-        (pools, shoots) => format!(
-            "{} and {}",
-            pluralize(pools, "worker pool"),
-            pluralize(shoots, "Shoot")
-        ),
+/// Returns `deprecated (expires 2027-01-15)`.
+fn describe_lifecycle(value: &ChangeValue) -> String {
+    let ChangeValue::Lifecycle(Lifecycle { current, later }) = value else {
+        return value.to_string();
+    };
+    let stages = later.iter().map(|(date, stage)| match format_date(*date) {
+        date if stage == Classification::Expired.as_str() => format!("expires {date}"),
+        date => format!("{stage} after {date}"),
+    });
+    match stages.collect::<Vec<_>>().join(", ") {
+        stages if stages.is_empty() => current.clone(),
+        stages => format!("{current} ({stages})"),
     }
 }
 

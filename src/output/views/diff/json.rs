@@ -6,17 +6,23 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::fields::printable_values;
+use super::summary::AffectedCounts;
+use super::{FindingJson, list_findings, messages};
 use crate::analysis::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::codes::codes;
+use crate::base::config::risk::RISK_NAMES;
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Sources};
 use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::NoArtifact;
-use crate::ops::diff::{ChangeState, ChangeVerdict, ChangedObject, OpenQuestion, OpenReason};
+use crate::ops::assessment::Assessment;
+use crate::ops::diff::{
+    ChangeState, ChangeVerdict, ChangedObject, Diff, OpenQuestion, OpenReason, UnanalyzedField,
+};
 use crate::ops::risk::{Risk, RiskKind};
-use crate::output::views::diff::{DiffOutcome, DiffView, messages};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -35,6 +41,10 @@ pub struct DiffReport<'a> {
     /// `unchecked` and `notKnown`.
     #[schemars(with = "String", extend("enum" = ChangeVerdict::CODES))]
     verdict: ChangeVerdict,
+    /// Every error, risk and unknown of the report, as `cpcap check` lists them. Omitted inside the
+    /// output of `cpcap check`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    findings: Option<Vec<FindingJson>>,
     /// Other reasons why the verdict is unknown.
     not_known: Vec<NotKnown<'a>>,
     /// Documents that could not be read and were not compared.
@@ -49,7 +59,7 @@ pub struct DiffReport<'a> {
     objects: Vec<JsonObject<'a>>,
     /// The number of impacts of each kind.
     counts: BTreeMap<&'static str, usize>,
-    /// The impact kinds that occurred and match `--deny-impact`.
+    /// The impact kinds and risks that occurred and match `--deny-impact`.
     denied: Vec<&'static str>,
     /// The number of distinct Shoots and worker pools that are affected.
     concerned: Concerned,
@@ -166,8 +176,24 @@ struct JsonObject<'a> {
     /// The changed fields whose effect is not analyzed.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     not_judged: &'a [String],
+    /// The changed values within `notJudged`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unanalyzed: Vec<UnanalyzedJson<'a>>,
     /// The impacts, most severe first. For a Shoot, they are ordered by worker pool.
     impacts: Vec<JsonImpact<'a>>,
+}
+
+/// A changed value whose effect is not analyzed.
+#[derive(Debug, Serialize, JsonSchema)]
+struct UnanalyzedJson<'a> {
+    /// The path. List entries are identified by name.
+    field: String,
+    /// The location in the new revision.
+    place: JsonPlace<'a>,
+    /// The old value, or null if it was not set.
+    before: Option<serde_json::Value>,
+    /// The new value, or null if it is not set.
+    after: Option<serde_json::Value>,
 }
 
 /// One effect of the change.
@@ -179,7 +205,7 @@ struct JsonImpact<'a> {
     kind: ImpactKind,
     /// The harm to the Shoots in `pools`. Omitted if the impact harms no Shoot in the input.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = RiskKind::CODES))]
+    #[schemars(with = "Option<String>", extend("enum" = RISK_NAMES))]
     risk: Option<RiskKind>,
     /// The expiration date after which the harm occurs. Omitted if it is immediate.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -284,43 +310,72 @@ struct JsonPool<'a> {
     file: &'a str,
 }
 
-/// Builds the JSON output.
-#[must_use]
-pub fn json(view: DiffView<'_>) -> DiffReport<'_> {
-    let concerned = view.count_affected();
-    DiffReport {
-        schema_version: SCHEMA_VERSION,
-        exit_code: match view.end {
-            DiffOutcome::Fine => 0,
-            DiffOutcome::Denied => 1,
-            DiffOutcome::Failed | DiffOutcome::Unpaired => 2,
-        },
-        verdict: view.verdict,
-        not_known: view
-            .findings
-            .open
-            .iter()
-            .map(|open| not_known(open, view.sources))
-            .collect(),
-        unreadable: findings(view.findings.unreadable, view.sources),
-        refused: findings(view.findings.refused, view.sources),
-        unchecked: findings(view.findings.unchecked, view.sources),
-        notes: findings(view.findings.notes, view.sources),
-        objects: view
-            .objects
-            .iter()
-            .map(|one| object(one, view.sources))
-            .collect(),
-        counts: view
-            .count_by_kind()
-            .into_iter()
-            .map(|(kind, number): (ImpactKind, usize)| (kind.code(), number))
-            .collect(),
-        denied: view.denied.iter().map(ImpactKind::code).collect(),
-        concerned: Concerned {
-            shoots: concerned.shoots,
-            worker_pools: concerned.pools,
-        },
+impl<'a> DiffReport<'a> {
+    pub(crate) fn new(assessment: &Assessment<'a>, sources: &'a Sources) -> Self {
+        Self::of_diff(&assessment.comparison.diff, assessment, sources)
+    }
+
+    /// Omits `findings`, for a report that lists them itself.
+    pub(crate) fn without_findings(self) -> Self {
+        let findings = None;
+        Self { findings, ..self }
+    }
+
+    pub(super) fn of_diff(
+        diff: &'a Diff<'a>,
+        assessment: &Assessment<'_>,
+        sources: &'a Sources,
+    ) -> Self {
+        let findings = [
+            &diff.unreadable,
+            &diff.refused,
+            &diff.unchecked,
+            &diff.notes,
+        ]
+        .map(|findings| findings.iter().collect());
+        Self::build(&diff.objects, findings, &diff.open, assessment, sources)
+    }
+
+    /// The first three arguments are the parts of the assessed `Diff`, which the result borrows.
+    pub(super) fn build(
+        objects: &'a [ChangedObject<'a>],
+        findings: [Vec<&'a Finding>; 4],
+        open: &'a [OpenQuestion],
+        assessment: &Assessment<'_>,
+        sources: &'a Sources,
+    ) -> Self {
+        let [unreadable, refused, unchecked, notes] =
+            findings.map(|all| all.into_iter().map(|one| finding(one, sources)).collect());
+        let mut counts = BTreeMap::new();
+        for impact in objects.iter().flat_map(|object| &object.impacts) {
+            *counts.entry(impact.kind().code()).or_default() += 1;
+        }
+        let details = assessment.comparison.details.iter();
+        let objects = objects.iter().zip(details.zip(assessment.change_risks()));
+        let (findings, affected) = (
+            list_findings(assessment, sources),
+            AffectedCounts::new(assessment),
+        );
+        Self {
+            schema_version: SCHEMA_VERSION,
+            exit_code: assessment.summary.exit_code(),
+            verdict: assessment.server_verdict(),
+            findings: Some(findings.iter().map(|one| one.json(sources)).collect()),
+            not_known: open.iter().map(|open| not_known(open, sources)).collect(),
+            unreadable,
+            refused,
+            unchecked,
+            notes,
+            objects: objects
+                .map(|(one, (details, risks))| object(one, &details.unanalyzed, risks, sources))
+                .collect(),
+            counts,
+            denied: assessment.denied.clone(),
+            concerned: Concerned {
+                shoots: affected.shoots,
+                worker_pools: affected.pools,
+            },
+        }
     }
 }
 
@@ -360,10 +415,6 @@ fn name_with_file<'i>(item: &'i DecodedObject<'_>) -> Name<'i> {
     }
 }
 
-fn findings<'v>(all: &'v [&'v Finding], sources: &'v Sources) -> Vec<JsonFinding<'v>> {
-    all.iter().map(|one| finding(one, sources)).collect()
-}
-
 fn finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
     JsonFinding {
         rule: finding.rule,
@@ -384,16 +435,30 @@ fn finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
     }
 }
 
-fn object<'v>(object: &'v ChangedObject<'v>, sources: &'v Sources) -> JsonObject<'v> {
+fn object<'v>(
+    object: &'v ChangedObject<'v>,
+    unanalyzed: &[UnanalyzedField],
+    risks: Vec<Option<Risk>>,
+    sources: &'v Sources,
+) -> JsonObject<'v> {
     JsonObject {
         name: name_with_file(object.item),
         change: object.state,
         compared_with: object.other.map(name_with_file),
         in_use: object.lost.all().map(|item| name_with_file(item)).collect(),
         not_judged: &object.not_judged,
-        impacts: object
-            .classify_impacts()
-            .into_iter()
+        unanalyzed: (unanalyzed.iter())
+            .map(|field| {
+                let [before, after] = printable_values(field);
+                UnanalyzedJson {
+                    field: field.path.clone(),
+                    place: place(field.place, sources),
+                    before,
+                    after,
+                }
+            })
+            .collect(),
+        impacts: (object.impacts.iter().zip(risks))
             .map(|(one, risk)| impact(one, risk, sources))
             .collect(),
     }

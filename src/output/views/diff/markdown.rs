@@ -2,19 +2,14 @@
 
 use std::collections::HashSet;
 
-use super::{ChangeReport, DiffView, ReportEntry, ReportSection, ReportStatus};
+use super::{ChangeReport, ReportEntry, ReportStatus};
+use crate::ops::assessment::Category;
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
 
 /// The maximum size of the comment in bytes.
 pub const LIMIT: usize = COMMENT_LIMIT;
 /// The bytes reserved for the heading and truncation notice of a section.
 const SECTION_OVERHEAD: usize = 300;
-
-/// Renders the result of a comparison as Markdown.
-#[must_use]
-pub fn markdown(view: DiffView<'_>) -> String {
-    ChangeReport::new(view, false).markdown()
-}
 
 impl ChangeReport {
     /// Renders the report within [`LIMIT`], keeping the most severe entries of each section.
@@ -29,8 +24,10 @@ impl ChangeReport {
             self.command,
             escape(&self.headline)
         );
-        if !self.summary.is_empty() {
-            out += &format!("\n{}\n", escape(&self.summary));
+        for line in [&self.summary, &self.hint] {
+            if !line.is_empty() {
+                out += &format!("\n{}\n", escape(line));
+            }
         }
         let sections = self.sections();
         for (index, (section, entries)) in sections.iter().enumerate() {
@@ -44,7 +41,7 @@ impl ChangeReport {
 
     fn markdown_section(
         &self,
-        section: ReportSection,
+        section: Category,
         entries: &[&ReportEntry],
         budget: usize,
     ) -> String {
@@ -98,14 +95,8 @@ fn list_item(entry: &ReportEntry) -> String {
         "!" => "⚠️ ",
         _ => "",
     };
-    let mut item = match entry.location.as_str() {
-        "" => format!("- {icon}{}\n", escape(&entry.text)),
-        location => format!(
-            "- {icon}{}\n",
-            escape(&format!("{} ({location})", entry.text))
-        ),
-    };
-    for detail in &entry.details {
+    let mut item = format!("- {icon}{}\n", escape(&entry.line()));
+    for detail in &entry.detail_lines() {
         item += &format!("  - {}\n", escape(detail));
     }
     item

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use super::messages::{artifact_transition, transition};
-use crate::analysis::impact::{Impact, ImpactKind};
+use super::messages::{artifact_transition, value_transition};
+use crate::analysis::impact::{Change, ImpactKind};
 use crate::analysis::messages::{group_by_key, image_version};
 
 /// The combinations of machine type and image version that a change affects.
@@ -28,7 +28,7 @@ pub(crate) struct CellChange {
 
 impl ChangeMatrix {
     /// Returns `None` if no impact applies to a particular combination.
-    pub(super) fn new(object: String, impacts: &[Impact<'_>]) -> Option<Self> {
+    pub(super) fn new(object: String, impacts: &[Change<'_>]) -> Option<Self> {
         let (mut columns, mut changes, mut machines) = (Vec::new(), Vec::new(), Vec::new());
         let mut column_indexes = HashMap::new();
         for impact in impacts
@@ -102,9 +102,8 @@ fn cell_label(kind: ImpactKind) -> Option<&'static str> {
 }
 
 /// Returns the old and new values for each of `impact.images`.
-fn values_by_image(impact: &Impact<'_>) -> Vec<Vec<String>> {
-    let flavors = (impact.kind() == ImpactKind::Flavor)
-        .then(|| transition(impact.before.as_deref(), impact.after.as_deref()));
+fn values_by_image(impact: &Change<'_>) -> Vec<Vec<String>> {
+    let flavors = (impact.kind() == ImpactKind::Flavor).then(|| value_transition(impact));
     let mut values = vec![Vec::from_iter(flavors); impact.images.len()];
     for moved in impact.moves() {
         let change = artifact_transition(moved.before.as_deref(), moved.after.as_deref());

@@ -1,7 +1,9 @@
 //! Describes objects and uncertainties, and abbreviates lists of names.
 
+use crate::analysis::impact::{AffectedPool, Change};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{self, pluralize};
+use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason};
 use crate::output::views::short_artifact_name;
@@ -10,7 +12,7 @@ use crate::output::views::short_artifact_name;
 pub(super) const MAX_NAMES: usize = 4;
 
 /// Explains why the verdict is unknown, and how to resolve that.
-pub(crate) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
+pub(super) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
     let subject = format!("{} {}", open.subject.kind(), open.subject.qualified());
     let (at, users) = (
         locations(&open.places, sources),
@@ -177,4 +179,46 @@ pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> 
         before.map(short_artifact_name),
         after.map(short_artifact_name),
     )
+}
+
+/// Returns the old and the new value of a change.
+pub(super) fn value_transition(change: &Change<'_>) -> String {
+    let [before, after] =
+        [&change.before, &change.after].map(|value| value.as_ref().map(ToString::to_string));
+    transition(before.as_deref(), after.as_deref())
+}
+
+/// Returns `garden-shop/web (pool main)` for each pool, with the file if the name is ambiguous.
+pub(super) fn pool_names(pools: &[AffectedPool<'_>], sources: &Sources) -> Vec<String> {
+    let duplicates = messages::names_in_several_files(
+        (pools.iter()).map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
+    );
+    let names = pools.iter().map(|pool| {
+        let name = qualified_name(pool.namespace, pool.shoot);
+        let file = sources.get(pool.at.file).name();
+        match (
+            duplicates.contains(&(pool.namespace, pool.shoot)),
+            pool.pool,
+        ) {
+            (false, "") => name,
+            (true, "") => format!("{name} ({file})"),
+            (false, pool) => format!("{name} (pool {pool})"),
+            (true, pool) => format!("{name} ({file}, pool {pool})"),
+        }
+    });
+    names.collect()
+}
+
+/// Returns `3 worker pools and 2 Shoots`. A use without a pool name refers to the whole Shoot.
+pub(super) fn count_pools(pools: &[AffectedPool<'_>]) -> String {
+    let shoots = pools.iter().filter(|pool| pool.pool.is_empty()).count();
+    match (pools.len() - shoots, shoots) {
+        (0, shoots) => pluralize(shoots, "Shoot"),
+        (pools, 0) => pluralize(pools, "worker pool"),
+        (pools, shoots) => format!(
+            "{} and {}",
+            pluralize(pools, "worker pool"),
+            pluralize(shoots, "Shoot")
+        ),
+    }
 }

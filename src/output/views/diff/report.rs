@@ -1,22 +1,20 @@
-//! The format-independent report: the verdict, then rejections, risks and routine changes.
+//! The format-independent report on an assessment: entries for people, and findings for programs.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 
+use super::impacts::ChangeDescription;
 use super::matrix::ChangeMatrix;
-use super::{DiffView, ReportEntry, ReportSection, ReportStatus, impacts, messages, summary};
-use crate::analysis::impact::harm::would_harm_shoots;
-use crate::analysis::impact::{Impact, ImpactEntryKind, ImpactKind};
-use crate::base::model::object::ObjectKind;
-use crate::base::ordering::Order as _;
+use super::{ReportEntry, ReportFinding, ReportStatus, fields, messages, risks, summary};
+use crate::analysis::impact::{Change, ImpactKind};
+use crate::analysis::messages::group_by_key;
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Sources};
-use crate::check::rules::{self, RuleCheck};
-use crate::ops::diff::{ChangeState, ChangedObject, NO_SHOOTS};
-use crate::ops::risk::{Risk, RiskKind};
+use crate::ops::assessment::{AssessedItem, Assessment, Category, ItemContent};
+use crate::ops::diff::{ChangeState, ComparedObject};
 use crate::output::findings::group_similar;
 
 /// The report on a change. It owns its text, so callers can extend it or combine several.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct ChangeReport {
     /// The command that produced the report.
     pub command: &'static str,
@@ -27,263 +25,228 @@ pub(crate) struct ChangeReport {
     pub entries: Vec<ReportEntry>,
     /// The closing line with the totals. May be empty.
     pub summary: String,
+    /// How to proceed. May be empty.
+    pub hint: String,
     /// The title of the HTML page.
     pub title: String,
     /// Tables that only the HTML page shows.
     pub matrices: Vec<ChangeMatrix>,
 }
 
-impl ChangeReport {
-    /// Builds the report. With `expand`, lists of names are not abbreviated.
-    pub fn new(view: DiffView<'_>, expand: bool) -> Self {
-        Self::with_policy(view, expand, |_, _, _, _| {})
-    }
+/// What is needed to describe an item.
+#[derive(Clone, Copy)]
+pub(super) struct ReportContext<'a> {
+    pub assessment: &'a Assessment<'a>,
+    pub sources: &'a Sources,
+    /// Print lists in full.
+    pub expand: bool,
+}
 
-    /// Builds the report, letting `policy` annotate each risk or move it to another section.
-    pub fn with_policy<'v>(
-        view: DiffView<'v>,
-        expand: bool,
-        mut policy: impl FnMut(&ChangedObject<'v>, &Impact<'v>, Risk, &mut ReportEntry),
-    ) -> Self {
-        let mut entries = finding_entries(view);
-        let mut ranked = Vec::new();
-        let mut matrices = Vec::new();
-        let mut shoots_at_risk: HashSet<Place> = HashSet::new();
-        let related = view
-            .findings
-            .refused
-            .iter()
-            .filter_map(|finding| finding.related.first());
-        let rejected_places: HashSet<Place> = related.map(|label| label.place).collect();
-        let rejected_shoots: HashSet<_> = (view.findings.refused.iter())
-            .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
-            .map(|finding| (finding.place.file, finding.subject.qualified()))
-            .collect();
-        let without_shoots: HashSet<_> = (view.findings.notes.iter())
-            .filter(|note| note.rule == NO_SHOOTS)
-            .map(|note| Arc::as_ptr(&note.subject))
-            .collect();
-        for object in view.objects {
-            let lacks_shoots = without_shoots.contains(&Arc::as_ptr(object.item.subject()));
-            let is_rejected_shoot = object.item.object.kind == ObjectKind::Shoot
-                && rejected_shoots.contains(&(object.item.file, object.item.object.qualified()));
-            let title = messages::object_title(object, view.sources);
-            ranked.extend(
-                object_entry(object, &title, view.sources, expand)
-                    .map(|(kind, entry)| ((None, kind), entry)),
-            );
-            let unanalyzed = object.not_judged.iter();
-            entries.extend(
-                unanalyzed.map(|field| ReportEntry::new(ReportSection::Unanalyzed, &title, field)),
-            );
-            for (impact, risk) in reported_impacts(object, &rejected_places) {
-                let mut entry = impact_entry((object, &title), (impact, risk), view, expand);
-                // Maintenance never sees the versions of a rejected manifest.
-                if is_rejected_shoot
-                    && impact.kind() == ImpactKind::Maintenance
-                    && entry.section == ReportSection::Routine
-                {
-                    continue;
-                }
-                if lacks_shoots
-                    && entry.section == ReportSection::Routine
-                    && would_harm_shoots(impact)
-                {
-                    (entry.section, entry.symbol) = (ReportSection::Risk, "!");
-                    entry.details.push(
-                        "affects: unknown; the input has no Shoots for this profile (use --with)"
-                            .to_owned(),
-                    );
-                }
-                if let Some(risk) = risk {
-                    policy(object, impact, risk, &mut entry);
-                }
-                if entry.section == ReportSection::Risk {
-                    shoots_at_risk.extend(impact.pools.iter().map(|pool| pool.at));
-                }
-                ranked.push(((risk.map(|risk| risk.kind), impact.kind()), entry));
-            }
-            matrices.extend(ChangeMatrix::new(title, &object.impacts));
-        }
-        ranked.order_by_key(|(rank, _)| *rank);
-        entries.extend(ranked.into_iter().map(|(_, entry)| entry));
-        let (status, headline) = summary::verdict(view, shoots_at_risk.len());
+impl ChangeReport {
+    /// Builds the report. With `expand`, lists are not abbreviated.
+    pub fn from_assessment(assessment: &Assessment<'_>, sources: &Sources, expand: bool) -> Self {
+        let context = ReportContext {
+            assessment,
+            sources,
+            expand,
+        };
+        let mut entries = context.finding_entries();
+        entries.extend(risks::entries(context));
+        entries.extend(fields::entries(context));
+        entries.extend(
+            assessment
+                .items
+                .iter()
+                .filter_map(|item| context.entry(item)),
+        );
+        let matrices = assessment.comparison.objects().filter_map(|object| {
+            let title = messages::object_title(&object, sources);
+            ChangeMatrix::new(title, &object.details.changes)
+        });
         Self {
             command: "cpcap diff",
-            status,
-            headline,
-            summary: summary::totals(view, &entries),
-            title: summary::page_title(view),
+            status: assessment.summary.verdict().into(),
+            headline: summary::headline(assessment),
             entries,
-            matrices,
+            summary: summary::totals(assessment),
+            hint: String::new(),
+            title: summary::page_title(&assessment.comparison.diff.objects, sources),
+            matrices: matrices.collect(),
         }
     }
 
     /// Returns the sections that have entries, in display order.
-    pub fn sections(&self) -> Vec<(ReportSection, Vec<&ReportEntry>)> {
-        let with_entries = |section: ReportSection| {
-            let entries: Vec<_> = self
-                .entries
-                .iter()
-                .filter(|entry| entry.section == section)
-                .collect();
-            (!entries.is_empty()).then_some((section, entries))
-        };
-        ReportSection::ALL
-            .into_iter()
-            .filter_map(with_entries)
+    pub fn sections(&self) -> Vec<(Category, Vec<&ReportEntry>)> {
+        let mut entries: Vec<_> = self.entries.iter().collect();
+        entries.sort_by_key(|entry| entry.section);
+        let sections = entries.chunk_by(|a, b| a.section == b.section);
+        sections
+            .map(|entries| (entries[0].section, entries.to_vec()))
             .collect()
     }
 }
 
-/// Classifies the impacts of an object. A removal that the API server rejects is already listed as
-/// an error and never takes effect, so it is not a risk and does not change maintenance.
-fn reported_impacts<'v>(
-    object: &'v ChangedObject<'v>,
-    rejected_places: &HashSet<Place>,
-) -> Vec<(&'v Impact<'v>, Option<Risk>)> {
-    let key = |impact: &'v Impact<'v>| impact.entry.as_ref().map(|entry| (entry.of, &*entry.name));
-    let mut impacts = object.classify_impacts();
-    let mut rejected = HashSet::new();
-    for (impact, risk) in &mut impacts {
-        let is_version = matches!(
-            impact.list(),
-            Some(ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion)
-        );
-        let is_removal = impact.kind() == ImpactKind::Removed || impact.is_gone();
-        if is_version
-            && is_removal
-            && impact
-                .old
-                .is_some_and(|place| rejected_places.contains(&place))
-        {
-            rejected.insert(key(impact));
-            *risk = None;
-        }
-    }
-    impacts.retain(|(impact, _)| {
-        impact.kind() != ImpactKind::Maintenance || !rejected.contains(&key(impact))
-    });
-    impacts
+/// Returns one finding for each item, except for the routine and unanalyzed changes.
+pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> Vec<ReportFinding> {
+    let context = ReportContext {
+        assessment,
+        sources,
+        expand: false,
+    };
+    let items = assessment.items.iter();
+    items
+        .filter(|item| !matches!(item.category, Category::Routine | Category::Unanalyzed))
+        .filter_map(|item| context.finding(item))
+        .collect()
 }
 
-fn finding_entries(view: DiffView<'_>) -> Vec<ReportEntry> {
-    let mut entries = Vec::new();
-    for (section, findings) in [
-        (ReportSection::Rejected, view.findings.refused),
-        (ReportSection::Unknown, view.findings.unreadable),
-        (ReportSection::Unknown, view.findings.unchecked),
-        (ReportSection::Note, view.findings.notes),
-    ] {
-        for group in group_similar(findings, |_| false) {
-            // Each risk entry of the profile reports the missing Shoots instead.
-            if group.first.rule == NO_SHOOTS {
-                continue;
+/// Creates a finding that the assessment itself reports about an object.
+pub(super) fn object_finding(
+    code: &'static str,
+    object: ComparedObject<'_>,
+    place: Option<Place>,
+    message: String,
+) -> Finding {
+    let place = place.unwrap_or_else(|| object.item.name_at());
+    Finding {
+        subject: Arc::clone(object.item.subject()),
+        ..Finding::without_rule(code, Severity::Error, Origin::Change, place, message)
+    }
+}
+
+impl<'a> ReportContext<'a> {
+    /// Lists the findings of rules. Those that repeat one mistake share an entry.
+    fn finding_entries(self) -> Vec<ReportEntry> {
+        let findings = (self.assessment.items.iter()).filter_map(|item| match &item.content {
+            ItemContent::Finding(finding) => Some((item.category, &**finding)),
+            _ => None,
+        });
+        let mut entries = Vec::new();
+        for (category, findings) in group_by_key(findings) {
+            let describe = |finding| ReportEntry::from_finding(category, finding, self.sources);
+            for group in group_similar(&findings, |_| self.expand) {
+                entries.push(ReportEntry {
+                    similar: group.others.into_iter().map(describe).collect(),
+                    ..describe(group.first)
+                });
             }
-            let id = entries.len();
-            let is_apply_advice = section == ReportSection::Note
-                && rules::find(group.first.rule)
-                    .is_some_and(|rule| matches!(rule.check, RuleCheck::Apply));
-            let section = if is_apply_advice {
-                ReportSection::Advice
-            } else {
-                section
-            };
-            entries.extend(
-                std::iter::once(group.first)
-                    .chain(group.others)
-                    .map(|finding| ReportEntry {
-                        group: Some(id),
-                        ..ReportEntry::from_finding(section, finding, view.sources)
-                    }),
-            );
+        }
+        entries
+    }
+
+    /// Describes an item that needs no grouping.
+    fn entry(self, item: &AssessedItem<'a>) -> Option<ReportEntry> {
+        Some(match item.content {
+            ItemContent::Question(question) => {
+                let text = messages::uncertainty(question, self.sources);
+                ReportEntry::new(item.category, "", text)
+            }
+            ItemContent::Change(object, change) => self.change_entry(item.category, object, change),
+            ItemContent::Object(object) => self.object_entry(item.category, object),
+            ItemContent::Finding(_) | ItemContent::Risk(_) | ItemContent::Field(..) => return None,
+        })
+    }
+
+    fn finding(self, item: &AssessedItem<'a>) -> Option<ReportFinding> {
+        let wrap = |finding| ReportFinding::new(item.category, item.fails, finding);
+        let mut finding = match &item.content {
+            ItemContent::Finding(finding) => wrap(Finding::clone(finding)),
+            ItemContent::Risk(risk) => risks::finding(self, item, risk),
+            ItemContent::Question(question) => wrap(Finding {
+                subject: Arc::new(question.subject.clone()),
+                ..Finding::without_rule(
+                    "check/unknown",
+                    Severity::Error,
+                    Origin::Change,
+                    question.places.first().copied().unwrap_or_default(),
+                    messages::uncertainty(question, self.sources),
+                )
+            }),
+            ItemContent::Change(object, _) if object.is_removed_in_use() => {
+                let title = messages::object_title(object, self.sources);
+                let user = object.lost.all().next().map(|user| user.name_at());
+                let message = format!("{title} is deleted but still in use");
+                wrap(object_finding(
+                    "check/deleted-in-use",
+                    *object,
+                    user,
+                    message,
+                ))
+            }
+            ItemContent::Change(object, change) => {
+                let message = self.entry(item)?.text;
+                wrap(object_finding("check/denied", *object, change.new, message))
+            }
+            ItemContent::Object(object) => {
+                let message = self.entry(item)?.text;
+                wrap(object_finding("check/renamed", *object, None, message))
+            }
+            ItemContent::Field(..) => return None,
+        };
+        // A file that was not read may be in no landscape.
+        if !finding.finding.rule.starts_with("input/") {
+            finding.landscape = self.assessment.policy.landscape.map(str::to_owned);
+        }
+        Some(finding)
+    }
+
+    fn object_entry(self, category: Category, object: ComparedObject<'a>) -> ReportEntry {
+        let title = messages::object_title(&object, self.sources);
+        let (symbol, text) = match (object.state, object.other) {
+            (_, Some(previous)) => (
+                "~",
+                messages::renamed(&title, previous, &object.lost, self.expand),
+            ),
+            (ChangeState::Added, _) => ("+", format!("added {title}")),
+            (ChangeState::Removed, _) => ("-", format!("removed {title}")),
+            _ => (
+                "~",
+                format!(
+                    "modified {title}: no effect on versions, image selection or maintenance was found"
+                ),
+            ),
+        };
+        ReportEntry {
+            symbol,
+            location: self.sources.place_of(object.item.name_at()),
+            ..ReportEntry::new(category, "", text)
         }
     }
-    entries.extend(view.findings.open.iter().map(|open| {
-        ReportEntry::new(
-            ReportSection::Unknown,
-            "",
-            messages::uncertainty(open, view.sources),
-        )
-    }));
-    entries
-}
 
-/// Describes what happens to the object itself, unless other entries already do.
-fn object_entry(
-    object: &ChangedObject<'_>,
-    title: &str,
-    sources: &Sources,
-    expand: bool,
-) -> Option<(ImpactKind, ReportEntry)> {
-    let (kind, section, text) = match (object.state, object.other) {
-        (_, Some(previous)) => (
-            ImpactKind::Changed,
-            ReportSection::Advice,
-            messages::renamed(title, previous, &object.lost, expand),
-        ),
-        _ if !object.impacts.is_empty() => return None,
-        (ChangeState::Added, _) => (
-            ImpactKind::Added,
-            ReportSection::Routine,
-            format!("added {title}"),
-        ),
-        (ChangeState::Removed, _) => (
-            ImpactKind::Removed,
-            ReportSection::Routine,
-            format!("removed {title}"),
-        ),
-        _ if !object.not_judged.is_empty() => return None,
-        _ => (
-            ImpactKind::Changed,
-            ReportSection::Routine,
-            format!(
-                "modified {title}: no effect on versions, image selection or maintenance was found"
-            ),
-        ),
-    };
-    let entry = ReportEntry {
-        symbol: change_symbol(kind),
-        location: sources.place_of(object.item.name_at()),
-        ..ReportEntry::new(section, "", text)
-    };
-    Some((kind, entry))
-}
-
-fn impact_entry(
-    (object, title): (&ChangedObject<'_>, &str),
-    (impact, risk): (&Impact<'_>, Option<Risk>),
-    view: DiffView<'_>,
-    expand: bool,
-) -> ReportEntry {
-    let (section, symbol) = match risk.map(|risk| risk.kind) {
-        _ if object.is_removed_in_use() => (ReportSection::Rejected, "✗"),
-        Some(RiskKind::UpdatesBlocked) => (ReportSection::Risk, "✗"),
-        Some(_) => (ReportSection::Risk, "!"),
-        None if view.denied.contains(&impact.kind()) => (ReportSection::Denied, "✗"),
-        None => (ReportSection::Routine, change_symbol(impact.kind())),
-    };
-    let description = impacts::ImpactDescription {
-        object,
-        impact,
-        risk,
-        expand,
-    };
-    let place = impact.new.or(impact.old);
-    ReportEntry {
-        symbol,
-        location: place
-            .map(|place| view.sources.place_of(place))
-            .unwrap_or_default(),
-        details: description.details(view.sources),
-        ..ReportEntry::new(section, title, description.text())
+    fn change_entry(
+        self,
+        category: Category,
+        object: ComparedObject<'a>,
+        change: &'a Change<'a>,
+    ) -> ReportEntry {
+        let description = ChangeDescription {
+            object,
+            change,
+            risk: None,
+            expand: self.expand,
+        };
+        let title = messages::object_title(&object, self.sources);
+        let mut entry = ReportEntry {
+            location: self.location(change.new.or(change.old)),
+            ..ReportEntry::new(category, title, description.text())
+        };
+        if category == Category::Routine {
+            entry.symbol = match change.kind() {
+                ImpactKind::Added | ImpactKind::Compatible => "+",
+                ImpactKind::Removed | ImpactKind::Incompatible | ImpactKind::NoArtifact => "-",
+                _ => "~",
+            };
+        }
+        entry.add_detail("effect", description.effect());
+        entry.add_detail("cause", description.cause());
+        if !object.is_shoot() && !object.is_removed_in_use() {
+            entry.add_affected(&change.pools, self.sources, self.expand);
+        }
+        entry
     }
-}
 
-fn change_symbol(kind: ImpactKind) -> &'static str {
-    match kind {
-        ImpactKind::Added | ImpactKind::Compatible => "+",
-        ImpactKind::Removed | ImpactKind::Incompatible | ImpactKind::NoArtifact => "-",
-        _ => "~",
+    /// Returns `file:line:column`, or an empty string.
+    pub fn location(self, place: Option<Place>) -> String {
+        (place.map(|place| self.sources.place_of(place))).unwrap_or_default()
     }
 }

@@ -2,50 +2,43 @@
 
 use std::collections::HashSet;
 
-use super::{DiffOutcome, DiffView, ReportEntry, ReportSection, ReportStatus, messages};
-use crate::analysis::impact::ImpactKind;
+use super::messages;
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::model::object::ObjectKind;
-use crate::check::rules::change::{
-    apply_order, implicit_update, rejected_on_reapply, unknown_stored_state, version_drift,
-};
+use crate::base::source::Sources;
+use crate::check::rules::change::unknown_stored_state;
 use crate::check::rules::{self, RuleRole};
-use crate::ops::diff::{ChangeState, ChangeVerdict, ChangedObject, NO_SHOOTS, OpenReason};
+use crate::ops::assessment::{Assessment, Category, ItemContent, SideEffect, Summary, Verdict};
+use crate::ops::diff::{ChangeState, ChangedObject, Diff, OpenReason};
 
-/// Returns the status and the headline.
-pub(super) fn verdict(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String) {
-    let unknown = unknown_reasons(view);
-    let mut clauses = rejection_reasons(view);
-    let (status, label) = if view.verdict == ChangeVerdict::Refused {
-        (ReportStatus::Failed, "Rejected")
-    } else if !view.denied.is_empty() {
-        (ReportStatus::Failed, "Denied")
-    } else if view.end != DiffOutcome::Fine {
-        (ReportStatus::Incomplete, "Unknown")
-    } else if view.verdict == ChangeVerdict::NotKnown {
-        (ReportStatus::Unknown, "Unknown")
-    } else {
-        return accepted(view, shoots_at_risk);
+/// Returns the verdict of `diff` as one sentence.
+pub(super) fn headline(assessment: &Assessment<'_>) -> String {
+    let summary = &assessment.summary;
+    let verdict = summary.verdict();
+    let label = match verdict {
+        Verdict::Passed | Verdict::Risky => return describe_acceptance(assessment),
+        Verdict::Unknown | Verdict::Incomplete => "Unknown",
+        Verdict::Denied => "Denied",
+        Verdict::Rejected => "Rejected",
     };
-    if !view.denied.is_empty() {
-        let kinds: Vec<&str> = view.denied.iter().map(ImpactKind::code).collect();
-        if view.verdict == ChangeVerdict::Accepted && unknown.is_empty() {
-            let mut headline = format!(
-                "{label}: the API server would accept this change, but it matches --deny-impact {}",
-                kinds.join(",")
-            );
-            if shoots_at_risk > 0 {
-                headline += &format!(" and puts {} at risk", pluralize(shoots_at_risk, "Shoot"));
-            }
-            return (status, headline);
-        }
-        clauses.push(format!(
-            "the change matches --deny-impact {}",
-            kinds.join(",")
-        ));
+    let unknown = unknown_reasons(&assessment.comparison.diff, summary);
+    let mut clauses = rejection_reasons(assessment);
+    let denied = assessment.denied.join(",");
+    let at_risk = (summary.shoots_at_risk > 0 && verdict != Verdict::Rejected).then(|| {
+        format!(
+            "puts {} at risk",
+            pluralize(summary.shoots_at_risk, "Shoot")
+        )
+    });
+    if verdict == Verdict::Denied && unknown.is_empty() {
+        let at_risk = at_risk.map(|text| format!(" and {text}"));
+        return format!(
+            "{label}: the API server would accept this change, but it matches --deny-impact {denied}{}",
+            at_risk.unwrap_or_default()
+        );
     }
-    if view.verdict == ChangeVerdict::Accepted && unknown.is_empty() {
-        clauses.push("the API server would accept this change".to_owned());
+    if !denied.is_empty() {
+        clauses.push(format!("the change matches --deny-impact {denied}"));
     }
     if !unknown.is_empty() {
         clauses.push(format!(
@@ -53,102 +46,85 @@ pub(super) fn verdict(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatu
             join_with_and(&unknown)
         ));
     }
-    if shoots_at_risk > 0 && view.verdict != ChangeVerdict::Refused {
-        clauses.push(format!(
-            "the change puts {} at risk",
-            pluralize(shoots_at_risk, "Shoot")
-        ));
-    }
-    (status, format!("{label}: {}", clauses.join("; ")))
+    clauses.extend(at_risk.map(|text| format!("the change {text}")));
+    format!("{label}: {}", clauses.join("; "))
 }
 
-/// Describes a certain or likely harmful effect of applying Shoot manifests.
-fn apply_side_effect(view: DiffView<'_>) -> Option<&'static str> {
-    let notes = view.findings.notes;
-    let certain = notes.iter().find_map(|note| {
-        if note.rule == implicit_update::RULE.name {
-            Some("applying it updates a Shoot outside its maintenance window")
-        } else if note.rule == rejected_on_reapply::RULE.name {
-            Some("would reject the manifests if you applied them again")
-        } else {
-            // Drift that is only likely has no stored version to point to.
-            (note.rule == version_drift::RULE.name && !note.related.is_empty()).then_some(
-                "an outdated manifest would overwrite the version that a Shoot is running",
-            )
-        }
-    });
-    certain.or_else(|| {
-        notes
-            .iter()
-            .any(|note| note.rule == version_drift::RULE.name)
-            .then_some("a Shoot manifest is probably out of date")
-    })
+/// Lists what a change that does not fail does to Shoots. Each part continues `the change …`.
+pub(crate) fn describe_effects(summary: &Summary) -> Vec<String> {
+    let mut effects = Vec::new();
+    if summary.shoots_at_risk > 0 {
+        let shoots = pluralize(summary.shoots_at_risk, "Shoot");
+        effects.push(format!("puts {shoots} at risk"));
+    }
+    if summary.may_harm_others {
+        effects.push("may harm Shoots that are not in the input".to_owned());
+    }
+    if summary.removed_shoots > 0 {
+        let shoots = pluralize(summary.removed_shoots, "Shoot");
+        effects.push(format!("removes {shoots}"));
+    }
+    effects.extend(summary.side_effect.map(|effect| {
+        String::from(match effect {
+            SideEffect::ImplicitUpdate => "updates a Shoot outside its maintenance window",
+            SideEffect::RejectedOnReapply => "would be rejected if you applied it again",
+            SideEffect::VersionDrift => "would overwrite the version that a Shoot is running",
+            SideEffect::LikelyDrift => "includes a Shoot manifest that is probably out of date",
+        })
+    }));
+    effects
+}
+
+/// Returns the clause that takes the place of an all-clear.
+pub(crate) fn describe_unanalyzed(summary: &Summary) -> Option<String> {
+    let count = summary.count(Category::Unanalyzed);
+    let fields = pluralize(count, "changed field");
+    (count > 0).then(|| format!("the effect of {fields} was not analyzed"))
 }
 
 /// The verdict on a change that the API server accepts, including what was not checked.
-fn accepted(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String) {
-    let risk = match shoots_at_risk {
-        0 if view
-            .findings
-            .notes
-            .iter()
-            .any(|note| note.rule == NO_SHOOTS) =>
-        {
-            Some("it may harm Shoots that are not in the input".to_owned())
-        }
-        0 => apply_side_effect(view).map(str::to_owned),
-        shoots => Some(format!("it puts {} at risk", pluralize(shoots, "Shoot"))),
-    };
-    if risk.is_none() && view.objects.is_empty() {
-        return (ReportStatus::Passed, "No changes".to_owned());
+fn describe_acceptance(assessment: &Assessment<'_>) -> String {
+    let (summary, objects) = (&assessment.summary, &assessment.comparison.diff.objects);
+    let effects = describe_effects(summary);
+    if effects.is_empty() && objects.is_empty() {
+        return "No changes".to_owned();
     }
-    let mut headline = "the API server would accept this change".to_owned();
-    if view
-        .findings
-        .notes
-        .iter()
-        .any(|note| note.rule == apply_order::RULE.name)
-    {
+    let label = if effects.is_empty() {
+        "Accepted"
+    } else {
+        "Risky"
+    };
+    let mut headline = format!("{label}: the API server would accept this change");
+    if summary.needs_order {
         headline += " if you apply the objects in the order below";
     }
-    let mut conclusion = match view
-        .objects
-        .iter()
-        .map(|object| object.not_judged.len())
-        .sum::<usize>()
-    {
-        0 if risk.is_some() => String::new(),
-        0 => "; no new risks to the Shoots in the input".to_owned(),
-        fields => format!(
-            "; the effect of {} was not analyzed",
-            pluralize(fields, "changed field")
-        ),
-    };
-    if view
-        .objects
-        .iter()
-        .any(|object| object.item.object.kind == ObjectKind::Shoot)
-    {
-        conclusion += ". Checks that need cluster access were skipped";
+    if !effects.is_empty() {
+        headline += &format!(", but it {}", join_with_and(&effects));
     }
-    match risk {
-        Some(risk) => (
-            ReportStatus::Risky,
-            format!("Risky: {headline}, but {risk}{conclusion}"),
-        ),
-        None => (
-            ReportStatus::Passed,
-            format!("Accepted: {headline}{conclusion}"),
-        ),
+    let accepted = summary.count(Category::Accepted);
+    if accepted > 0 {
+        headline += &format!("; the policy accepts {}", pluralize(accepted, "risk"));
     }
+    match describe_unanalyzed(summary) {
+        Some(clause) => headline += &format!("; {clause}"),
+        None if summary.verdict() == Verdict::Passed => {
+            headline += "; no new risks to the Shoots in the input";
+        }
+        None => {}
+    }
+    if (objects.iter()).any(|object| object.item.object.kind == ObjectKind::Shoot) {
+        headline += ". Checks that need cluster access were skipped";
+    }
+    headline
 }
 
-fn rejection_reasons(view: DiffView<'_>) -> Vec<String> {
+fn rejection_reasons(assessment: &Assessment<'_>) -> Vec<String> {
+    let diff = &assessment.comparison.diff;
     let mut reasons = Vec::new();
-    if !view.findings.refused.is_empty() {
+    if !diff.refused.is_empty() {
         reasons.push("the API server would reject this change".to_owned());
     }
-    let in_use = view
+    let in_use = diff
         .objects
         .iter()
         .filter(|object| object.is_removed_in_use())
@@ -159,30 +135,27 @@ fn rejection_reasons(view: DiffView<'_>) -> Vec<String> {
             pluralize(in_use, "profile")
         ));
     }
-    let blocked = view.objects.iter().flat_map(ChangedObject::broken);
-    let blocked: HashSet<_> = blocked.map(|(pool, _)| pool.at).collect();
-    if !blocked.is_empty() {
+    let blocked = assessment.summary.blocked_shoots;
+    if blocked > 0 {
         reasons.push(format!(
             "the change blocks all further updates of {}",
-            pluralize(blocked.len(), "Shoot")
+            pluralize(blocked, "Shoot")
         ));
     }
     reasons
 }
 
-fn unknown_reasons(view: DiffView<'_>) -> Vec<String> {
-    let findings = view.findings;
-    let unchecked = findings.unchecked.iter();
+fn unknown_reasons(diff: &Diff<'_>, summary: &Summary) -> Vec<String> {
+    let unchecked = diff.unchecked.iter();
     let without_profile = unchecked
         .filter(|finding| rules::role(finding.rule) == Some(RuleRole::Unchecked))
         .count();
-    let skipped = findings
+    let skipped = diff
         .unchecked
         .iter()
         .filter(|finding| finding.rule.starts_with("input/"))
         .count();
-    let unreadable =
-        findings.unreadable.len() + findings.unchecked.len() - without_profile - skipped;
+    let unreadable = diff.unreadable.len() + diff.unchecked.len() - without_profile - skipped;
     let mut reasons = Vec::new();
     if skipped > 0 {
         reasons.push("some files were not rendered or read".to_owned());
@@ -192,10 +165,10 @@ fn unknown_reasons(view: DiffView<'_>) -> Vec<String> {
             "{} could not be read",
             pluralize(unreadable, "document")
         ));
-    } else if view.end == DiffOutcome::Failed {
+    } else if summary.has_unread_input {
         reasons.push("part of the input could not be read".to_owned());
     }
-    let without_state = findings
+    let without_state = diff
         .unchecked
         .iter()
         .filter(|finding| finding.rule == unknown_stored_state::RULE.name)
@@ -209,7 +182,7 @@ fn unknown_reasons(view: DiffView<'_>) -> Vec<String> {
             pluralize(without_profile - without_state, "object")
         ));
     }
-    for open in findings.open {
+    for open in &diff.open {
         let reason = match open.why {
             OpenReason::Pairing(_) => "several objects have the same name",
             OpenReason::Reference => "a profile reference is ambiguous",
@@ -230,7 +203,7 @@ fn unknown_reasons(view: DiffView<'_>) -> Vec<String> {
 }
 
 /// Returns a line such as `1 object changed; 1 error, 2 risks; 1 Shoot affected`.
-pub(super) fn totals(view: DiffView<'_>, entries: &[ReportEntry]) -> String {
+pub(super) fn totals(assessment: &Assessment<'_>) -> String {
     let states = [
         (ChangeState::Added, "added"),
         (ChangeState::Removed, "removed"),
@@ -238,35 +211,31 @@ pub(super) fn totals(view: DiffView<'_>, entries: &[ReportEntry]) -> String {
         (ChangeState::Renamed, "renamed"),
     ];
     let objects = states.into_iter().filter_map(|(state, verb)| {
-        let number = view
+        let number = assessment
+            .comparison
+            .diff
             .objects
             .iter()
             .filter(|object| object.state == state)
             .count();
         (number > 0).then(|| format!("{} {verb}", pluralize(number, "object")))
     });
-    let sections = [
-        (ReportSection::Rejected, "error"),
-        (ReportSection::Risk, "risk"),
-    ];
-    let problems = sections.into_iter().filter_map(|(section, noun)| {
-        let number = entries
-            .iter()
-            .filter(|entry| entry.section == section)
-            .count();
+    let categories = [(Category::Error, "error"), (Category::Risk, "risk")];
+    let problems = categories.into_iter().filter_map(|(category, noun)| {
+        let number = assessment.summary.count(category);
         (number > 0).then(|| pluralize(number, noun))
     });
     let mut parts = vec![
         objects.collect::<Vec<_>>().join(", "),
         problems.collect::<Vec<_>>().join(", "),
-        affected(view),
+        affected(assessment),
     ];
     parts.retain(|part| !part.is_empty());
     parts.join("; ")
 }
 
-fn affected(view: DiffView<'_>) -> String {
-    let affected = view.count_affected();
+fn affected(assessment: &Assessment<'_>) -> String {
+    let affected = AffectedCounts::new(assessment);
     let (shoots, pools) = (
         pluralize(affected.shoots, "Shoot"),
         pluralize(affected.pools, "worker pool"),
@@ -279,12 +248,47 @@ fn affected(view: DiffView<'_>) -> String {
     }
 }
 
-pub(super) fn page_title(view: DiffView<'_>) -> String {
-    match view.objects {
-        [object] => format!(
-            "Changes to {}",
-            messages::object_title(object, view.sources)
-        ),
+/// The number of distinct Shoots and worker pools that a change affects.
+pub(super) struct AffectedCounts {
+    pub shoots: usize,
+    /// The Shoots with at least one affected worker pool.
+    shoots_with_pools: usize,
+    pub pools: usize,
+}
+
+impl AffectedCounts {
+    pub fn new(assessment: &Assessment<'_>) -> Self {
+        let changes = assessment
+            .comparison
+            .details
+            .iter()
+            .flat_map(|details| &details.changes);
+        let at_risk = assessment
+            .items
+            .iter()
+            .flat_map(|item| match &item.content {
+                ItemContent::Risk(risk) => risk.pools.as_slice(),
+                _ => &[],
+            });
+        let (mut shoots, mut pools) = (HashSet::new(), HashSet::new());
+        for pool in changes.flat_map(|change| &change.pools).chain(at_risk) {
+            shoots.insert(pool.at);
+            if !pool.pool.is_empty() {
+                pools.insert((pool.at, pool.pool));
+            }
+        }
+        let shoots_with_pools: HashSet<_> = pools.iter().map(|(shoot, _)| *shoot).collect();
+        Self {
+            shoots: shoots.len(),
+            shoots_with_pools: shoots_with_pools.len(),
+            pools: pools.len(),
+        }
+    }
+}
+
+pub(super) fn page_title(objects: &[ChangedObject<'_>], sources: &Sources) -> String {
+    match objects {
+        [object] => format!("Changes to {}", messages::object_title(object, sources)),
         objects => format!("Changes to {}", pluralize(objects.len(), "object")),
     }
 }

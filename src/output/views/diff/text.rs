@@ -1,6 +1,7 @@
 //! Renders the report for a terminal.
 
-use super::{ChangeReport, ReportEntry, ReportExtent, ReportSection, ReportStatus};
+use super::{ChangeReport, ReportEntry, ReportExtent, ReportStatus};
+use crate::ops::assessment::Category;
 use crate::output::{Color, Document, DocumentBlock, ListMarker, Paragraph, StyledText, TextStyle};
 
 impl ChangeReport {
@@ -10,7 +11,10 @@ impl ChangeReport {
         let mut sections = self.sections();
         if extent.only_impacts {
             sections.retain(|(section, _)| {
-                matches!(section, ReportSection::Risk | ReportSection::Routine)
+                matches!(
+                    section,
+                    Category::Risk | Category::Accepted | Category::Routine
+                )
             });
         } else {
             out.remark(|out| {
@@ -24,6 +28,12 @@ impl ChangeReport {
         for (section, entries) in sections {
             write_section(section, &entries, extent.max_impacts, &mut out);
         }
+        if !self.hint.is_empty() {
+            out.remark(|out| {
+                out.paragraph(0, StyledText::prose(&self.hint));
+                out.blank();
+            });
+        }
         if !extent.only_impacts && !self.summary.is_empty() {
             out.remark(|out| out.line([self.summary.as_str()]));
         }
@@ -31,15 +41,10 @@ impl ChangeReport {
     }
 }
 
-fn write_section(
-    section: ReportSection,
-    entries: &[&ReportEntry],
-    limit: usize,
-    out: &mut Document,
-) {
+fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out: &mut Document) {
     let style = match section {
-        ReportSection::Rejected | ReportSection::Denied => status_style(ReportStatus::Failed),
-        ReportSection::Risk | ReportSection::Unknown => status_style(ReportStatus::Risky),
+        Category::Error | Category::Denied => status_style(ReportStatus::Failed),
+        Category::Risk | Category::Unknown => status_style(ReportStatus::Risky),
         _ => TextStyle::PLAIN,
     };
     out.line([StyledText::new(section.heading(), style.bold())]);
@@ -69,18 +74,14 @@ fn write_section(
 }
 
 fn write_entry(entry: &ReportEntry, indent: usize, style: TextStyle, out: &mut Document) {
-    let text = match entry.location.as_str() {
-        "" => StyledText::prose(&entry.text),
-        location => StyledText::prose(&format!("{} ({location})", entry.text)),
-    };
     out.push(DocumentBlock::Paragraph(Paragraph {
         lead: vec![StyledText::new(entry.symbol, style), " ".into()],
-        text,
+        text: StyledText::prose(&entry.line()),
         first: indent,
         rest: indent + 2,
         ..Paragraph::default()
     }));
-    for detail in &entry.details {
+    for detail in &entry.detail_lines() {
         out.push(DocumentBlock::Paragraph(Paragraph {
             text: StyledText::prose(detail),
             first: indent + 4,

@@ -21,7 +21,7 @@ use crate::ops::maintain::{
     VersionForecast, WindowForecast,
 };
 use crate::ops::retire::{Retirement, RetirementShoot, RetirementState};
-use crate::output::views::diff::{self, DiffReport, EditEffects, ReportExtent};
+use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker, Paragraph};
 
 /// The version of the JSON format.
@@ -313,7 +313,7 @@ impl<'a> RetireReport<'a> {
             fails: false,
             lost_upgrade_paths: Vec::new(),
             lost: effects::newly_failing_shoots(plan),
-            diff: changes.map(|changes| diff::json(changes.view())),
+            diff: changes.map(|changes| changes.json()),
         };
         report.steps = report.steps(plan);
         report.fails = report.fails(plan);
@@ -374,7 +374,7 @@ impl<'a> RetireReport<'a> {
         }
         if let Some(changes) = changes.filter(|_| self.changes_others(plan)) {
             out.wrapped(0, "Impact of this edit:");
-            out.append(changes.view().text(ReportExtent {
+            out.append(changes.report().document(ReportExtent {
                 expand: false,
                 max_impacts: MOST_IMPACTS,
                 only_impacts: true,

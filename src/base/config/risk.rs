@@ -1,0 +1,85 @@
+//! The kinds of risk. The policy, `--deny-impact`, `explain` and the JSON Schemas read this table.
+
+/// Declares [`RiskKind`] from rows of a variant, its name, a summary and advice.
+macro_rules! risk_kinds {
+    ($($variant:ident $name:literal, $summary:literal, $advice:literal;)+) => {
+        /// A way in which a change harms an existing Shoot, most severe first.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[non_exhaustive]
+        pub enum RiskKind {
+            $(#[doc = $summary] $variant,)+
+        }
+
+        /// The names of the risks that a policy can refer to.
+        pub const RISK_NAMES: &[&str] = &[$($name),+];
+
+        impl RiskKind {
+            /// All kinds, most severe first.
+            pub const ALL: &'static [Self] = &[$(Self::$variant),+];
+
+            /// The name in reports, flags and the configuration file.
+            pub(crate) fn code(self) -> &'static str {
+                match self { $(Self::$variant => $name,)+ }
+            }
+
+            /// What happens to the Shoot, as one sentence.
+            pub(crate) fn summary(self) -> &'static str {
+                match self { $(Self::$variant => $summary,)+ }
+            }
+
+            /// How to avoid the risk.
+            pub(crate) fn advice(self) -> &'static str {
+                match self { $(Self::$variant => $advice,)+ }
+            }
+        }
+    };
+}
+
+risk_kinds! {
+    UpdatesBlocked "updatesBlocked",
+        "The API server or a provider webhook rejects every later update of the Shoot.",
+        "Keep the profile entry until no Shoot uses it. `cpcap retire` plans the steps.";
+    Unavailable "unavailable",
+        "A machine type, volume type, region, zone, version or profile in use becomes unavailable.",
+        "Move the worker pools first. `cpcap uses` lists them.";
+    NoArtifact "noArtifact",
+        "The image version that a pool runs, or will be updated to, has no provider image in its region.",
+        "Add the missing image references to `providerConfig`, or classify a new version as `preview` until they exist.";
+    WrongArchitecture "wrongArchitecture",
+        "A pool gets a provider image that was built for another architecture.",
+        "Give each architecture its own image reference in `providerConfig`.";
+    MaintenanceFails "maintenanceFails",
+        "A maintenance window fails, so none of its updates is applied.",
+        "Remove the obstacle from the Shoot before the update is due. `cpcap maintain` shows each window.";
+    NoUpgradePath "noUpgradePath",
+        "A version in use expires, and there is no version to upgrade to.",
+        "Add a version that maintenance can upgrade to, or postpone the expiration date.";
+    ConsecutiveUpgrades "consecutiveUpgrades",
+        "Maintenance forces two minor upgrades of Kubernetes in consecutive windows.",
+        "Let each minor version expire well after the one before it.";
+    ForcedUpgrade "forcedUpgrade",
+        "Maintenance forces an upgrade that it did not force before, or forces it earlier.",
+        "Choose an expiration date that gives the owners more notice than `check.forced-upgrade-days`.";
+    VariantChanged "variantChanged",
+        "Maintenance moves a pool to an image version for other hardware, such as a `-gen2` variant.",
+        "Release every variant of the version together, or replace the suffixes with capabilities (`cpcap migrate`).";
+    FlavorChanged "flavorChanged",
+        "A pool gets a different flavor of the same image version.",
+        "Keep the flavors of released versions, and the order of `machineCapabilities`. `cpcap match` explains the selection.";
+    ArtifactChanged "artifactChanged",
+        "A pool gets a different provider image, such as an AMI, for the same image version.",
+        "Release the new provider image as a new version.";
+}
+
+impl RiskKind {
+    /// Returns the kind with this name.
+    pub(crate) fn from_code(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|kind| kind.code() == name)
+    }
+}
+
+impl serde::Serialize for RiskKind {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.code())
+    }
+}

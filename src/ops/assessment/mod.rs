@@ -1,0 +1,193 @@
+//! Decides what a change means: its errors, risks and unknowns, and the verdict.
+//!
+//! `check`, `diff` and the editing commands all report an [`Assessment`]. They differ only in their
+//! [`ExitPolicy`].
+
+mod causes;
+mod policy;
+mod risks;
+mod summary;
+
+use std::collections::BTreeSet;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::analysis::impact::{Change, Risk};
+use crate::base::finding::Finding;
+use crate::check::rules::{self, RuleCheck};
+use crate::ops::diff::{
+    ChangeState, ChangeVerdict, ComparedObject, Comparison, NO_SHOOTS, OpenQuestion,
+    UnanalyzedField,
+};
+
+pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
+pub(crate) use risks::{AssessedRisk, RiskEffect, unite_pools};
+pub(crate) use summary::{SideEffect, Summary, Verdict};
+
+/// What a finding means for the change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "FindingCategory")]
+pub(crate) enum Category {
+    /// The API server would reject the change, or the change adds an error.
+    Error,
+    /// The change harms an existing Shoot.
+    Risk,
+    /// An otherwise routine change that matches `--deny-impact`.
+    Denied,
+    /// Part of the change could not be checked.
+    Unknown,
+    /// A change to the configuration file or the baseline.
+    Policy,
+    /// A risk that the policy accepts.
+    Accepted,
+    /// Something to know before applying the change, such as the order of the objects.
+    Advice,
+    /// A new finding below the failing severity.
+    Warning,
+    /// A changed field whose effect is not analyzed. Not a finding.
+    #[schemars(skip)]
+    Unanalyzed,
+    /// A change that harms no Shoot in the input. Not a finding.
+    #[schemars(skip)]
+    Routine,
+    /// An error that the base already has.
+    Existing,
+    /// A remark that does not affect the verdict.
+    Note,
+}
+
+/// The assessment of a change to one landscape.
+pub(crate) struct Assessment<'a> {
+    pub comparison: &'a Comparison<'a>,
+    /// Within a category, the most severe item comes first.
+    pub items: Vec<AssessedItem<'a>>,
+    /// The names in `--deny-impact` that the change matches.
+    pub denied: Vec<&'static str>,
+    pub summary: Summary,
+    pub policy: LandscapePolicy<'a>,
+    exit: ExitPolicy<'a>,
+}
+
+/// One thing to report.
+pub(crate) struct AssessedItem<'a> {
+    pub category: Category,
+    /// Whether it makes the command fail.
+    pub fails: bool,
+    pub content: ItemContent<'a>,
+}
+
+pub(crate) enum ItemContent<'a> {
+    Finding(Box<Finding>),
+    Question(&'a OpenQuestion),
+    Risk(AssessedRisk<'a>),
+    Change(ComparedObject<'a>, &'a Change<'a>),
+    /// An object that is added, removed or renamed, or whose modification has no other item.
+    Object(ComparedObject<'a>),
+    Field(ComparedObject<'a>, &'a UnanalyzedField),
+}
+
+impl<'a> Assessment<'a> {
+    pub fn new(
+        comparison: &'a Comparison<'a>,
+        policy: LandscapePolicy<'a>,
+        exit: ExitPolicy<'a>,
+    ) -> Self {
+        let diff = &comparison.diff;
+        let mut assessment = Self {
+            comparison,
+            items: Vec::new(),
+            denied: Vec::new(),
+            summary: Summary::new(diff, exit),
+            policy,
+            exit,
+        };
+        assessment.add_findings(Category::Error, diff.refused.iter().cloned());
+        let unknown = diff.unreadable.iter().chain(&diff.unchecked);
+        assessment.add_findings(Category::Unknown, unknown.cloned());
+        for question in &diff.open {
+            assessment.add(Category::Unknown, ItemContent::Question(question));
+        }
+        // The risks of a profile without Shoots take the place of its note.
+        for note in diff.notes.iter().filter(|note| note.rule != NO_SHOOTS) {
+            let category = match rules::find(note.rule).map(|rule| &rule.check) {
+                Some(RuleCheck::Apply) => Category::Advice,
+                _ => Category::Note,
+            };
+            assessment.add_findings(category, [note.clone()]);
+        }
+        assessment.add_objects();
+        assessment
+    }
+
+    pub fn add_findings(&mut self, category: Category, all: impl IntoIterator<Item = Finding>) {
+        for finding in all {
+            self.add(category, ItemContent::Finding(Box::new(finding)));
+        }
+    }
+
+    /// Whether the API server accepts the change and the later updates of its Shoots.
+    pub fn server_verdict(&self) -> ChangeVerdict {
+        match self.summary.blocked_shoots {
+            0 => self.comparison.diff.verdict(),
+            _ => ChangeVerdict::Refused,
+        }
+    }
+
+    fn add(&mut self, category: Category, content: ItemContent<'a>) {
+        let fails = match &content {
+            ItemContent::Risk(risk) => self.exit.fails_on_risk(risk),
+            _ => self.exit.fails_on(category),
+        };
+        self.summary.record(category, fails);
+        self.items.push(AssessedItem {
+            category,
+            fails,
+            content,
+        });
+    }
+
+    fn add_objects(&mut self) {
+        let finder = risks::RiskFinder::new(self.comparison, self.policy, self.exit);
+        let (mut risks, mut changes, mut denied) = (Vec::new(), Vec::new(), BTreeSet::new());
+        for (index, object) in self.comparison.objects().enumerate() {
+            let assessed = finder.assess(index, object);
+            denied.extend(assessed.denied);
+            risks.extend(assessed.risks);
+            changes.extend(assessed.changes.into_iter().map(|change| (object, change)));
+            for field in &object.details.unanalyzed {
+                self.add(Category::Unanalyzed, ItemContent::Field(object, field));
+            }
+            let details = object.details;
+            if object.state == ChangeState::Renamed {
+                self.add(Category::Advice, ItemContent::Object(object));
+            } else if details.changes.is_empty()
+                && details.risks.is_empty()
+                && details.unanalyzed.is_empty()
+            {
+                self.add(Category::Routine, ItemContent::Object(object));
+            }
+        }
+        self.denied = denied.into_iter().map(DeniedKind::code).collect();
+        self.summary.count_shoots(&risks);
+        for risk in risks::order_by_severity(risks) {
+            let category = match risk.decision {
+                RiskDecision::Stands | RiskDecision::Denied => Category::Risk,
+                _ => Category::Accepted,
+            };
+            self.add(category, ItemContent::Risk(risk));
+        }
+        changes.sort_by_key(|(_, (_, change))| change.kind());
+        for (object, (category, change)) in changes {
+            self.add(category, ItemContent::Change(object, change));
+        }
+    }
+
+    /// Returns, for each object, the risk of each change. A rejected change has none.
+    pub fn change_risks(&self) -> Vec<Vec<Option<Risk>>> {
+        let finder = risks::RiskFinder::new(self.comparison, self.policy, self.exit);
+        let objects = self.comparison.objects();
+        objects.map(|object| finder.change_risks(object)).collect()
+    }
+}

@@ -1,0 +1,228 @@
+//! Collects the risks of each changed object, and applies the policy to them.
+
+use std::collections::{BTreeMap, HashSet};
+
+use super::causes::{CauseFinder, CauseId};
+use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
+use crate::analysis::impact::harm::potential_risk;
+use crate::analysis::impact::{
+    AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, Risk, ShootRisk,
+};
+use crate::analysis::messages::group_by_key;
+use crate::base::config::risk::RiskKind;
+use crate::base::model::natural::natural_all;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::{FileId, Place};
+use crate::ops::diff::{ComparedObject, Comparison};
+
+/// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
+pub(crate) struct AssessedRisk<'a> {
+    pub object: ComparedObject<'a>,
+    pub kind: RiskKind,
+    pub decision: RiskDecision<'a>,
+    /// Equal for the risks that have the same cause.
+    pub cause: CauseId,
+    /// The edit that causes it, if it is known.
+    pub edit: Option<&'a Change<'a>>,
+    /// Never empty.
+    pub effects: Vec<RiskEffect<'a>>,
+    /// Empty if the affected Shoots are not in the input.
+    pub pools: Vec<AffectedPool<'a>>,
+}
+
+/// What happens to some of the affected Shoots.
+#[derive(Clone, Copy)]
+pub(crate) enum RiskEffect<'a> {
+    Change(&'a Change<'a>, Risk),
+    Shoots(&'a ShootRisk<'a>),
+}
+
+impl<'a> RiskEffect<'a> {
+    pub fn risk(self) -> Risk {
+        match self {
+            Self::Change(_, risk) => risk,
+            Self::Shoots(&ShootRisk { kind, date, .. }) => Risk { kind, date },
+        }
+    }
+
+    pub fn pools(self) -> &'a [AffectedPool<'a>] {
+        match self {
+            Self::Change(change, _) => &change.pools,
+            Self::Shoots(risk) => &risk.pools,
+        }
+    }
+}
+
+/// The risks and the other changes of one object.
+#[derive(Default)]
+pub(super) struct AssessedObject<'a> {
+    pub risks: Vec<AssessedRisk<'a>>,
+    pub changes: Vec<(Category, &'a Change<'a>)>,
+    pub denied: Vec<DeniedKind>,
+}
+
+pub(super) struct RiskFinder<'a> {
+    policy: LandscapePolicy<'a>,
+    exit: ExitPolicy<'a>,
+    /// The old locations of the entries whose removal the API server rejects.
+    rejected_removals: HashSet<Place>,
+    rejected_shoots: HashSet<(FileId, String)>,
+    without_shoots: HashSet<String>,
+}
+
+impl<'a> RiskFinder<'a> {
+    pub fn new(
+        comparison: &Comparison<'_>,
+        policy: LandscapePolicy<'a>,
+        exit: ExitPolicy<'a>,
+    ) -> Self {
+        let rejections = || comparison.diff.refused.iter();
+        Self {
+            policy,
+            exit,
+            rejected_removals: rejections()
+                .filter_map(|finding| Some(finding.related.first()?.place))
+                .collect(),
+            rejected_shoots: rejections()
+                .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
+                .map(|finding| (finding.place.file, finding.subject.qualified()))
+                .collect(),
+            without_shoots: comparison.profiles_without_shoots(),
+        }
+    }
+
+    pub fn change_risks(&self, object: ComparedObject<'a>) -> Vec<Option<Risk>> {
+        let kept = self.kept_versions(object);
+        let changes = object.details.changes.iter();
+        changes
+            .map(|change| change.risk.filter(|_| !is_among(change, &kept)))
+            .collect()
+    }
+
+    /// `index` is the position of the object in the comparison.
+    pub fn assess(&self, index: usize, object: ComparedObject<'a>) -> AssessedObject<'a> {
+        let name = object.item.object.qualified();
+        let lacks_shoots = !object.is_shoot() && self.without_shoots.contains(&name);
+        let is_rejected =
+            object.is_shoot() && self.rejected_shoots.contains(&(object.item.file, name));
+        let kept = self.kept_versions(object);
+        let mut assessed = AssessedObject::default();
+        let mut effects = Vec::new();
+        let mut forecast = HashSet::new();
+        for risk in &object.details.risks {
+            if !is_rejected && !risk.entries.iter().any(|entry| kept.contains(&entry)) {
+                forecast.extend(risk.pools.iter().map(|pool| (risk.kind, pool.at)));
+                effects.push((RiskEffect::Shoots(risk), self.exit.denies_risk(risk.kind)));
+            }
+        }
+        for change in &object.details.changes {
+            let denied = self.exit.denies_change(change);
+            assessed.denied.extend(denied);
+            let risk = (change.risk).or_else(|| potential_risk(change).filter(|_| lacks_shoots));
+            let category = match risk {
+                _ if object.is_removed_in_use() => Category::Error,
+                // Maintenance never sees a rejected change.
+                _ if change.kind() == ImpactKind::Maintenance
+                    && (is_among(change, &kept) || is_rejected && risk.is_none()) =>
+                {
+                    continue;
+                }
+                Some(risk) if !is_among(change, &kept) => {
+                    let is_forecast =
+                        |pool: &AffectedPool<'_>| forecast.contains(&(risk.kind, pool.at));
+                    if change.pools.is_empty() || !change.pools.iter().all(is_forecast) {
+                        let denied = denied.or_else(|| self.exit.denies_risk(risk.kind));
+                        effects.push((RiskEffect::Change(change, risk), denied));
+                        continue;
+                    }
+                    match denied {
+                        Some(_) => Category::Denied,
+                        None => continue,
+                    }
+                }
+                _ if denied.is_some() => Category::Denied,
+                _ => Category::Routine,
+            };
+            assessed.changes.push((category, change));
+        }
+        let denied = effects.iter().filter_map(|(_, denied)| *denied);
+        assessed.denied.extend(denied);
+        assessed.risks = self.group(index, object, effects);
+        assessed
+    }
+
+    /// Returns the versions that stay in the profile, because their removal is rejected.
+    fn kept_versions(&self, object: ComparedObject<'a>) -> Vec<&'a ImpactEntry<'a>> {
+        let is_rejected = |change: &&Change<'_>| {
+            matches!(
+                change.list(),
+                Some(ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion)
+            ) && (change.kind() == ImpactKind::Removed || change.is_gone())
+                && (change.old).is_some_and(|place| self.rejected_removals.contains(&place))
+        };
+        let changes = object.details.changes.iter().filter(is_rejected);
+        changes.filter_map(|change| change.entry.as_ref()).collect()
+    }
+
+    /// Merges the effects that have the same cause, kind and decision.
+    fn group(
+        &self,
+        index: usize,
+        object: ComparedObject<'a>,
+        effects: Vec<(RiskEffect<'a>, Option<DeniedKind>)>,
+    ) -> Vec<AssessedRisk<'a>> {
+        if effects.is_empty() {
+            return Vec::new();
+        }
+        let mut causes = CauseFinder::new(index, object);
+        let keyed = effects.into_iter().map(|(effect, denied)| {
+            let risk = effect.risk();
+            let decision = match denied {
+                _ if self.exit.rejects(risk.kind) => RiskDecision::Stands,
+                Some(_) => RiskDecision::Denied,
+                None => self.policy.decide(risk, effect.pools()),
+            };
+            ((causes.find(effect), risk.kind, decision), effect)
+        });
+        let groups = group_by_key(keyed).into_iter();
+        groups
+            .map(|((cause, kind, decision), effects)| AssessedRisk {
+                object,
+                kind,
+                decision,
+                cause,
+                edit: cause.edit(object),
+                pools: unite_pools(effects.iter().map(|effect| effect.pools())),
+                effects,
+            })
+            .collect()
+    }
+}
+
+fn is_among(change: &Change<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
+    (change.entry.as_ref()).is_some_and(|entry| entries.contains(&entry))
+}
+
+/// Returns each pool once, ordered by name.
+pub(crate) fn unite_pools<'p, 'a: 'p>(
+    lists: impl Iterator<Item = &'p [AffectedPool<'a>]>,
+) -> Vec<AffectedPool<'a>> {
+    let mut pools: Vec<_> = lists.flatten().copied().collect();
+    pools.sort_by(|a, b| {
+        let [left, right] = [a, b].map(|pool| [pool.namespace, pool.shoot, pool.pool]);
+        natural_all(left, right).then_with(|| a.at.cmp(&b.at))
+    });
+    pools.dedup_by_key(|pool| (pool.at, pool.pool));
+    pools
+}
+
+/// Orders the causes by their most severe risk, and keeps the risks of one cause together.
+pub(super) fn order_by_severity(mut risks: Vec<AssessedRisk<'_>>) -> Vec<AssessedRisk<'_>> {
+    let mut worst = BTreeMap::new();
+    for risk in &risks {
+        let kind = worst.entry(risk.cause).or_insert(risk.kind);
+        *kind = risk.kind.min(*kind);
+    }
+    risks.sort_by_key(|risk| (worst.get(&risk.cause).copied(), risk.cause, risk.kind));
+    risks
+}

@@ -1,0 +1,180 @@
+//! The counts of one or more assessments, and the verdict that follows from them.
+
+use std::collections::{BTreeMap, HashSet};
+
+use super::{AssessedRisk, Category, ExitPolicy, RiskDecision};
+use crate::base::config::risk::RiskKind;
+use crate::base::finding::Finding;
+use crate::base::model::object::ObjectKind;
+use crate::check::rules::change::{
+    apply_order, implicit_update, rejected_on_reapply, version_drift,
+};
+use crate::ops::diff::{ChangeState, Diff, OpenReason};
+
+/// The overall result, best first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Verdict {
+    Passed,
+    /// Nothing fails, but a reviewer should look at something, such as an accepted risk.
+    Risky,
+    /// Something could not be checked, which the policy allows.
+    Unknown,
+    /// Something could not be checked, and that fails the command.
+    Incomplete,
+    /// A risk or a denied kind of change fails the command.
+    Denied,
+    /// There is an error.
+    Rejected,
+}
+
+/// A harmful effect of applying Shoot manifests, most certain first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum SideEffect {
+    ImplicitUpdate,
+    RejectedOnReapply,
+    VersionDrift,
+    LikelyDrift,
+}
+
+/// What the verdict depends on.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Summary {
+    /// The number of items by category, and by whether they fail the command.
+    counts: BTreeMap<(Category, bool), usize>,
+    /// Whether the input could not be read or paired, which is a failure of the command itself.
+    is_unusable: bool,
+    /// Whether a file could not be read at all.
+    pub has_unread_input: bool,
+    /// Whether blocked updates count as a rejection.
+    rejects_blocked: bool,
+    /// The Shoots with a risk that is not accepted.
+    pub shoots_at_risk: usize,
+    pub blocked_shoots: usize,
+    /// Whether a risk concerns Shoots that are not in the input.
+    pub may_harm_others: bool,
+    pub side_effect: Option<SideEffect>,
+    /// Whether the objects must be applied in a particular order.
+    pub needs_order: bool,
+    pub changed_objects: usize,
+    pub removed_shoots: usize,
+    /// The number of objects that were linted.
+    pub linted_objects: usize,
+    /// The number of findings that only `lint` lists.
+    pub unlisted_findings: usize,
+}
+
+impl Summary {
+    pub(super) fn new(diff: &Diff<'_>, exit: ExitPolicy<'_>) -> Self {
+        let is_unpaired = (diff.open.iter()).any(|open| matches!(open.why, OpenReason::Pairing(_)));
+        let objects = || diff.objects.iter();
+        Self {
+            is_unusable: matches!(exit, ExitPolicy::Report { is_complete, .. }
+                if !is_complete || is_unpaired || !diff.unreadable.is_empty()),
+            has_unread_input: matches!(
+                exit,
+                ExitPolicy::Report {
+                    is_complete: false,
+                    ..
+                }
+            ),
+            rejects_blocked: exit.rejects(RiskKind::UpdatesBlocked),
+            side_effect: diff.notes.iter().filter_map(find_side_effect).min(),
+            needs_order: (diff.notes.iter()).any(|note| note.rule == apply_order::RULE.name),
+            changed_objects: objects()
+                .filter(|object| object.state != ChangeState::Same)
+                .count(),
+            removed_shoots: objects()
+                .filter(|object| object.state == ChangeState::Removed)
+                .filter(|object| object.item.object.kind == ObjectKind::Shoot)
+                .count(),
+            ..Self::default()
+        }
+    }
+
+    /// Counts an item. One that belongs to no landscape is added here directly.
+    pub fn record(&mut self, category: Category, fails: bool) {
+        *self.counts.entry((category, fails)).or_default() += 1;
+    }
+
+    pub(super) fn count_shoots(&mut self, risks: &[AssessedRisk<'_>]) {
+        let (mut at_risk, mut blocked) = (HashSet::new(), HashSet::new());
+        for risk in risks {
+            let shoots = risk.pools.iter().map(|pool| pool.at);
+            if risk.kind == RiskKind::UpdatesBlocked {
+                blocked.extend(shoots.clone());
+            }
+            if risk.decision <= RiskDecision::Stands {
+                self.may_harm_others |= risk.pools.is_empty();
+                at_risk.extend(shoots);
+            }
+        }
+        (self.shoots_at_risk, self.blocked_shoots) = (at_risk.len(), blocked.len());
+    }
+
+    /// Adds the summary of another landscape.
+    pub fn merge(&mut self, other: &Self) {
+        for (key, count) in &other.counts {
+            *self.counts.entry(*key).or_default() += count;
+        }
+        self.is_unusable |= other.is_unusable;
+        self.has_unread_input |= other.has_unread_input;
+        self.rejects_blocked |= other.rejects_blocked;
+        self.shoots_at_risk += other.shoots_at_risk;
+        self.blocked_shoots += other.blocked_shoots;
+        self.may_harm_others |= other.may_harm_others;
+        self.side_effect = self.side_effect.into_iter().chain(other.side_effect).min();
+        self.needs_order |= other.needs_order;
+        self.changed_objects += other.changed_objects;
+        self.removed_shoots += other.removed_shoots;
+        self.linted_objects += other.linted_objects;
+        self.unlisted_findings += other.unlisted_findings;
+    }
+
+    pub fn count(&self, category: Category) -> usize {
+        self.failing(category) + self.counts.get(&(category, false)).unwrap_or(&0)
+    }
+
+    /// The number of items in a category that fail the command.
+    pub fn failing(&self, category: Category) -> usize {
+        self.counts.get(&(category, true)).copied().unwrap_or(0)
+    }
+
+    pub fn verdict(&self) -> Verdict {
+        let caveats = [Category::Risk, Category::Accepted, Category::Policy];
+        if self.failing(Category::Error) > 0 || self.rejects_blocked && self.blocked_shoots > 0 {
+            Verdict::Rejected
+        } else if self.failing(Category::Risk) + self.failing(Category::Denied) > 0 {
+            Verdict::Denied
+        } else if self.failing(Category::Unknown) > 0 || self.is_unusable {
+            Verdict::Incomplete
+        } else if self.count(Category::Unknown) > 0 {
+            Verdict::Unknown
+        } else if caveats.into_iter().any(|category| self.count(category) > 0)
+            || self.removed_shoots > 0
+            || self.side_effect.is_some()
+        {
+            Verdict::Risky
+        } else {
+            Verdict::Passed
+        }
+    }
+
+    pub fn exit_code(&self) -> u8 {
+        match self.verdict() {
+            _ if self.is_unusable => 2,
+            Verdict::Passed | Verdict::Risky | Verdict::Unknown => 0,
+            Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => 1,
+        }
+    }
+}
+
+fn find_side_effect(note: &Finding) -> Option<SideEffect> {
+    Some(match note.rule {
+        rule if rule == implicit_update::RULE.name => SideEffect::ImplicitUpdate,
+        rule if rule == rejected_on_reapply::RULE.name => SideEffect::RejectedOnReapply,
+        rule if rule != version_drift::RULE.name => return None,
+        // Drift that is only likely has no stored version to point to.
+        _ if note.related.is_empty() => SideEffect::LikelyDrift,
+        _ => SideEffect::VersionDrift,
+    })
+}

@@ -1,0 +1,96 @@
+//! Describes the changed fields whose effect is not analyzed.
+
+use serde_json::Value;
+
+use super::ReportEntry;
+use super::messages::object_title;
+use super::report::ReportContext;
+use crate::analysis::messages::group_by_key;
+use crate::ops::assessment::{Category, ItemContent};
+use crate::ops::diff::UnanalyzedField;
+
+/// More values of one field are listed as one entry.
+const MAX_UNGROUPED: usize = 3;
+/// Longer values, such as certificates, are shortened.
+const MAX_VALUE_CHARS: usize = 60;
+/// The characters shown before the first difference of two long values.
+const LEADING_CHARS: usize = 10;
+/// The endings of keys whose values are never printed.
+const SECRET_KEYS: [&str; 4] = ["secret", "password", "token", "privatekey"];
+const HIDDEN: &str = "(hidden)";
+
+pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
+    let fields = (context.assessment.items.iter()).filter_map(|item| match item.content {
+        ItemContent::Field(object, field) => {
+            let title = object_title(&object, context.sources);
+            let entry = ReportEntry {
+                location: context.location(Some(field.place)),
+                ..ReportEntry::new(Category::Unanalyzed, &title, describe(field))
+            };
+            Some(((title, &field.section), entry))
+        }
+        _ => None,
+    });
+    let groups = group_by_key(fields).into_iter();
+    groups
+        .flat_map(|(_, entries)| ReportEntry::fold(entries, MAX_UNGROUPED, context.expand))
+        .collect()
+}
+
+/// Returns `spec.purpose: evaluation → production`.
+fn describe(field: &UnanalyzedField) -> String {
+    let [old, new] = printable_values(field).map(|value| match value? {
+        Value::String(text) if !text.is_empty() => Some(text),
+        value => Some(value.to_string()),
+    });
+    if old.is_none() && new.is_none() {
+        return field.path.clone();
+    }
+    let common = old.iter().zip(&new).map(|(old, new)| {
+        let pairs = old.chars().zip(new.chars());
+        pairs.take_while(|(old, new)| old == new).count()
+    });
+    let skipped = common.sum::<usize>().saturating_sub(LEADING_CHARS);
+    let [old, new] = [old, new].map(|text| match text {
+        None => "unset".to_owned(),
+        Some(text) => shorten(&text, skipped),
+    });
+    format!("{}: {old} → {new}", field.path)
+}
+
+/// Cuts a long value down to the part that starts at `skipped` characters.
+fn shorten(text: &str, skipped: usize) -> String {
+    let length = text.chars().count();
+    let start = skipped.min(length.saturating_sub(MAX_VALUE_CHARS));
+    let part = text.chars().skip(start).take(MAX_VALUE_CHARS);
+    let part: String = part.map(|c| if c == '\n' { ' ' } else { c }).collect();
+    let mark = |is_cut| if is_cut { "…" } else { "" };
+    format!(
+        "{}{part}{}",
+        mark(start > 0),
+        mark(start + MAX_VALUE_CHARS < length)
+    )
+}
+
+/// Returns the old and the new value without credentials.
+pub(super) fn printable_values(field: &UnanalyzedField) -> [Option<Value>; 2] {
+    field.values.clone().map(|value| {
+        let mut value = value?;
+        hide_secrets(&field.path, &mut value);
+        Some(value)
+    })
+}
+
+fn hide_secrets(key: &str, value: &mut Value) {
+    let lowercase = key.to_ascii_lowercase();
+    match value {
+        Value::String(text) if SECRET_KEYS.iter().any(|end| lowercase.ends_with(end)) => {
+            HIDDEN.clone_into(text);
+        }
+        Value::Array(items) => items.iter_mut().for_each(|item| hide_secrets(key, item)),
+        Value::Object(fields) => {
+            (fields.iter_mut()).for_each(|(key, item)| hide_secrets(key, item))
+        }
+        _ => {}
+    }
+}

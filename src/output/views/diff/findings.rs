@@ -1,0 +1,132 @@
+//! The findings of a report, for JSON and for the CI formats of `cpcap lint`.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::config::risk::RiskKind;
+use crate::base::finding::{Finding, Severity, Subject};
+use crate::base::ordering::Order as _;
+use crate::base::source::{Place, Sources, Span};
+use crate::check::lint::LintOutcome;
+use crate::ops::assessment::Category;
+
+/// An item of an assessment in the form of a finding.
+#[derive(Clone, Debug)]
+pub(crate) struct ReportFinding {
+    pub category: Category,
+    pub fails: bool,
+    pub landscape: Option<String>,
+    pub risk: Option<RiskKind>,
+    /// The qualified names of the Shoots that a risk affects.
+    pub shoots: Vec<String>,
+    pub finding: Finding,
+}
+
+/// An error, a risk or another result of the check.
+#[derive(Debug, Serialize, JsonSchema)]
+#[schemars(rename = "CheckFindingJson")]
+pub(crate) struct FindingJson {
+    /// What the finding means for the check.
+    category: Category,
+    /// Whether it fails the check.
+    fails: bool,
+    /// The landscape in which it was found.
+    landscape: Option<String>,
+    /// The name of a rule, or a code that starts with `check/` or `input/`.
+    rule: &'static str,
+    /// For a risk, the name that the policy uses.
+    risk: Option<&'static str>,
+    /// For a risk, every affected Shoot as `namespace/name`. Omitted if none is in the input.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    shoots: Vec<String>,
+    /// The object that it is about.
+    object: Subject,
+    /// A file, or the name of a rendered object.
+    file: String,
+    /// The line, starting at 1.
+    line: u32,
+    /// The column, starting at 1.
+    column: u32,
+    /// The description, preceded by the field path if there is one.
+    message: String,
+    /// How to resolve it.
+    help: Option<String>,
+}
+
+impl ReportFinding {
+    pub fn new(category: Category, fails: bool, finding: Finding) -> Self {
+        Self {
+            category,
+            fails,
+            landscape: None,
+            risk: None,
+            shoots: Vec::new(),
+            finding,
+        }
+    }
+
+    pub fn json(&self, sources: &Sources) -> FindingJson {
+        let finding = &self.finding;
+        let source = sources.get(finding.place.file);
+        let position = source.position(finding.place.span.start);
+        FindingJson {
+            category: self.category,
+            fails: self.fails,
+            landscape: self.landscape.clone(),
+            rule: finding.rule,
+            risk: self.risk.map(RiskKind::code),
+            shoots: self.shoots.clone(),
+            object: Subject::clone(&finding.subject),
+            file: source.name().to_owned(),
+            line: position.line,
+            column: position.column,
+            message: format!("{}{}", finding.lead(), finding.says()),
+            help: finding.help.clone(),
+        }
+    }
+
+    fn annotation(&self, sources: &Sources) -> Finding {
+        let mut finding = Finding {
+            cause: None,
+            follows: false,
+            ..self.finding.clone()
+        };
+        finding.severity = match self.category {
+            _ if self.fails => Severity::Error,
+            Category::Note => Severity::Note,
+            _ => finding.severity.min(Severity::Warning),
+        };
+        if self.category == Category::Existing {
+            finding.message += " (already in the base)";
+        }
+        // CI services can only annotate files that exist in the repository.
+        if let Some([entry, ..]) = sources.get(finding.place.file).rendered_from() {
+            finding.message += &format!(" (at {})", sources.place_of(finding.place));
+            finding.place = Place {
+                file: *entry,
+                span: Span::at(0),
+            };
+            finding.related.retain(|label| label.place != finding.place);
+        }
+        finding
+            .message
+            .extend(self.landscape.iter().map(|name| format!(" [{name}]")));
+        finding
+    }
+}
+
+/// Converts findings for the CI formats. Exactly those that fail the check are errors.
+pub(crate) fn annotations(findings: &[ReportFinding], sources: &Sources) -> LintOutcome {
+    let findings = findings.iter().map(|finding| finding.annotation(sources));
+    let mut outcome = LintOutcome {
+        findings: findings.collect(),
+        ..LintOutcome::default()
+    };
+    outcome.findings.order_by_key(|finding| finding.place);
+    outcome.files = (outcome.findings.iter())
+        .map(|finding| finding.place.file)
+        .collect();
+    outcome.files.dedup();
+    outcome.recount();
+    outcome
+}
