@@ -8,6 +8,8 @@ use crate::base::release::GardenerRelease;
 pub struct Deployment {
     /// How manifests are sent to the API server.
     pub apply_mode: ApplyMode,
+    /// Whether `apply_mode` is only the default, because no flag or setting selects one.
+    pub(crate) is_apply_mode_assumed: bool,
     /// Whether every manifest describes an object that already exists.
     pub objects_exist: bool,
     /// The Kubernetes minor version (the `x` of `1.x`) that Shoots are to be upgraded to.
@@ -54,11 +56,22 @@ pub enum ApplyMode {
     ServerForce,
     /// All changed objects are replaced at once, and no stored field is retained.
     Replace,
+    /// Like `ServerForce`, but nothing is applied unless a dry run of every object succeeds.
+    Flux,
 }
 
 impl ApplyMode {
-    /// All modes.
+    /// The modes other than `Flux`. The length is part of the public type, so it cannot grow.
     pub const ALL: [Self; 4] = [Self::Client, Self::Server, Self::ServerForce, Self::Replace];
+
+    /// All modes.
+    pub(crate) const SUPPORTED: &[Self] = &[
+        Self::Client,
+        Self::Server,
+        Self::ServerForce,
+        Self::Flux,
+        Self::Replace,
+    ];
 
     /// The name used in flags, settings and JSON.
     #[must_use]
@@ -68,18 +81,22 @@ impl ApplyMode {
             Self::Server => "server",
             Self::ServerForce => "server-force",
             Self::Replace => "replace",
+            Self::Flux => "flux",
         }
     }
 
     /// Looks up a mode by name.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|mode| mode.as_str() == name)
+        Self::SUPPORTED
+            .iter()
+            .copied()
+            .find(|mode| mode.as_str() == name)
     }
 
     /// Whether the API server merges the manifest, rather than kubectl.
     #[must_use]
     pub fn is_server_side(self) -> bool {
-        matches!(self, Self::Server | Self::ServerForce)
+        matches!(self, Self::Server | Self::ServerForce | Self::Flux)
     }
 }

@@ -228,7 +228,8 @@ pub(super) struct ApplyModeArgs {
     /// How manifests are applied.
     ///
     /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
-    /// `--force-conflicts`. With `replace`, each manifest overwrites the whole live object. In
+    /// `--force-conflicts`. `flux` is like `server-force`, but applies nothing unless a dry run of
+    /// every object succeeds. With `replace`, each manifest overwrites the whole live object. In
     /// every mode except `replace`, cpcap also checks whether the manifests must be applied in a
     /// certain order. [default: client]
     #[arg(
@@ -243,7 +244,7 @@ pub(super) struct ApplyModeArgs {
 
 impl ValueEnum for ApplyMode {
     fn value_variants<'a>() -> &'a [Self] {
-        &Self::ALL
+        Self::SUPPORTED
     }
 
     fn to_possible_value(&self) -> Option<PossibleValue> {

@@ -216,10 +216,9 @@ impl<'a> InputReader<'a> {
             )));
         }
         let deployment = sources.deployment_mut();
-        deployment.apply_mode = mode
-            .apply_mode
-            .or(configured.map(|mode| mode.value))
-            .unwrap_or_default();
+        let selected = mode.apply_mode.or(configured.map(|mode| mode.value));
+        deployment.apply_mode = selected.unwrap_or_default();
+        deployment.is_apply_mode_assumed = selected.is_none();
         deployment.stored_files = exports.iter().map(|input| input.file.0).collect();
         Ok(exports)
     }

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
+use crate::base::finding::{Finding, Label};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
@@ -81,7 +81,44 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
                     "first update the objects that use this entry, then change it in a separate \
                      pull request",
                 );
-                circular_dependency::report(result.request.manifest, &mut result.findings);
+                circular_dependency::report(
+                    result.request.manifest,
+                    store.mode,
+                    &mut result.findings,
+                );
+            }
+        }
+    }
+}
+
+/// Points out the errors that the old manifest of a rejected object has too.
+pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], before: &Store<'a>) {
+    for kind in ObjectKind::ALL {
+        let rejected: Vec<_> = results
+            .iter_mut()
+            .filter(|result| result.is_rejected() && result.request.kind() == kind)
+            .filter(|result| before.export(result.request.id).is_none())
+            .collect();
+        let ids: Vec<_> = rejected.iter().map(|result| result.request.id).collect();
+        for (result, existing) in rejected.into_iter().zip(before.revalidate(&ids)) {
+            for finding in result
+                .findings
+                .iter_mut()
+                .filter(|finding| is_rejection(finding))
+            {
+                let same = existing.iter().find(|old| {
+                    (old.rule, &old.field, &old.message)
+                        == (finding.rule, &finding.field, &finding.message)
+                });
+                finding.related.extend(same.map(|old| {
+                    Label {
+                        place: old.place,
+                        text:
+                            "the previous revision already has this error. It blocks every update \
+                           of the object, even if the rule is ignored"
+                                .to_owned(),
+                    }
+                }));
             }
         }
     }

@@ -162,7 +162,7 @@ pub(super) fn reapply_shoots<'a>(
     next
 }
 
-/// Where a rejected profile points to a Shoot's partial or omitted version, says which version that
+/// Where a rejected profile points to a Shoot's partial version, says which version that
 /// Shoot is assumed to run.
 pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
     let profiles = results
@@ -190,20 +190,12 @@ pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], st
                 span: stored.version.span,
             };
             for text in labels.remove(&place).unwrap_or_default() {
-                let version = quoted(*stored.version);
-                match written.get(stored) {
-                    Some(written) if written.is_complete() => {}
-                    Some(written) => {
-                        *text += &format!(
-                            ": {} resolves to {version} in the old profile",
-                            quoted(*written.version)
-                        );
-                    }
-                    None => {
-                        *text += &format!(
-                            ". The manifest omits the version, so cpcap assumes {version}; confirm with `--stored`"
-                        );
-                    }
+                if let Some(written) = written.get(stored).filter(|field| field.is_partial()) {
+                    *text += &format!(
+                        ": {} resolves to {} in the old profile",
+                        quoted(*written.version),
+                        quoted(*stored.version)
+                    );
                 }
             }
         }

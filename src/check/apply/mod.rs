@@ -7,8 +7,10 @@
 
 mod admission;
 mod advice;
+mod assumptions;
 mod defaulting;
 mod drift;
+mod dry_run;
 mod maintenance;
 mod object;
 mod passes;

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::FileId;
 use crate::base::yaml::YamlDocument;
-use crate::gardener::apply::FieldOverlay;
+use crate::gardener::apply::{FieldOverlay, ShootVersions};
 
 /// A manifest to apply.
 #[derive(Clone, Copy, Debug)]
@@ -62,6 +63,8 @@ pub(super) struct StoredObject<'a> {
     pub home: FileId,
     /// The version fields that another field manager owns, such as the maintenance controller.
     pub foreign_fields: Vec<String>,
+    /// The version fields that no manifest sets, so that their stored values are guesses.
+    pub assumed_versions: Vec<String>,
 }
 
 impl<'a> StoredObject<'a> {
@@ -72,6 +75,7 @@ impl<'a> StoredObject<'a> {
             last_applied: Some(manifest),
             home: manifest.home,
             foreign_fields: Vec::new(),
+            assumed_versions: Vec::new(),
         }
     }
 
@@ -87,6 +91,20 @@ impl<'a> StoredObject<'a> {
     pub fn has_resolved_versions(&self) -> bool {
         let mut paths = self.overlay.iter().flat_map(|overlay| overlay.paths());
         paths.any(|path| path.last_name() == "version")
+    }
+
+    /// The object without the versions that are only assumed.
+    pub fn without_assumed_versions(&self) -> Self {
+        let mut overlay = self.overlay_copy();
+        for field in &ShootVersions::read(self.base.cursor()).fields {
+            if field.version.is_empty() && self.assumed_versions.contains(&field.managed_path()) {
+                overlay.reset(&field.path());
+            }
+        }
+        Self {
+            overlay: Some(Arc::new(overlay)),
+            ..self.clone()
+        }
     }
 
     /// Builds the complete content of the object.
@@ -154,6 +172,8 @@ pub(super) struct MergedRequest<'a> {
     pub content: ObjectContent<'a>,
     /// The stored object that it replaces.
     pub previous: Option<ObjectContent<'a>>,
+    /// What the merge revealed that admission cannot see in the merged object.
+    pub findings: Vec<Finding>,
 }
 
 impl<'a> MergedRequest<'a> {
@@ -163,6 +183,7 @@ impl<'a> MergedRequest<'a> {
             content: object.content(),
             object,
             previous,
+            findings: Vec::new(),
         }
     }
 }

@@ -6,10 +6,15 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
+use crate::base::model::object::ObjectKind;
 use crate::base::yaml;
 use crate::check::apply::object::{ApplyRequest, MergedRequest, StoredObject};
-use crate::check::rules::change::field_conflict;
-use crate::gardener::apply::{LAST_APPLIED, ShootVersions, retained_fields};
+use crate::check::rules::change::unknown_stored_state::report_dependency;
+use crate::check::rules::change::{assumed_default, field_conflict, populated_field};
+use crate::gardener::apply::{
+    FieldOverlay, LAST_APPLIED, POPULATED_FIELDS, Populator, ShootVersions, StoredDependency,
+    field_at, is_exported, retained_fields,
+};
 
 /// Merges a manifest into the stored object. Also returns the field ownership conflicts.
 pub(super) fn merge_request<'a>(
@@ -22,7 +27,7 @@ pub(super) fn merge_request<'a>(
     let _ = manifest.subject();
     let mut merged = StoredObject::from_manifest(manifest);
     let previous = stored.map(StoredObject::content);
-    let mut conflicts = Vec::new();
+    let (mut conflicts, mut findings) = (Vec::new(), Vec::new());
     if let (Some(stored), Some(previous)) = (stored, &previous)
         && mode != ApplyMode::Replace
         && stored.base.document.readable()
@@ -65,9 +70,62 @@ pub(super) fn merge_request<'a>(
                 }
             }
         }
+        if let Some(last_applied) = last_applied.filter(|_| request.kind() == ObjectKind::Shoot) {
+            let shoots = [previous.cursor(), last_applied];
+            findings = repopulate_fields(&mut overlay, manifest, shoots, mode);
+        }
         merged.overlay = Some(Arc::new(overlay));
+        merged.assumed_versions.clone_from(&stored.assumed_versions);
     }
-    (MergedRequest::new(request.id, merged, previous), conflicts)
+    let merged = MergedRequest {
+        findings,
+        ..MergedRequest::new(request.id, merged, previous)
+    };
+    (merged, conflicts)
+}
+
+/// Reports the populated fields that `manifest` removes from a running Shoot, and keeps their stored
+/// values so that the validator does not report them again.
+fn repopulate_fields(
+    overlay: &mut FieldOverlay,
+    manifest: &DecodedObject<'_>,
+    [stored, last_applied]: [Cursor<'_>; 2],
+    mode: ApplyMode,
+) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    let is_scheduled = !is_exported(stored) || field_at(stored, "spec.seedName").is_set();
+    // An export does not tell which of its fields came from a manifest.
+    if !is_scheduled || is_exported(last_applied) || !manifest.is_decoded() {
+        return findings;
+    }
+    for field in &POPULATED_FIELDS {
+        let (value, written) = (field.value_in(stored), field.value_in(manifest.cursor()));
+        let is_removed = field.value_in(last_applied).is_set()
+            && !written.is_set()
+            && !manifest.unread.hides(&field.path.into());
+        let Some(node) = value.node().filter(|_| is_removed && value.is_set()) else {
+            continue;
+        };
+        let json = value.tree().to_json(node);
+        let text = json
+            .as_str()
+            .map_or_else(|| json.to_string(), str::to_owned);
+        overlay.set(field.path.into(), json);
+        if mode.is_server_side() && field.has_foreign_owner(stored) {
+            continue;
+        }
+        let knows_owners = field_at(stored, "metadata.managedFields").is_set();
+        match (field.populator, field.is_default(manifest.cursor(), value)) {
+            (Populator::Scheduler, _) if mode.is_server_side() && !knows_owners => {
+                let dependency = StoredDependency::SeedOwner;
+                report_dependency(manifest, dependency, written.at(), &mut findings);
+            }
+            (Populator::NodeMask, true) => {}
+            (_, true) => assumed_default::report(manifest, field, &text, &mut findings),
+            (_, false) => populated_field::report_removal(manifest, field, &text, &mut findings),
+        }
+    }
+    findings
 }
 
 /// The version fields of an exported Shoot that a manager other than the applier owns.

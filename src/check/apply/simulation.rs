@@ -6,13 +6,14 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::check::apply::assumptions::{self, AppliedRevision};
 use crate::check::apply::object::{
     ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
 };
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::request::{foreign_fields, merge_request};
 use crate::check::apply::store::{BATCH_SIZE, Store};
-use crate::check::apply::{advice, drift};
+use crate::check::apply::{advice, drift, dry_run};
 use crate::check::rules::change::unknown_stored_state;
 use crate::gardener::apply::has_unresolved_versions;
 
@@ -52,6 +53,8 @@ pub(crate) struct Simulation<'a> {
     pub objects: Vec<AppliedObject<'a>>,
     /// Findings about the change as a whole.
     pub findings: Vec<Finding>,
+    /// Removed versions that Shoots may be running although their manifests name none.
+    pub possible_users: Vec<Finding>,
     before: Store<'a>,
 }
 
@@ -109,8 +112,10 @@ pub(crate) fn simulate<'a>(
     load_exports(&mut store, changes, exports, &mut findings);
     let requests = effective_requests(&store, changes);
     let is_merging = store.mode != ApplyMode::Replace;
+    let mut assumed = HashMap::new();
     if is_merging {
         default_existing(&mut store, &requests);
+        assumed = assumptions::assume_stored_shoots(&mut store, &requests);
     }
     // References are now resolved from where the new manifests are. Removed objects are pruned.
     for (id, change) in changes.iter().enumerate() {
@@ -125,34 +130,24 @@ pub(crate) fn simulate<'a>(
         store.set(id, stored.map(|(stored, _)| stored));
     }
 
-    let before = store.clone();
-    let mut objects = store.apply_revision(&requests);
+    let mut before = store;
+    let AppliedRevision {
+        results: mut objects,
+        store: after,
+        possible_users,
+    } = assumptions::apply_without_guessing(&mut before, &requests);
     if is_merging {
-        if objects.iter().any(AppliedObject::is_rejected) {
-            advice::explain_retained_fields(&mut objects, &store);
-            drift::explain_assumed_versions(&mut objects, &store);
-            advice::explain_dependencies(&mut objects, &store);
-            advice::explain_profile_restrictions(&mut objects, &before);
-        } else {
-            advice::report_order(&objects, &before, &mut findings);
-        }
-        let settled = drift::reapply_shoots(&mut objects, &store);
-        drift::report_version_changes(&mut objects, &before, &settled);
-        drift::report_likely_drift(&mut objects, &before);
+        explain_results(&mut objects, [&before, &after], &mut findings);
+        assumptions::add_findings(&mut objects, assumed);
         for object in objects
             .iter_mut()
             .filter(|object| before.export(object.request.id).is_none())
         {
             if let Some(old) = changes[object.request.id].old {
-                unknown_stored_state::doubt_failure_tolerance(
-                    old,
-                    object.request.manifest,
-                    &mut object.findings,
-                );
                 unknown_stored_state::doubt_expired_overrides(
                     old,
                     object.request.manifest,
-                    store.settings.now,
+                    before.settings.now,
                     &mut object.findings,
                 );
             }
@@ -165,8 +160,34 @@ pub(crate) fn simulate<'a>(
     Simulation {
         objects,
         findings,
+        possible_users,
         before,
     }
+}
+
+/// Adds the advice on order and rejections, and the effects of the requests that follow an apply.
+fn explain_results<'a>(
+    objects: &mut [AppliedObject<'a>],
+    [before, after]: [&Store<'a>; 2],
+    findings: &mut Vec<Finding>,
+) {
+    if objects.iter().any(AppliedObject::is_rejected) {
+        advice::explain_retained_fields(objects, after);
+        drift::explain_assumed_versions(objects, after);
+        advice::explain_dependencies(objects, after);
+        advice::explain_profile_restrictions(objects, before);
+        advice::explain_existing_errors(objects, before);
+    } else if after.mode == ApplyMode::Flux {
+        dry_run::require_dry_run(objects, before);
+    } else {
+        advice::report_order(objects, before, findings);
+    }
+    if after.mode.is_server_side() {
+        dry_run::resend_unchanged(objects, before, after);
+    }
+    let settled = drift::reapply_shoots(objects, after);
+    drift::report_version_changes(objects, before, &settled);
+    drift::report_likely_drift(objects, before);
 }
 
 fn load_exports<'a>(
@@ -219,13 +240,19 @@ fn effective_requests<'a>(
             .iter()
             .any(|change| change.is_changed && change.is_selected && !change.is_shoot());
     let requests = changes.iter().enumerate().filter_map(|(id, change)| {
-        let manifest = change.new?;
+        // An export describes a stored object. Nobody applies it.
+        let manifest = change
+            .new
+            .filter(|new| !new.is_stored_state(store.sources))?;
         let has_effect = change.is_changed
             || store.export(id).is_some()
             || resolves_again
                 && change.is_shoot()
                 && !manifest.object.meta.is_deleted()
-                && has_unresolved_versions(manifest.cursor());
+                && has_unresolved_versions(manifest.cursor())
+            || resolves_again
+                && store.mode.is_server_side()
+                && manifest.object.kind == ObjectKind::NamespacedCloudProfile;
         has_effect.then_some(ApplyRequest { id, manifest })
     });
     requests.collect()

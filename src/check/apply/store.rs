@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
+use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::check::apply::admission::{admit, is_rejection};
@@ -15,6 +15,7 @@ use crate::check::apply::defaulting::default_objects;
 use crate::check::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
 use crate::check::apply::request::merge_request;
 use crate::check::rules::change::{exported_metadata, repeated_merge_key};
+use crate::check::rules::size::client_side_apply;
 use crate::gardener::apply::ShootVersions;
 
 /// The number of objects whose merged content is held in memory at a time.
@@ -50,6 +51,8 @@ pub struct Store<'a> {
     pub(super) operation_if_absent: Operation,
     /// Whether unreadable input may contain further objects.
     pub(super) is_incomplete: bool,
+    /// Whether a Shoot counts as a user of the version that it is only assumed to run.
+    pub(super) trusts_assumed_versions: bool,
     objects: Vec<Option<StoredObject<'a>>>,
 }
 
@@ -63,6 +66,7 @@ impl<'a> Store<'a> {
             mode: sources.deployment().apply_mode,
             operation_if_absent: Operation::Create,
             is_incomplete: false,
+            trusts_assumed_versions: true,
             objects: Vec::new(),
         }
     }
@@ -106,10 +110,11 @@ impl<'a> Store<'a> {
         let responses = conflicts
             .into_iter()
             .zip(needs_admission)
-            .zip(requests)
-            .map(|((mut findings, is_changed), request)| {
+            .zip(requests.iter().zip(merged))
+            .map(|((mut findings, is_changed), (request, merged))| {
                 if is_changed {
                     findings = admitted.next().unwrap_or_default();
+                    findings.extend(merged.findings);
                     self.check_transport(*request, &mut findings);
                 }
                 let status = match (findings.iter().any(is_rejection), is_changed) {
@@ -216,6 +221,33 @@ impl<'a> Store<'a> {
         findings
     }
 
+    /// Validates stored objects of one kind as updates that change nothing.
+    pub(super) fn revalidate(&self, ids: &[usize]) -> Vec<Vec<Finding>> {
+        let request = |id: &usize| {
+            let stored = self.get(*id)?;
+            // Findings are matched to their object by its subject, which copies share.
+            let _ = stored.base.subject();
+            Some(MergedRequest::new(
+                *id,
+                stored.clone(),
+                Some(stored.content()),
+            ))
+        };
+        let mut findings = Vec::with_capacity(ids.len());
+        for batch in ids.chunks(BATCH_SIZE) {
+            let requests: Vec<_> = batch.iter().map(request).collect();
+            let stored: Vec<_> = requests.iter().flatten().collect();
+            let mut found = self.validate(&stored).into_iter();
+            findings.extend(requests.iter().map(|request| {
+                request
+                    .as_ref()
+                    .and_then(|_| found.next())
+                    .unwrap_or_default()
+            }));
+        }
+        findings
+    }
+
     /// The other objects that admission consults. Shoots matter only to profile updates, and of
     /// their defaults only the versions do.
     fn admission_context(&self, requests: &[&MergedRequest<'a>]) -> MaterializedObjects<'a> {
@@ -226,6 +258,11 @@ impl<'a> Store<'a> {
         let others = self.iter().filter(|(id, _)| !ids.contains(id));
         let contents = others.filter_map(|(_, object)| match object.kind() {
             ObjectKind::Shoot if !needs_shoots => None,
+            ObjectKind::Shoot
+                if !self.trusts_assumed_versions && !object.assumed_versions.is_empty() =>
+            {
+                Some(object.without_assumed_versions().content())
+            }
             ObjectKind::Shoot if !object.has_resolved_versions() => Some(object.base_content()),
             _ => Some(object.content()),
         });
@@ -244,7 +281,8 @@ impl<'a> Store<'a> {
             return false;
         }
         if stored.kind() != ObjectKind::Shoot {
-            return self.export(request.id).is_none();
+            let [old, new] = [previous, &request.content].map(|side| side.cursor().field("spec"));
+            return self.export(request.id).is_none() || old.same_as(new);
         }
         let next = defaulted.content();
         let objects = [previous.cursor(), next.cursor()];
@@ -258,11 +296,25 @@ impl<'a> Store<'a> {
                 .all(|field| old.get(field).map_or("", |old| *old.version) == *field.version)
     }
 
+    /// Whether the stored object is too large to have been applied in the default mode, which the
+    /// user has not confirmed.
+    fn is_applied_server_side(&self, id: usize) -> bool {
+        let last_applied = self.get(id).and_then(|stored| stored.last_applied);
+        self.sources.deployment().is_apply_mode_assumed
+            && last_applied.is_some_and(|old| client_side_apply::excessive_size(old).is_some())
+    }
+
     /// Adds the effects of how a manifest is sent, as opposed to what it says.
     fn check_transport(&self, request: ApplyRequest<'a>, findings: &mut Vec<Finding>) {
         let exists = self.get(request.id).is_some();
         if exists && self.mode == ApplyMode::Client {
             repeated_merge_key::merge_duplicates(request.manifest, findings);
+        }
+        if self.mode == ApplyMode::Client && !self.is_applied_server_side(request.id) {
+            let is_too_large = |finding: &Finding| finding.origin == Origin::Size;
+            if !findings.iter().any(is_too_large) {
+                client_side_apply::reject(request.manifest, findings);
+            }
         }
         if self.mode != ApplyMode::Replace {
             let is_new = !exists && self.operation_if_absent == Operation::Create;

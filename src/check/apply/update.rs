@@ -14,6 +14,7 @@ use crate::check::apply::object::object_name;
 use crate::check::apply::simulation::{ObjectChange, simulate};
 use crate::check::apply::store::{ApplyStatus, Store};
 use crate::check::lint::{self, LintOutcome, LintedUpdate};
+use crate::check::rules::size::client_side_apply;
 use crate::check::rules::{self, RuleCheck};
 
 /// Lints `input`. The rejections of objects that differ from `old` come from applying them.
@@ -107,6 +108,17 @@ fn replace_rejections(
     let subjects: HashSet<_> = validated
         .map(|object| Arc::as_ptr(object.request.manifest.subject()))
         .collect();
+    let rejections = simulation
+        .objects
+        .iter()
+        .flat_map(|object| &object.findings);
+    let oversized: HashSet<_> = rejections
+        .filter(|finding| finding.rule == client_side_apply::RULE.name)
+        .map(|finding| finding.place)
+        .collect();
+    findings.retain(|finding| {
+        finding.rule != client_side_apply::RULE.name || !oversized.contains(&finding.place)
+    });
     let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
     let superseded = findings.extract_if(.., |finding| {
         subjects.contains(&Arc::as_ptr(&finding.subject)) && is_from_store(finding)
@@ -115,6 +127,7 @@ fn replace_rejections(
         .map(|finding| (key(&finding), finding.fix))
         .collect();
     findings.append(&mut simulation.findings);
+    findings.append(&mut simulation.possible_users);
     for mut finding in simulation
         .objects
         .into_iter()

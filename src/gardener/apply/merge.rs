@@ -44,8 +44,13 @@ pub fn retained_fields<'t>(
     manifest: Cursor<'t>,
     mode: ApplyMode,
 ) -> FieldOverlay {
+    let is_client = mode == ApplyMode::Client;
+    let needs_merge_patch = || {
+        let mut previous = last_applied.into_iter().chain([stored]);
+        previous.any(|object| lacks_patch_strategy(object.field("spec"), manifest.field("spec")))
+    };
     let mut merge = ThreeWayMerge {
-        merges_lists: mode != ApplyMode::Client || !changes_capability_list(stored, manifest),
+        merges_opaque: is_client,
         retained: FieldOverlay::default(),
     };
     if mode != ApplyMode::Replace {
@@ -56,29 +61,46 @@ pub fn retained_fields<'t>(
             last_applied,
             manifest.field("spec"),
             &Path::new("spec"),
+            !is_client || !needs_merge_patch(),
         );
     }
     merge.retained
 }
 
-/// kubectl cannot compute a strategic merge patch for a changed list in a machine type's
-/// `capabilities`. It falls back to a JSON merge patch, which replaces lists whole.
-fn changes_capability_list<'t>(stored: Cursor<'t>, manifest: Cursor<'t>) -> bool {
-    let machine_types = |object: Cursor<'t>| object.field("spec").field("machineTypes");
-    let stored = entries_by_key(machine_types(stored), "name");
-    keyed_entries(machine_types(manifest), "name").any(|(_, name, machine_type)| {
-        stored.get(*name).is_some_and(|(_, stored)| {
-            let changed = machine_type.field("capabilities").map(|name, values| {
-                let stored = stored.field("capabilities").field(*name);
-                stored.is_set() && !stored.same_as(values)
-            });
-            changed.contains(&true)
+/// Whether kubectl fails to compute a strategic merge patch between two objects.
+///
+/// It needs a schema for each list or map that differs, and has none inside a provider config or a
+/// machine type's `capabilities`. It then sends a JSON merge patch, which replaces all lists whole.
+fn lacks_patch_strategy<'t>(previous: Cursor<'t>, manifest: Cursor<'t>) -> bool {
+    let any_field = |parent: Cursor<'t>, test: &dyn Fn(&str, Cursor<'t>) -> bool| {
+        let fields = parent.map(|name, value| (*name, value)).value;
+        fields.into_iter().any(|(name, value)| {
+            matches!(value.value(), NodeValue::Mapping | NodeValue::Sequence) && test(name, value)
         })
+    };
+    any_field(manifest, &|name, value| {
+        let previous = previous.field(name);
+        if is_opaque(name) || name == "capabilities" {
+            any_field(value, &|name, value| {
+                let previous = previous.field(name);
+                previous.value() == value.value() && !previous.same_as(value)
+            })
+        } else if let Some(key) = merge_key(name) {
+            let previous = entries_by_key(previous, key);
+            keyed_entries(value, key).any(|(_, name, entry)| {
+                previous
+                    .get(*name)
+                    .is_some_and(|(_, previous)| lacks_patch_strategy(*previous, entry))
+            })
+        } else {
+            previous.is_set() && lacks_patch_strategy(previous, value)
+        }
     })
 }
 
 struct ThreeWayMerge {
-    merges_lists: bool,
+    /// Client-side apply merges the maps of a provider config. Server-side apply replaces it.
+    merges_opaque: bool,
     retained: FieldOverlay,
 }
 
@@ -118,6 +140,7 @@ impl ThreeWayMerge {
         last_applied: Option<Cursor<'t>>,
         manifest: Cursor<'t>,
         path: &Path<'_>,
+        merges_lists: bool,
     ) {
         if manifest.value() != NodeValue::Mapping {
             return;
@@ -131,11 +154,12 @@ impl ThreeWayMerge {
                 (None, _) if previous.is_none_or(|value| !value.is_set()) => {
                     self.retain(stored, &path);
                 }
-                (Some(&list), Some(key)) if self.merges_lists => {
+                (Some(&list), Some(key)) if merges_lists => {
                     self.merge_entries(stored, previous, list, key, &path);
                 }
-                (Some(&value), None) if !is_opaque(name) => {
-                    self.merge_fields(stored, previous, value, &path);
+                (Some(&value), None) if self.merges_opaque || !is_opaque(name) => {
+                    let merges_lists = merges_lists && !is_opaque(name);
+                    self.merge_fields(stored, previous, value, &path, merges_lists);
                 }
                 _ => {}
             }
@@ -161,7 +185,7 @@ impl ThreeWayMerge {
         for (_, name, stored) in keyed_entries(stored, key) {
             let previous = previous.get(*name).map(|(_, entry)| *entry);
             if let Some(&(index, entry)) = wanted.get(*name) {
-                self.merge_fields(stored, previous, entry, &path.index(index));
+                self.merge_fields(stored, previous, entry, &path.index(index), true);
             } else if previous.is_none() {
                 self.retain(stored, &path.index(length));
                 length += 1;

@@ -47,6 +47,11 @@ impl FieldOverlay {
         self.0.insert(path, None);
     }
 
+    /// Takes back the change at `path`.
+    pub(crate) fn reset(&mut self, path: &FieldPath) {
+        self.0.remove(path);
+    }
+
     /// Whether the object equals its manifest.
     #[must_use]
     pub fn is_empty(&self) -> bool {

@@ -225,8 +225,7 @@ fn unnamed_versions<'a>(
         let shoots = by_profile
             .get(&item.standing())
             .map_or(&[][..], Vec::as_slice);
-        // The version that a prefix resolves to today is definitely in use, and is reported as a
-        // rejection.
+        // Every apply resolves a prefix again, so the old profile tells which version it runs.
         let mut in_full = ResolvedPrefixes::default();
         for group in shoots.chunk_by(|a, b| {
             a.profiles[0].map(DecodedObject::standing) == b.profiles[0].map(DecodedObject::standing)
@@ -328,8 +327,7 @@ fn possible_users<'a>(
             span,
         };
         let may = gone.kubernetes.iter().filter(|(version, _)| {
-            in_use::may_have_kubernetes(spec, version)
-                && full.kubernetes.as_deref() != Some(**version)
+            in_use::may_have_kubernetes(spec, version) && full.kubernetes.is_none()
         });
         let may = may.map(|(version, span)| (format!("Kubernetes version {version}"), *span));
         kubernetes.add(shoot.name_at(), may);
@@ -345,8 +343,7 @@ fn possible_users<'a>(
             };
             let full = full.images.get(&position);
             let may = gone.images.iter().filter(|(removed, _)| {
-                let is_it = |(image, full): &(String, String)| (&**image, &**full) == **removed;
-                in_use::may_run_image(worker, **removed, lists) && !full.is_some_and(is_it)
+                in_use::may_run_image(worker, **removed, lists) && full.is_none()
             });
             let named = |((image, version), span): (&(&str, &str), &Span)| {
                 (format!("version {version} of image {image}"), *span)

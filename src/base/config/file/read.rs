@@ -278,7 +278,11 @@ impl<'t> ConfigParser<'t, '_> {
         let name = self.scalar(node, field, "an apply mode")?;
         let mode = ApplyMode::from_name(name.value);
         if mode.is_none() {
-            let available = ApplyMode::ALL.map(ApplyMode::as_str).join(", ");
+            let available: Vec<_> = ApplyMode::SUPPORTED
+                .iter()
+                .map(|mode| mode.as_str())
+                .collect();
+            let available = available.join(", ");
             self.problem(
                 name.span,
                 field,

@@ -50,6 +50,7 @@ enum ApplyModeSchema {
     Client,
     Server,
     ServerForce,
+    Flux,
     Replace,
 }
 

@@ -11,14 +11,8 @@ rule!(
     "The objects of a change must be applied in a particular order."
 );
 
-/// Reports the `steps` of a change on `dependent`, the first object that cannot be applied first.
-pub(crate) fn report(
-    dependent: &DecodedObject<'_>,
-    steps: &[Vec<&DecodedObject<'_>>],
-    needs_second_pass: bool,
-    waits_for_status: bool,
-    out: &mut Vec<Finding>,
-) {
+/// Lists the objects of each step, as in `(1) …; (2) …`.
+pub(super) fn describe_steps(steps: &[Vec<&DecodedObject<'_>>]) -> String {
     let describe = |(step, number): (&Vec<&DecodedObject<'_>>, usize)| {
         let objects: Vec<String> = step
             .iter()
@@ -27,6 +21,17 @@ pub(crate) fn report(
         format!("({number}) {}", messages::join_truncated(&objects, 3, 4))
     };
     let steps: Vec<String> = steps.iter().zip(1..).map(describe).collect();
+    steps.join("; ")
+}
+
+/// Reports the `steps` of a change on `dependent`, the first object that cannot be applied first.
+pub(crate) fn report(
+    dependent: &DecodedObject<'_>,
+    steps: &[Vec<&DecodedObject<'_>>],
+    needs_second_pass: bool,
+    waits_for_status: bool,
+    out: &mut Vec<Finding>,
+) {
     let help = if waits_for_status {
         "Shoots are validated against the NamespacedCloudProfile's status, so wait until Gardener \
          has updated it. If a Shoot is rejected, apply everything again"
@@ -36,7 +41,7 @@ pub(crate) fn report(
     let report = FindingBuilder::new(
         dependent.name_at().span,
         "",
-        format!("apply in this order: {}", steps.join("; ")),
+        format!("apply in this order: {}", describe_steps(steps)),
     )
     .severity(if needs_second_pass {
         Severity::Warning

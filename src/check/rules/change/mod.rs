@@ -2,10 +2,12 @@
 
 mod ambiguous_object;
 pub(crate) mod apply_order;
+pub(crate) mod assumed_default;
 pub(crate) mod circular_dependency;
 mod claimed_image;
 mod discarded_image_config;
 mod dropped_vocabulary;
+pub(crate) mod dry_run_order;
 pub(crate) mod exported_metadata;
 pub(crate) mod field_conflict;
 mod first_migration;
@@ -16,8 +18,9 @@ pub(super) mod lowered_node_limit;
 pub(super) mod machine_type_in_use;
 mod made_unavailable;
 mod pool_version_in_use;
+pub(crate) mod populated_field;
 pub(crate) mod rejected_on_reapply;
-pub(super) mod removed_in_use;
+pub(crate) mod removed_in_use;
 pub(crate) mod repeated_merge_key;
 pub(crate) mod unknown_stored_state;
 mod users;
@@ -44,12 +47,14 @@ pub static RULES: &[&Rule] = &[
     &discarded_image_config::RULE,
     &apply_order::RULE,
     &circular_dependency::RULE,
+    &dry_run_order::RULE,
     &field_conflict::RULE,
     &version_drift::RULE,
     &implicit_update::RULE,
     &rejected_on_reapply::RULE,
     &exported_metadata::RULE,
     &repeated_merge_key::RULE,
+    &assumed_default::RULE,
     &unknown_stored_state::RULE,
 ];
 
@@ -76,12 +81,14 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
             &discarded_image_config::RULE,
             &apply_order::RULE,
             &circular_dependency::RULE,
+            &dry_run_order::RULE,
             &field_conflict::RULE,
             &version_drift::RULE,
             &implicit_update::RULE,
             &rejected_on_reapply::RULE,
             &exported_metadata::RULE,
             &repeated_merge_key::RULE,
+            &assumed_default::RULE,
         ],
     ),
     (RuleRole::Unchecked, &[&unknown_stored_state::RULE]),

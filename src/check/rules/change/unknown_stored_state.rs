@@ -3,10 +3,11 @@ use std::collections::HashSet;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;
 use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
+use crate::base::source::Span;
 use crate::check::rules::FindingBuilder;
+use crate::gardener::apply::StoredDependency;
 use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
 
 rule!(
@@ -91,30 +92,74 @@ pub(crate) fn doubt_expired_overrides<'a>(
     }
 }
 
-/// Reports a changed failure tolerance, which is immutable once the scheduler has set `seedName`.
-pub(crate) fn doubt_failure_tolerance<'a>(
-    old: &DecodedObject<'a>,
-    new: &DecodedObject<'a>,
-    findings: &mut Vec<Finding>,
+/// Reports an edit at `span` whose result depends on a value of the live Shoot.
+pub(crate) fn report_dependency(
+    shoot: &DecodedObject<'_>,
+    dependency: StoredDependency,
+    span: Span,
+    out: &mut Vec<Finding>,
 ) {
-    const FIELD: &str = "spec.controlPlane.highAvailability.failureTolerance.type";
-    let [before, after] = [old, new].map(|shoot| {
-        FIELD
-            .split('.')
-            .fold(shoot.cursor(), Cursor::field)
-            .string()
-    });
-    let lacks_seed = |shoot: &DecodedObject<'_>| {
-        shoot.is_decoded() && !shoot.cursor().field("spec").field("seedName").is_set()
+    const EXPORT: &str = "supply the live objects with `--stored FILE`";
+    let (field, message, help): (FieldPath, _, _) = match dependency {
+        StoredDependency::AdoptedValue(field) => (
+            field.path.into(),
+            format!(
+                "the live Shoot already has {}, and the field is immutable. The change is \
+                 accepted only if it sets the same value",
+                field.describe_default()
+            ),
+            EXPORT.to_owned(),
+        ),
+        StoredDependency::SeedOwner => (
+            "spec.seedName".into(),
+            "`seedName` cannot be removed. Server-side apply keeps it only if the scheduler set it \
+             before the manifest did"
+                .to_owned(),
+            format!("{EXPORT}, exported with `--show-managed-fields`"),
+        ),
+        StoredDependency::NodeMask { max_pods } => (
+            "spec.kubernetes.kubeControllerManager.nodeCIDRMaskSize".into(),
+            format!(
+                "the immutable node mask was derived from `maxPods` when the Shoot was created, \
+                 and may be too small for {max_pods} pods"
+            ),
+            EXPORT.to_owned(),
+        ),
+        StoredDependency::Overlay => (
+            "spec.networking.ipFamilies".into(),
+            "IPv6 is rejected if the live Shoot has an overlay network. The webhook keeps that \
+             setting even after it is removed from the manifest"
+                .to_owned(),
+            format!("set `networking.providerConfig.overlay.enabled: false`, or {EXPORT}"),
+        ),
+        StoredDependency::RotationPhase(annotation) => (
+            FieldPath::from("metadata.annotations").field(annotation),
+            "the API server accepts this operation only in a particular phase of the credentials \
+             rotation, which only the Shoot's status shows"
+                .to_owned(),
+            EXPORT.to_owned(),
+        ),
     };
-    let is_export = old.cursor().field("status").is_set();
-    if !before.is_empty() && *before != *after && !is_export && lacks_seed(old) && lacks_seed(new) {
-        let message = format!(
-            "the failure tolerance cannot be changed from {} if the Shoot is already running",
-            messages::quoted(*before)
-        );
-        let report = FindingBuilder::new(after.span, FIELD, message)
-            .help("revert the change, or supply the live objects with `--stored FILE`");
-        RULE.reporter_of(new, findings).report(report);
-    }
+    let report = FindingBuilder::new(span, field, message).help(help);
+    RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Reports a `rejection` of a profile that rests on the assumed versions of its Shoots.
+pub(crate) fn report_assumed_version(
+    profile: &DecodedObject<'_>,
+    rejection: &Finding,
+    out: &mut Vec<Finding>,
+) {
+    let field = rejection.field.below(&profile.object.prefix);
+    let message = format!(
+        "a Shoot omits a version. If it runs the default of the old profile, {}",
+        rejection.message
+    );
+    let report = FindingBuilder::new(
+        rejection.place.span,
+        FieldPath::of(field.unwrap_or_default()),
+        message,
+    )
+    .help("set the version in the Shoot, or supply the live objects with `--stored FILE`");
+    RULE.reporter_of(profile, out).report(report);
 }

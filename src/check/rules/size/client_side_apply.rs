@@ -1,3 +1,5 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::{Finding, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
@@ -17,46 +19,60 @@ const ANNOTATIONS_LIMIT: u64 = 256 * 1024;
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    if !view.apply_mode.is_server_side()
+        && let Some(size) = excessive_size(view.item)
+        // `size/too-large` reports objects that cannot be stored in any mode.
+        && stored_size(view).is_none_or(|(size, _)| size <= LIMIT)
+    {
+        reporter.report(describe(view.item, size).help(
+            "use `kubectl apply --server-side`, or `kubectl create` and `kubectl replace`. \
+             These commands keep no copy, and the object itself is small enough for etcd",
+        ));
+    }
+}
+
+/// Rejects a manifest that is applied client-side, if it is too large for that.
+pub(crate) fn reject(manifest: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+    if let Some(size) = excessive_size(manifest) {
+        let report = describe(manifest, size)
+            .severity(Severity::Error)
+            .help("use `kubectl apply --server-side`, and set `apply-mode: server` in .cpcap.yaml");
+        RULE.reporter_of(manifest, out).report(report);
+    }
+}
+
+/// The size of the annotations after a client-side apply, if it exceeds their limit.
+pub(crate) fn excessive_size(item: &DecodedObject<'_>) -> Option<u64> {
     // Existing annotations count twice, because the copy includes them.
-    if view.apply_mode.is_server_side() || is_small(view.item, ANNOTATIONS_LIMIT / 2 - 1024) {
-        return;
+    if is_small(item, ANNOTATIONS_LIMIT / 2 - 1024) {
+        return None;
     }
-    let size = view.item.size();
-    let needed = annotations_size(view, size);
-    // `size/too-large` reports objects that cannot be stored in any mode.
-    if needed <= ANNOTATIONS_LIMIT || stored_size(view).is_some_and(|(size, _)| size > LIMIT) {
-        return;
-    }
-    let measured = SizeBreakdown::new(view.item);
+    Some(annotations_size(item)).filter(|size| *size > ANNOTATIONS_LIMIT)
+}
+
+fn describe(item: &DecodedObject<'_>, size: u64) -> FindingBuilder {
+    let measured = SizeBreakdown::new(item);
     let message = format!(
         "client-side `kubectl apply` fails because it keeps a copy of the object in an \
          annotation. The annotations would total {}, which exceeds their limit of {}{}",
-        ByteSize(needed),
+        ByteSize(size),
         ByteSize(ANNOTATIONS_LIMIT),
         measured.describe_largest_parts()
     );
-    reporter.report(
-        FindingBuilder::new(measured.at(), measured.field(), message)
-            .value(needed)
-            .help(
-                "use `kubectl apply --server-side`, or `kubectl create` and `kubectl replace`. \
-                 These commands keep no copy, and the object itself is small enough for etcd",
-            ),
-    );
+    FindingBuilder::new(measured.at(), measured.field(), message).value(size)
 }
 
 /// The total size of the annotations after an apply. The new copy excludes any previous copy.
-fn annotations_size(view: &ObjectView<'_>, size: u64) -> u64 {
-    let tree = &view.item.document.tree;
-    let mut needed = size + LAST_APPLIED.len() as u64 + 1;
-    for (key, value) in view.item.object.meta.more().annotations.iter() {
+fn annotations_size(item: &DecodedObject<'_>) -> u64 {
+    let tree = &item.document.tree;
+    let mut needed = item.size() + LAST_APPLIED.len() as u64 + 1;
+    for (key, value) in item.object.meta.more().annotations.iter() {
         if **key == LAST_APPLIED {
-            let copy = Cursor::new(tree, view.item.text, view.item.object.node)
+            let copy = Cursor::new(tree, item.text, item.object.node)
                 .field("metadata")
                 .field("annotations")
                 .field(LAST_APPLIED);
-            let earlier =
-                copy.node().map_or(0, |node| view.item.size_of(node)) + key.len() as u64 + 3;
+            let earlier = copy.node().map_or(0, |node| item.size_of(node)) + key.len() as u64 + 3;
             needed = needed.saturating_sub(earlier);
         } else {
             needed += (key.len() + value.len()) as u64;

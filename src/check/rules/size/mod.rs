@@ -1,7 +1,7 @@
 //! The `size` rules.
 
 mod budget;
-mod client_side_apply;
+pub(crate) mod client_side_apply;
 mod large_status;
 pub(super) mod measure;
 mod near_limit;

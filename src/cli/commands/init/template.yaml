@@ -42,7 +42,7 @@
 #  severity:
 #    design: note
 
-# How manifests are applied: client, server, server-force or replace.
+# How manifests are applied: client, server, server-force, flux or replace.
 #apply-mode: client
 
 # The policy of `cpcap check`: minimum notice for forced upgrades, and accepted risks.

@@ -279,9 +279,13 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
 
     pub fn is_hibernated(&self) -> bool {
         self.new.wants_hibernation()
-            || self
-                .status
-                .is_some_and(|status| status.get("hibernated").is_true())
+            || match self.status {
+                Some(status) => status.get("hibernated").is_true(),
+                None => self
+                    .old
+                    .as_ref()
+                    .is_some_and(ShootSections::wants_hibernation),
+            }
     }
 
     pub fn is_ready(&self) -> bool {

@@ -1,0 +1,128 @@
+//! The requests that only server-side apply sends: Flux's dry run, and unchanged objects.
+
+use std::collections::HashSet;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::{Finding, Origin};
+use crate::base::model::object::ObjectKind;
+use crate::check::apply::admission::is_rejection;
+use crate::check::apply::object::{ApplyRequest, object_name};
+use crate::check::apply::passes::AppliedObject;
+use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
+use crate::check::rules::change::dry_run_order;
+
+/// Rejects the objects of an otherwise accepted change that fail a dry run against `before`.
+pub(super) fn require_dry_run<'a>(results: &mut [AppliedObject<'a>], before: &Store<'a>) {
+    let mut changed: Vec<_> = results
+        .iter_mut()
+        .filter(|result| result.status == ApplyStatus::Stored)
+        .collect();
+    changed.sort_by_key(|result| result.request.kind());
+    let requests: Vec<_> = changed.iter().map(|result| result.request).collect();
+    let responses = dry_run_all(before, &requests);
+    if !responses.iter().any(is_failure) {
+        return;
+    }
+    let help = dry_run_order::describe_split(&split_change(before.clone(), requests));
+    for (result, response) in changed.into_iter().zip(responses) {
+        if is_failure(&response) {
+            let rejection = response
+                .findings
+                .iter()
+                .find(|finding| is_rejection(finding));
+            dry_run_order::report(
+                result.request.manifest,
+                rejection,
+                &help,
+                &mut result.findings,
+            );
+            result.status = ApplyStatus::Rejected;
+        }
+    }
+}
+
+fn is_failure(response: &ApplyResponse) -> bool {
+    response.status == ApplyStatus::Rejected
+}
+
+/// Dry-runs `requests`, which are sorted by kind. An object whose profile is yet to be created is
+/// rejected without a finding.
+fn dry_run_all<'a>(store: &Store<'a>, requests: &[ApplyRequest<'a>]) -> Vec<ApplyResponse> {
+    let uncreated: HashSet<_> = requests
+        .iter()
+        .filter(|request| store.get(request.id).is_none())
+        .map(|request| object_name(request.manifest))
+        .collect();
+    let batches = requests
+        .chunk_by(|a, b| a.kind() == b.kind())
+        .flat_map(|kind| kind.chunks(BATCH_SIZE));
+    let responses = batches.flat_map(|batch| store.dry_run(batch)).zip(requests);
+    responses
+        .map(
+            |((response, _), request)| match request.referenced_profile() {
+                Some(profile) if uncreated.contains(&profile) => ApplyResponse {
+                    status: ApplyStatus::Rejected,
+                    findings: Vec::new(),
+                },
+                _ => response,
+            },
+        )
+        .collect()
+}
+
+/// Divides a change into steps that each pass a dry run once the earlier steps are applied.
+fn split_change<'a>(
+    mut store: Store<'a>,
+    mut pending: Vec<ApplyRequest<'a>>,
+) -> Vec<Vec<&'a DecodedObject<'a>>> {
+    let mut steps = Vec::new();
+    while !pending.is_empty() {
+        let (mut ready, mut blocked) = (Vec::new(), Vec::new());
+        for (request, response) in pending.iter().zip(dry_run_all(&store, &pending)) {
+            match response.status {
+                ApplyStatus::Stored => ready.push(*request),
+                ApplyStatus::Rejected => blocked.push(*request),
+                ApplyStatus::Unchanged => {}
+            }
+        }
+        if ready.is_empty() {
+            ready = std::mem::take(&mut blocked);
+        }
+        store.apply_revision(&ready);
+        steps.push(ready.iter().map(|request| request.manifest).collect());
+        pending = blocked;
+    }
+    steps.retain(|step: &Vec<_>| !step.is_empty());
+    steps
+}
+
+/// Rejects the unchanged NamespacedCloudProfiles that the webhook admits with the old parent, but
+/// not with the new one.
+///
+/// Server-side apply sends a request even if nothing changes. Gardener then skips its own admission,
+/// but webhooks still run. For Shoots, the forecast reports this as blocked updates.
+pub(super) fn resend_unchanged<'a>(
+    results: &mut [AppliedObject<'a>],
+    before: &Store<'a>,
+    after: &Store<'a>,
+) {
+    let unchanged: Vec<_> = results
+        .iter_mut()
+        .filter(|result| {
+            result.status == ApplyStatus::Unchanged
+                && result.request.kind() == ObjectKind::NamespacedCloudProfile
+        })
+        .collect();
+    let ids: Vec<_> = unchanged.iter().map(|result| result.request.id).collect();
+    let is_from_webhook =
+        |finding: &Finding| is_rejection(finding) && finding.origin == Origin::Provider;
+    let [old, new] = [before, after].map(|store| store.revalidate(&ids));
+    for ((result, old), new) in unchanged.into_iter().zip(old).zip(new) {
+        if !old.iter().any(is_from_webhook) && new.iter().any(is_from_webhook) {
+            result.status = ApplyStatus::Rejected;
+            result
+                .findings
+                .extend(new.into_iter().filter(is_from_webhook));
+        }
+    }
+}

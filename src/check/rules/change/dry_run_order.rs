@@ -1,0 +1,54 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages;
+use crate::base::finding::Finding;
+use crate::base::model::path::FieldPath;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::change::apply_order::describe_steps;
+
+rule!(
+    "change/dry-run-order",
+    Admission,
+    Error,
+    Apply,
+    "An object needs another part of the same change, so Flux's dry run rejects it."
+);
+
+/// Advises to merge each of `steps` separately.
+pub(crate) fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {
+    format!(
+        "split the change into {} pull requests, and merge each after the previous one has been \
+         applied: {}",
+        steps.len(),
+        describe_steps(steps)
+    )
+}
+
+/// Reports an object whose dry run fails with `rejection`, or because its profile is new.
+pub(crate) fn report(
+    item: &DecodedObject<'_>,
+    rejection: Option<&Finding>,
+    help: &str,
+    out: &mut Vec<Finding>,
+) {
+    let prefix = "Flux applies nothing, because it dry-runs every object before the rest of the \
+                  change is applied";
+    let report = match rejection {
+        Some(rejection) => {
+            let field = rejection.field.below(&item.object.prefix);
+            FindingBuilder::new(
+                rejection.place.span,
+                FieldPath::of(field.unwrap_or_default()),
+                format!("{prefix}. At that point, {}", rejection.message),
+            )
+        }
+        None => FindingBuilder::new(
+            item.name_at().span,
+            "",
+            format!(
+                "{prefix}. At that point, the profile that {} refers to does not exist",
+                messages::describe_object(item)
+            ),
+        ),
+    };
+    RULE.reporter_of(item, out).report(report.help(help));
+}
