@@ -8,6 +8,7 @@ pub mod landscape;
 pub(crate) mod maintenance_update;
 #[doc(hidden)]
 pub mod messages;
+pub(crate) mod projects;
 pub mod resolution;
 mod snapshot;
 pub(crate) mod source_map;

@@ -7,6 +7,9 @@ use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, ParsedFil
 use crate::analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::rejections_caused_by;
@@ -18,6 +21,8 @@ pub(crate) struct EditTarget {
     pub name: String,
     /// The names in the edited list, highest version first.
     pub entries: Vec<String>,
+    /// The expiration dates of those entries that have one.
+    pub expiration_dates: BTreeMap<String, Time>,
     /// Whether part of that list is unreadable.
     pub is_incomplete: bool,
 }
@@ -73,10 +78,23 @@ pub(crate) fn edit_targets(
             file: item.file,
             name: (*item.object.meta.name).to_owned(),
             entries: names.into_iter().map(str::to_owned).collect(),
+            expiration_dates: sibling_versions(spec, entry)
+                .filter_map(|version| {
+                    Some(((*version.version).to_owned(), expiration_date(version)?))
+                })
+                .collect(),
             is_incomplete: may_list(item, entry),
         });
     }
     targets
+}
+
+/// The date at which a version expires.
+pub(super) fn expiration_date(version: &ExpirableVersion<'_>) -> Option<Time> {
+    let mut transitions = version.transitions().into_iter();
+    transitions
+        .find(|(_, to)| *to == Classification::Expired)
+        .map(|(date, _)| date)
 }
 
 /// The original files, together with edited copies of some of them.

@@ -1,14 +1,17 @@
 //! Assigns the rows of an artifact table to the regions and flavors of the copied version.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::model::cloudprofile::CapabilityDefinition;
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeValue;
-use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+
+const MAX_LISTED: usize = 5;
 
 type CapabilityValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
 
@@ -104,13 +107,51 @@ struct ArtifactMatcher<'a> {
     values: HashMap<FieldPath, String>,
 }
 
+/// The result of matching a table with a version.
+#[derive(Default)]
+pub(super) struct MatchedArtifacts {
+    /// The new value of each slot.
+    pub values: HashMap<FieldPath, String>,
+    pub errors: Vec<ArtifactError>,
+    /// The columns and rows that were ignored.
+    pub notes: Vec<String>,
+}
+
 impl ArtifactMatcher<'_> {
+    fn is_capability(&self, column: &str) -> bool {
+        column.eq_ignore_ascii_case(ARCHITECTURE) || values_of(&self.defined, column).is_some()
+    }
+
+    fn is_known_column(&self, column: &str) -> bool {
+        contains(&["profile", "region"], column)
+            || contains(&self.fields, column)
+            || self.is_capability(column)
+    }
+
+    /// Returns a row's region if neither the profile nor the copied version has it.
+    fn unused_region<'r>(&self, row: &'r ArtifactRow, offered: &[&str]) -> Option<&'r str> {
+        row.get("region").filter(|region| {
+            !contains(offered, region) && !self.regions.contains_key(&Some(region.to_lowercase()))
+        })
+    }
+
+    /// Returns a row's architecture if it is valid, but no flavor of the copied version has it.
+    fn unused_architecture<'r>(&self, row: &'r ArtifactRow) -> Option<&'r str> {
+        row.get(ARCHITECTURE).filter(|architecture| {
+            let requested = vec![(ARCHITECTURE, vec![*architecture])];
+            let is_supported =
+                |target: &ArtifactTarget<'_>| target.supports(&requested, &self.defined);
+            contains(&ARCHITECTURES, architecture) && !self.targets.iter().any(is_supported)
+        })
+    }
+
     fn assign(&mut self, row: &ArtifactRow) -> Result<(), ArtifactError> {
         let table = self.table;
         let error = |message: String| table.error(Some(row.line), message);
-        let cells = row.cells.iter().filter(|(name, _)| {
-            !contains(&["profile", "region"], name) && !contains(&self.fields, name)
-        });
+        let cells = row
+            .cells
+            .iter()
+            .filter(|(name, _)| self.is_capability(name));
         let requested: CapabilityValues<'_> = cells
             .map(|(name, values)| {
                 (
@@ -176,13 +217,14 @@ impl ArtifactMatcher<'_> {
     }
 }
 
-/// Returns the new value of each slot, or all problems with the table.
+/// Matches a table with the `slots` of a version. `effective` is the profile merged with its parent.
 pub(super) fn match_artifacts(
     table: &ArtifactTable,
     item: &DecodedObject<'_>,
     slots: &[ImageReferenceField<'_>],
-    definitions: &[CapabilityDefinition<'_>],
-) -> Result<HashMap<FieldPath, String>, Vec<ArtifactError>> {
+    effective: Option<&CloudProfile<'_>>,
+) -> MatchedArtifacts {
+    let mut matched = MatchedArtifacts::default();
     let profile = *item.object.meta.name;
     let rows: Vec<_> = table
         .rows
@@ -193,10 +235,14 @@ pub(super) fn match_artifacts(
         })
         .collect();
     if slots.is_empty() && !rows.is_empty() {
-        return Err(vec![table.error(None, "the copied version has no image references in `providerConfig`, or the provider is not supported")]);
+        let message = "the copied version has no image references in `providerConfig`, or the \
+                       provider is not supported";
+        matched.errors.push(table.error(None, message));
+        return matched;
     }
-    let defined = definitions
+    let defined = effective
         .iter()
+        .flat_map(|profile| profile.machine_capabilities.iter())
         .map(|definition| {
             (
                 *definition.name,
@@ -225,32 +271,44 @@ pub(super) fn match_artifacts(
             }
         }
     }
-    let mut columns = vec!["profile", "region", ARCHITECTURE];
-    columns.extend(
-        definitions
-            .iter()
-            .map(|definition| *definition.name)
-            .filter(|name| *name != ARCHITECTURE),
-    );
-    columns.extend(matcher.fields.iter().copied());
-    for row in &rows {
-        if let Some((name, _)) = row.cells.iter().find(|(name, _)| !contains(&columns, name)) {
-            return Err(vec![table.error(
-                Some(row.line),
-                format!(
-                    "unknown column `{name}` (available: {})",
-                    columns.join(", ")
-                ),
-            )]);
+    let offered: Vec<&str> = effective
+        .iter()
+        .flat_map(|profile| profile.regions.iter())
+        .map(|region| *region.name)
+        .collect();
+    let [mut columns, mut regions, mut architectures] = [const { BTreeSet::new() }; 3];
+    for row in rows {
+        let names = row.cells.iter().map(|(name, _)| name.as_str());
+        columns.extend(names.filter(|name| !matcher.is_known_column(name)));
+        if let Some(region) = matcher.unused_region(row, &offered) {
+            regions.insert(region);
+        } else if let Some(architecture) = matcher.unused_architecture(row) {
+            architectures.insert(architecture);
+        } else {
+            matched.errors.extend(matcher.assign(row).err());
         }
     }
-    let mut errors: Vec<_> = rows
-        .iter()
-        .filter_map(|row| matcher.assign(row).err())
-        .collect();
+    for (names, subject) in [
+        (columns, "ignored unknown columns".to_owned()),
+        (
+            regions,
+            format!("skipped the regions that `{profile}` does not offer"),
+        ),
+        (
+            architectures,
+            "skipped the architectures that the copied version lacks".to_owned(),
+        ),
+    ] {
+        if !names.is_empty() {
+            let names = messages::quoted_short_list(names.into_iter(), MAX_LISTED);
+            matched
+                .notes
+                .push(format!("{}: {subject}: {names}", table.file));
+        }
+    }
     for target in &matcher.targets {
         if target.line.is_none() && target.slots.iter().any(|slot| !slot.value.is_empty()) {
-            errors.push(table.error(
+            matched.errors.push(table.error(
                 None,
                 format!(
                     "missing row for {}",
@@ -259,9 +317,6 @@ pub(super) fn match_artifacts(
             ));
         }
     }
-    if errors.is_empty() {
-        Ok(matcher.values)
-    } else {
-        Err(errors)
-    }
+    matched.values = matcher.values;
+    matched
 }

@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::base::source::Source;
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree};
+use crate::gardener::capability::ARCHITECTURE;
 
 /// The image references of a new version.
 #[derive(Debug)]
@@ -101,10 +102,21 @@ impl ArtifactTable {
         mut cells: Vec<(String, String)>,
     ) -> Result<(), ArtifactError> {
         cells.retain(|(_, value)| !value.is_empty());
+        // Published image lists usually abbreviate this column.
+        if !cells
+            .iter()
+            .any(|(name, _)| name.eq_ignore_ascii_case(ARCHITECTURE))
+        {
+            for (name, _) in &mut cells {
+                if name.eq_ignore_ascii_case("arch") {
+                    ARCHITECTURE.clone_into(name);
+                }
+            }
+        }
         let mut seen = std::collections::HashSet::new();
         if let Some((name, _)) = cells
             .iter()
-            .find(|(name, _)| !seen.insert(name.to_lowercase()))
+            .find(|(name, _)| !name.is_empty() && !seen.insert(name.to_lowercase()))
         {
             return Err(self.error(Some(line), format!("duplicate column `{name}`")));
         }
@@ -209,12 +221,20 @@ fn yaml_cells(tree: &Tree<'_>, row: NodeId) -> Option<Vec<(String, String)>> {
         let name = tree.key(entry.key);
         if name == "capabilities" {
             cells.extend(yaml_cells(tree, entry.value)?);
-        } else if tree.value(entry.value) == NodeValue::Sequence {
-            let values: Option<Vec<String>> = tree.items(entry.value).iter().map(scalar).collect();
-            cells.push((name.to_owned(), values?.join(",")));
-        } else {
-            cells.push((name.to_owned(), scalar(&entry.value)?));
+            continue;
         }
+        let value = match tree.value(entry.value) {
+            NodeValue::Sequence => {
+                let values: Option<Vec<_>> = tree.items(entry.value).iter().map(scalar).collect();
+                values.map(|values| values.join(","))
+            }
+            _ => scalar(&entry.value),
+        };
+        cells.push(match value {
+            Some(value) => (name.to_owned(), value),
+            // No known column is nested, so this one gets a name that is ignored.
+            None => (format!("{name}.*"), "*".to_owned()),
+        });
     }
     Some(cells)
 }

@@ -18,6 +18,7 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, block_list};
+use crate::ops::editing::expiration_date;
 use crate::ops::retire::deprecate_version;
 
 const CLASSIFICATION: &str = "classification";
@@ -32,9 +33,8 @@ pub(super) struct VersionCopier<'a> {
     /// How the new version is classified.
     classification: Classification,
     pub left_out: Vec<LifecycleChange>,
-    /// The existing versions to deprecate.
-    pub deprecated: Vec<&'a str>,
-    expiration: Option<Time>,
+    /// The existing versions to deprecate, each with the expiration date to set.
+    pub deprecated: Vec<(&'a str, Option<Time>)>,
     now: Time,
 }
 
@@ -61,18 +61,23 @@ impl<'a> VersionCopier<'a> {
             classification,
             left_out: Vec::new(),
             deprecated: Vec::new(),
-            expiration: None,
             now,
         };
         copier.left_out = like.map_or_else(Vec::new, |like| copier.changes(like));
         copier
     }
 
-    /// Also deprecates the superseded versions, if `enabled`.
+    /// Also deprecates the superseded versions, if `enabled`. An earlier expiration date is kept.
     pub fn deprecating(mut self, enabled: bool, expiration: Option<Time>) -> Self {
         if enabled {
-            self.deprecated = superseded_versions(self.spec, self.request.entry, self.now);
-            self.expiration = expiration;
+            let entry = self.request.entry;
+            for name in superseded_versions(self.spec, entry, self.now) {
+                let current = sibling_versions(self.spec, entry)
+                    .find(|version| *version.version == name)
+                    .and_then(expiration_date);
+                let date = expiration.filter(|date| current.is_none_or(|current| *date <= current));
+                self.deprecated.push((name, date));
+            }
         }
         self
     }
@@ -130,12 +135,12 @@ impl<'a> VersionCopier<'a> {
     pub fn text(&self, references: &HashMap<FieldPath, String>) -> Option<String> {
         let mut editor = ObjectEditor::new(self.item)?;
         // This must come first, because the insertion shifts list indices.
-        for name in &self.deprecated {
+        for (name, expiration) in &self.deprecated {
             let entry = EntryKey {
                 name,
                 ..self.request.entry
             };
-            deprecate_version(&mut editor, self.item, entry, self.expiration, self.now)?;
+            deprecate_version(&mut editor, self.item, entry, *expiration, self.now)?;
         }
         self.add_to_spec(&mut editor)?;
         if self.request.entry.what == EntryKind::ImageVersion {

@@ -89,7 +89,7 @@ pub struct Addition<'a> {
     pub diff: &'a Diff<'a>,
 }
 
-/// Adds a version. The result borrows temporary data, so it is passed to `tell`.
+/// Adds a version. The result borrows temporary data, so it is passed to `report`.
 ///
 /// # Errors
 /// Fails unless exactly one profile lists the version to copy, if the new version exists, or if the
@@ -98,14 +98,14 @@ pub fn add<T>(
     texts: EditInputs<'_>,
     request: AddRequest<'_>,
     settings: &Settings,
-    tell: impl FnOnce(&Addition<'_>) -> T,
+    report: impl FnOnce(&Addition<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
     add_version(
         texts,
         request,
         AddOptions::default(),
         settings,
-        |addition, _| tell(addition),
+        |addition, _| report(addition),
     )
     .map_err(|error| error.to_string())
 }
@@ -123,7 +123,10 @@ pub(crate) struct AddOptions<'a> {
 #[derive(Debug, Default)]
 pub(crate) struct RelatedChanges {
     pub filled_references: usize,
-    pub deprecated: Vec<String>,
+    /// What was ignored in the artifact table.
+    pub artifact_notes: Vec<String>,
+    /// The deprecated versions, each with its new expiration date, if it gets one.
+    pub deprecated: Vec<(String, Option<Time>)>,
     pub expiration: Option<Time>,
     /// Whether deprecating the previous version would resolve all new errors.
     pub deprecation_helps: bool,
@@ -139,6 +142,7 @@ pub(crate) enum AddError {
     Artifacts {
         profile: String,
         errors: Vec<ArtifactError>,
+        notes: Vec<String>,
     },
 }
 
@@ -177,7 +181,7 @@ pub(crate) fn add_version<T>(
     let (spec, provided) = check_profile(item, &snapshot, entry).map_err(AddError::Profile)?;
     let fields = provided.as_ref().map(|provided| &provided.provider.fields);
     let slots = reference_slots(item, fields, entry.image, like);
-    let references = new_references(options.artifacts, item, &slots, &snapshot)?;
+    let (references, artifact_notes) = new_references(options.artifacts, item, &slots, &snapshot)?;
     let copier_for = |classification, deprecate: bool| {
         let request = AddRequest {
             like,
@@ -230,10 +234,11 @@ pub(crate) fn add_version<T>(
     };
     let related = RelatedChanges {
         filled_references: known_references.len(),
+        artifact_notes,
         deprecated: copier
             .deprecated
             .iter()
-            .map(|name| (*name).to_owned())
+            .map(|(name, date)| ((*name).to_owned(), *date))
             .collect(),
         expiration: options.expiration,
         deprecation_helps: resolves_errors(request.classification, true),
@@ -269,25 +274,31 @@ pub(crate) fn add_version<T>(
     }))
 }
 
-/// Returns the value for each image reference: from `table`, or else blank.
+/// Returns the value for each image reference, from `table` or else blank, and notes on the table.
 fn new_references<'a>(
     table: Option<&ArtifactTable>,
     item: &'a DecodedObject<'a>,
     slots: &[ImageReferenceField<'_>],
     snapshot: &Snapshot<'a>,
-) -> Result<HashMap<FieldPath, String>, AddError> {
+) -> Result<(HashMap<FieldPath, String>, Vec<String>), AddError> {
     let Some(table) = table else {
-        return Ok(slots
-            .iter()
-            .map(|slot| (slot.path.clone(), String::new()))
-            .collect());
+        let blanks = slots.iter().map(|slot| (slot.path.clone(), String::new()));
+        return Ok((blanks.collect(), Vec::new()));
     };
-    let definitions = snapshot
-        .profile_for(item)
-        .map_or(&[][..], |usable| &usable.profile.machine_capabilities[..]);
-    match_artifacts(table, item, slots, definitions).map_err(|errors| AddError::Artifacts {
+    let effective = snapshot.profile_for(item).ok();
+    let matched = match_artifacts(
+        table,
+        item,
+        slots,
+        effective.map(|effective| &effective.profile),
+    );
+    if matched.errors.is_empty() {
+        return Ok((matched.values, matched.notes));
+    }
+    Err(AddError::Artifacts {
         profile: messages::describe_object(item),
-        errors,
+        errors: matched.errors,
+        notes: matched.notes,
     })
 }
 

@@ -5,13 +5,14 @@ use serde_json::{Value as Json, json};
 
 use super::selection::SelectedCapabilities;
 use super::steps::describe_lost_comments;
-use super::suggest::{CapabilitySuggestion, VersionMerge, is_built_in};
+use super::suggest::{CapabilitySuggestion, LIFECYCLE_FIELDS, VersionMerge, is_built_in};
 use super::verification::FileRevision;
 use super::{MigrationChanges, MigrationErrorMessage};
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use crate::analysis::messages;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
-use crate::base::yaml::NodeId;
+use crate::base::yaml::{NodeId, Tree};
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
 
 /// Applies the version merges of the selected suggestions. `own` is the original file, and
@@ -45,12 +46,14 @@ pub(super) fn merge_variant_versions(
             ));
         };
         done.lost.append(&mut lost);
-        done.text = Some(text);
+        if text != sources.get(input.file).text() {
+            done.text = Some(text);
+        }
     }
     Ok(done)
 }
 
-/// Returns the file with one suggestion's versions merged, and the dropped comments.
+/// Returns the file with one suggestion's versions merged, and descriptions of what is dropped.
 fn apply_suggestion(
     item: &DecodedObject<'_>,
     suggestion: &CapabilitySuggestion,
@@ -58,19 +61,20 @@ fn apply_suggestion(
     let tree = &item.document.tree;
     let spec = tree.get(item.object.node, "spec")?.value;
     let mut editor = ObjectEditor::new(item)?;
+    let mut lost = Vec::new();
     for united in &suggestion.united {
         let axis = suggestion.axis.name.as_str();
         // The flavors already declare the built-in capabilities.
         let axis = (!is_built_in(axis)).then_some(axis);
         let images = tree.get(spec, "machineImages")?.value;
-        merge_in_section(
+        lost.extend(merge_in_section(
             &mut editor,
             images,
             &"spec.machineImages".into(),
             united,
             axis,
             ImageSection::Core,
-        )?;
+        )?);
         let config = tree.get(spec, "providerConfig")?.value;
         let images = tree.get(config, "machineImages")?.value;
         let at = "spec.providerConfig.machineImages".into();
@@ -87,7 +91,7 @@ fn apply_suggestion(
         remove_merged_versions(editor.expected_at(&at.into())?, &suggestion.united);
     }
     let text = editor.finish()?;
-    let lost = describe_lost_comments(item.text, &text);
+    lost.extend(describe_lost_comments(item.text, &text));
     Some((text, lost))
 }
 
@@ -97,7 +101,7 @@ enum ImageSection {
     Provider,
 }
 
-/// Merges versions in either `spec` or `providerConfig`.
+/// Merges versions in either `spec` or `providerConfig`. Describes the lifecycle fields that it drops.
 fn merge_in_section(
     editor: &mut ObjectEditor<'_>,
     images: NodeId,
@@ -105,7 +109,8 @@ fn merge_in_section(
     united: &VersionMerge,
     axis: Option<&str>,
     part: ImageSection,
-) -> Option<()> {
+) -> Option<Vec<String>> {
+    let mut lost = Vec::new();
     let tree = editor.layout.tree;
     let scalar = |map: NodeId, name: &str| match tree.to_json(tree.get(map, name)?.value) {
         Json::String(text) => Some(text),
@@ -131,21 +136,34 @@ fn merge_in_section(
             .collect();
         let is_base = |j: &usize| scalar(items[*j], "version").as_ref() == Some(&united.version);
         let positions = || found.iter().map(|(j, _)| *j);
-        let Some(base) = positions().find(is_base).or_else(|| positions().next()) else {
+        let is_supported =
+            |j: &usize| scalar(items[*j], "classification").as_deref() == Some("supported");
+        let base = positions()
+            .find(is_base)
+            .or_else(|| positions().find(is_supported));
+        let Some(base) = base.or_else(|| positions().next()) else {
             continue;
         };
         let node = items[base];
         let at = at.clone().index(i).field("versions").index(base);
-        let mut flavors = Vec::new();
+        let (mut flavors, mut flavor_values) = (Vec::new(), Vec::new());
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
-        for (j, value) in &found {
+        let mut ordered = found.clone();
+        ordered.sort_by_key(|(j, _)| *j != base);
+        for (j, value) in &ordered {
             let list = tree.get(items[*j], "capabilityFlavors")?.value;
             for flavor in tree.items(list) {
-                flavors.push(FragmentItem {
-                    lead: Some(*flavor),
-                    value: with_value(editor, *flavor, axis, value, part)?,
-                });
+                let value = with_value(editor, *flavor, axis, value, part)?;
+                // An earlier run may have copied the flavors of a version that was in use.
+                let json = editor.layout.value(&value);
+                if !flavor_values.contains(&json) {
+                    flavor_values.push(json);
+                    flavors.push(FragmentItem {
+                        lead: Some(*flavor),
+                        value,
+                    });
+                }
             }
             match tree.get(items[*j], "architectures") {
                 Some(entry) => {
@@ -159,30 +177,51 @@ fn merge_in_section(
                 None => all_list_architectures = false,
             }
         }
-        editor.set(
-            &at,
-            node,
-            "capabilityFlavors",
-            Fragment::List(flavors),
-            ("", false),
-        )?;
+        let mut set = |name, value: Fragment| {
+            let current = tree.get(node, name).map(|entry| tree.to_json(entry.value));
+            match current == Some(editor.layout.value(&value)) {
+                true => Some(()),
+                false => editor.set(&at, node, name, value, ("", false)),
+            }
+        };
+        set("capabilityFlavors", Fragment::List(flavors))?;
+        if !is_base(&base) {
+            set("version", Fragment::Flow(json!(united.version)))?;
+        }
         if part == ImageSection::Core && tree.get(node, "architectures").is_some() {
             if all_list_architectures {
-                let value = Fragment::Flow(Json::Array(architectures));
-                editor.set(&at, node, "architectures", value, ("", false))?;
+                set("architectures", Fragment::Flow(Json::Array(architectures)))?;
             } else {
                 editor.remove(&at, node, "architectures")?;
             }
         }
-        if !is_base(&base) {
-            let value = Fragment::Flow(json!(united.version));
-            editor.set(&at, node, "version", value, ("", false))?;
-        }
-        for j in positions().filter(|j| *j != base) {
+        for j in positions().filter(|j| *j != base && !united.keeps_variants()) {
+            lost.extend(describe_lost_lifecycle(tree, items[j], node, united));
             editor.remove_item(versions, items[j])?;
         }
     }
-    Some(())
+    Some(lost)
+}
+
+/// Describes the lifecycle fields in which a removed version differs from the merged one.
+fn describe_lost_lifecycle(
+    tree: &Tree<'_>,
+    removed: NodeId,
+    merged: NodeId,
+    united: &VersionMerge,
+) -> Option<String> {
+    let field = |node, name| tree.get(node, name).map(|entry| tree.to_json(entry.value));
+    let mut names = LIFECYCLE_FIELDS.to_vec();
+    names.retain(|name| field(removed, name).is_some_and(|own| field(merged, name) != Some(own)));
+    let version = tree.key(tree.get(removed, "version")?.value);
+    (!names.is_empty()).then(|| {
+        format!(
+            "{} of {} {version}, because its flavors share the lifecycle of {}",
+            messages::quoted_list(names.into_iter()),
+            united.image,
+            united.version
+        )
+    })
 }
 
 /// Adds a capability value to a flavor.
@@ -232,6 +271,7 @@ fn remove_merged_versions(images: &mut Json, all: &[VersionMerge]) {
             let version = version.get("version").and_then(Json::as_str);
             !all.iter().any(|united| {
                 name == united.image.as_str()
+                    && !united.keeps_variants()
                     && version != Some(&united.version)
                     && united
                         .members

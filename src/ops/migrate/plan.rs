@@ -230,7 +230,7 @@ impl MigrationRun<'_> {
             };
             let changes = self.verify(&question).is_some_and(|proof| {
                 let mut all = proof.differences.iter();
-                all.any(|difference| !difference.cause.is_wanted() && !is_merged(difference))
+                all.any(|difference| !difference.is_harmless() && !is_merged(difference))
             });
             if changes {
                 let why = format!(

@@ -516,12 +516,10 @@ impl<'a> ProfileMigrator<'a> {
                 declared.push(images::networking(marked(*machine.name)));
             }
             for axis in &explicit {
-                if !machine
-                    .capabilities
-                    .iter()
-                    .any(|capability| *capability.name == axis.name)
-                {
-                    let values = self.given.values(axis, *machine.name);
+                let current = declared_values(&machine.capabilities, &axis.name).len();
+                let values = self.given.values(axis, *machine.name);
+                // A machine type that lists every value is as unrestricted as one that lists none.
+                if current == 0 || current == axis.values.len() && values.len() < current {
                     declared.push((axis.name.clone(), values));
                 }
             }
@@ -538,6 +536,7 @@ impl<'a> ProfileMigrator<'a> {
                 let old = tree.get(*node, "capabilities")?.value;
                 let kept = images::pairs(editor.layout, old).into_iter();
                 let mut all: Vec<FragmentEntry> = kept
+                    .filter(|(key, _)| declared.iter().all(|(name, _)| name != tree.key(*key)))
                     .map(|(key, value)| FragmentEntry::Kept(key, value))
                     .collect();
                 let new = declared.into_iter();

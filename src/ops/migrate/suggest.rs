@@ -15,6 +15,8 @@ use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::capability::traits::{self, FAMILIAR};
 use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
 
+const HOST_TYPE: &str = "machineHostType";
+
 /// Selects the suggestions to apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SuggestionSelection<'r> {
@@ -58,11 +60,16 @@ pub struct VersionMerge {
     pub version: String,
     /// The original versions, each with its capability value.
     pub members: Vec<(String, String)>,
-    /// The objects that use a version that is merged away.
+    /// The objects that use a suffixed version.
     pub users: Vec<String>,
 }
 
 impl VersionMerge {
+    /// Whether the suffixed versions remain after their flavors are copied, because they are in use.
+    pub(crate) fn keeps_variants(&self) -> bool {
+        !self.users.is_empty() && self.has(&self.image, &self.version)
+    }
+
     /// Whether a version is part of this merge.
     pub(super) fn has(&self, image: &str, version: &str) -> bool {
         self.image == image && self.members.iter().any(|(member, _)| member == version)
@@ -97,7 +104,11 @@ struct CapabilityKeywords {
     /// The value for names without a keyword, if known.
     plain: Option<String>,
     words: Vec<(String, String)>,
+    /// The keywords that also apply to machine type names.
     of_machine_types: Vec<String>,
+    /// Whether a machine type without a keyword has only the default value. Most machine types
+    /// support several generations, boot modes and storage interfaces.
+    is_exclusive: bool,
     /// Whether machine types have their values already.
     is_set: bool,
 }
@@ -188,7 +199,19 @@ fn known_keywords(about: &SuggestionContext<'_>) -> Vec<CapabilityKeywords> {
         all.push(CapabilityKeywords {
             axis: axis.clone(),
             plain,
-            of_machine_types: words.iter().map(|(word, _)| word.clone()).collect(),
+            of_machine_types: words
+                .iter()
+                .map(|(word, _)| word.clone())
+                .filter(|word| {
+                    axis.values
+                        .iter()
+                        .any(|value| value.eq_ignore_ascii_case(word))
+                        || familiar
+                            .is_some_and(|familiar| familiar.of_machine_types.contains(&&**word))
+                })
+                .filter(|word| !is_size_or_series(word))
+                .collect(),
+            is_exclusive: familiar.is_none_or(|familiar| familiar.name == HOST_TYPE),
             words,
             is_set: given(&axis.name) || defined.contains(axis),
         });
@@ -206,18 +229,27 @@ fn known_keywords(about: &SuggestionContext<'_>) -> Vec<CapabilityKeywords> {
         let words: Vec<(String, String)> = words
             .map(|(word, value)| ((*word).to_owned(), (*value).to_owned()))
             .collect();
+        // If the value of unsuffixed versions is preferred, a merge does not change their images.
+        let mut values: Vec<String> = owned(familiar.values);
+        values.sort_by_key(|value| value != familiar.plain);
         all.push(CapabilityKeywords {
             axis: CapabilitySpec {
                 name: familiar.name.to_owned(),
-                values: owned(familiar.values),
+                values,
             },
             plain: Some(familiar.plain.to_owned()),
             words,
             of_machine_types: owned(familiar.of_machine_types),
+            is_exclusive: familiar.name == HOST_TYPE,
             is_set: given(familiar.name),
         });
     }
     all
+}
+
+/// Whether a word looks like the `G2` in `Standard_G2` or the `v2` in `Standard_F4s_v2`.
+fn is_size_or_series(word: &str) -> bool {
+    word.bytes().skip(1).all(|byte| byte.is_ascii_digit())
 }
 
 /// Returns the capability keywords in a version's suffix.
@@ -302,7 +334,7 @@ fn suggest_from_suffixes(
                     [] if has_base => suggestion_for(found, &unknown(&word)).hurdles.push(format!(
                         "{} has the suffix `{word}`, but the value for versions without it \
                          is unknown: define the capability with --capability \
-                         NAME={word},OTHER",
+                         NAME=OTHER,{word}",
                         subject()
                     )),
                     [at] => {
@@ -426,8 +458,11 @@ fn suggest_merge(
     });
 }
 
-/// The fields that may differ between merged versions.
+/// The fields that a merge combines.
 const FLAVOR_FIELDS: [&str; 3] = ["version", "architectures", "capabilityFlavors"];
+/// The fields that a merged version takes from the unsuffixed one. Only one version per minor can
+/// be `supported`, so they usually differ.
+pub(super) const LIFECYCLE_FIELDS: [&str; 3] = ["classification", "expirationDate", "lifecycle"];
 
 /// Finds a field whose values prevent a merge.
 fn conflicting_field(
@@ -450,6 +485,7 @@ fn conflicting_field(
                 .into_iter()
                 .flatten()
                 .filter(|(name, value)| !FLAVOR_FIELDS.contains(&name.as_str()) && !value.is_null())
+                .filter(|(name, _)| !LIFECYCLE_FIELDS.contains(&name.as_str()))
                 .map(|(name, _)| name.clone())
                 .collect()
         };
@@ -504,7 +540,7 @@ fn by_name(
         let one = rest.next().cloned();
         one.filter(|_| rest.next().is_none())
     });
-    if let Some(plain) = plain.filter(|_| !others.is_empty()) {
+    if let Some(plain) = plain.filter(|_| keywords.is_exclusive && !others.is_empty()) {
         named.entry(plain).or_default().extend(others);
     }
     (named.into_iter().collect(), hurdles)

@@ -39,11 +39,7 @@ impl MigrationVerification {
     /// Whether the update is accepted and changes no image unintentionally.
     #[must_use]
     pub fn holds_as_update(&self) -> bool {
-        self.update.is_empty()
-            && self
-                .differences
-                .iter()
-                .all(|difference| difference.cause.is_wanted())
+        self.update.is_empty() && self.differences.iter().all(ArtifactDifference::is_harmless)
     }
 }
 
@@ -59,6 +55,13 @@ pub struct ArtifactDifference {
     pub before: Option<String>,
     pub after: Option<String>,
     pub cause: DifferenceCause,
+}
+
+impl ArtifactDifference {
+    /// Whether the combination only gains an image, as a result of the migration's purpose.
+    pub(crate) fn is_harmless(&self) -> bool {
+        self.cause.is_wanted() && self.before.is_none()
+    }
 }
 
 /// Why a combination's image changes.
@@ -92,7 +95,8 @@ impl DifferenceCause {
         }
     }
 
-    /// Whether the change is an improvement or was requested, and so passes verification.
+    /// Whether the change is an improvement or was requested. It passes verification only if the
+    /// combination had no image before.
     #[must_use]
     pub fn is_wanted(self) -> bool {
         matches!(self, Self::LostInMerge | Self::United)
@@ -401,6 +405,13 @@ fn compare_artifacts(
         members.entry(at).or_default().push(name);
         successors.push((version, name, at, is_united));
     }
+    let successor_count = members.len();
+    for merge in united.iter().filter(|merge| merge.keeps_variants()) {
+        let (at, _) = follow_merges((&merge.image, &merge.version), united, &places)?;
+        let variants = successors.iter().map(|(_, name, ..)| *name);
+        let variants = variants.filter(|(image, version)| merge.has(image, version));
+        members.entry(at).or_default().extend(variants);
+    }
     let accelerated = accelerated_machine_types(before);
     for (version, name, at, is_united) in successors {
         let version_after = &new.versions()[at];
@@ -439,12 +450,16 @@ fn compare_artifacts(
                 .filter(|region| x.get(**region) != y.get(**region))
             {
                 // After a merge, the new image must come from one of the merged versions.
-                let is_of_member = || {
-                    members[&at].iter().any(|member| {
+                let is_merged = is_united
+                    && y.contains_key(*region)
+                    && members[&at].iter().any(|member| {
                         resolve_artifacts(before, was, a, *member, &[region]).get(*region)
                             == y.get(*region)
-                    })
-                };
+                    });
+                // No worker pool can use a version that is merged away.
+                if is_merged && name != name_after {
+                    continue;
+                }
                 proof.differences.push(ArtifactDifference {
                     machine_type: (*a.machine_type.name).to_owned(),
                     image: name.0.to_owned(),
@@ -453,9 +468,7 @@ fn compare_artifacts(
                     before: x.get(*region).cloned(),
                     after: y.get(*region).cloned(),
                     cause: match (*same_compatibility, x.get(*region)) {
-                        _ if is_united && y.contains_key(*region) && is_of_member() => {
-                            DifferenceCause::United
-                        }
+                        _ if is_merged => DifferenceCause::United,
                         (false, _) => DifferenceCause::Fit,
                         (true, None) if before.parent.is_some() => DifferenceCause::LostInMerge,
                         (true, _) => DifferenceCause::Offer,
@@ -465,5 +478,5 @@ fn compare_artifacts(
         }
     }
     // A version without a predecessor cannot be verified.
-    (members.len() == new.versions().len()).then_some(())
+    (successor_count == new.versions().len()).then_some(())
 }

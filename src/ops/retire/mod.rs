@@ -16,16 +16,18 @@ pub(crate) use plan::plan_retirement;
 pub use removal::EntryRemoval;
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec};
+use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::uses::{EntryKey, sibling_versions};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
 use crate::ops::diff::Diff;
+use crate::ops::editing::expiration_date;
 use crate::ops::maintain::MissingUpgradePath;
 
 /// The input files.
@@ -135,6 +137,18 @@ pub struct Retirement<'a> {
     pub diff: Option<&'a Diff<'a>>,
 }
 
+/// The parts of a plan that [`Retirement`] does not hold.
+#[derive(Debug)]
+pub(crate) struct RetirementDetails {
+    /// The Shoots on lower versions that lose their upgrade path.
+    pub lost_upgrade_paths: Vec<String>,
+    /// The number of Shoots in the input that use the profile.
+    pub profile_shoots: usize,
+    /// Whether the next edit removes a version that is neither deprecated nor expired.
+    pub is_unannounced_removal: bool,
+    pub projects: Projects,
+}
+
 /// A Shoot that uses the entry.
 #[derive(Debug)]
 pub struct RetirementShoot<'a> {
@@ -153,7 +167,7 @@ pub struct RetirementShoot<'a> {
 /// An error message.
 pub type EditErrorMessage = String;
 
-/// Plans the retirement of an entry. The plan borrows temporary data, so it is passed to `tell`.
+/// Plans the retirement of an entry. The plan borrows temporary data, so it is passed to `report`.
 ///
 /// ```
 /// use cpcap::config::Settings;
@@ -196,14 +210,14 @@ pub fn retire<T>(
     texts: EditInputs<'_>,
     request: RetireRequest<'_>,
     settings: &Settings,
-    tell: impl FnOnce(&Retirement<'_>) -> T,
+    report: impl FnOnce(&Retirement<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
     plan_retirement(
         texts,
         request,
         !request.replaces,
         settings,
-        |retirement, _| tell(retirement),
+        |retirement, _| report(retirement),
     )
 }
 
@@ -213,13 +227,6 @@ fn spec_of<'i, 't>(item: &'i DecodedObject<'t>) -> Option<&'i CloudProfile<'t>> 
         ObjectSpec::CloudProfile(profile) => Some(profile),
         ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,
     }
-}
-
-/// The date at which a version expires.
-fn expiration_date(version: &ExpirableVersion<'_>) -> Option<Time> {
-    let mut all = version.transitions().into_iter();
-    all.find(|(_, to)| *to == Classification::Expired)
-        .map(|(date, _)| date)
 }
 
 /// Looks up the version that `entry` refers to.

@@ -7,10 +7,11 @@ use super::next_edit::NextEdit;
 use super::selection::{require_unambiguous, select_profile};
 use super::usage::EntryUsage;
 use super::{
-    EditErrorMessage, EditInputs, RetireRequest, Retirement, RetirementShoot, RetirementState,
-    deprecation, expiration_date, spec_of, version_of,
+    EditErrorMessage, EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementShoot,
+    RetirementState, deprecation, expiration_date, spec_of, version_of,
 };
 use crate::analysis::landscape::{DecodedObject, parse_files};
+use crate::analysis::projects::Projects;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::resolution::references::shoots_near;
@@ -28,13 +29,13 @@ use crate::gardener::matching::Matcher;
 use crate::ops::diff::diff;
 use crate::ops::maintain::{self, MissingUpgradePath};
 
-/// Like [`super::retire`]. `report` also receives the Shoots that lose their upgrade path.
+/// Like [`super::retire`]. Without `allow_removal`, an unused entry is deprecated instead.
 pub(crate) fn plan_retirement<T>(
     texts: EditInputs<'_>,
     request: RetireRequest<'_>,
     allow_removal: bool,
     settings: &Settings,
-    report: impl FnOnce(&Retirement<'_>, Vec<String>) -> T,
+    report: impl FnOnce(&Retirement<'_>, &RetirementDetails) -> T,
 ) -> Result<T, EditErrorMessage> {
     let (sources, entry, now) = (texts.sources, request.entry, settings.now);
     let files = parse_files(sources, texts.inputs);
@@ -54,9 +55,21 @@ pub(crate) fn plan_retirement<T>(
     let usage = EntryUsage::new(&snapshot, profile, entry);
     let mut edit = NextEdit::new(item, spec, &usage, request, allow_removal, settings);
     let edited = edit.validate(item, sources, &files, settings);
-    let stranded = match edit.state {
-        RetirementState::Removable => lost_upgrade_paths(profile, spec, entry, now),
-        _ => Vec::new(),
+    let version = version_of(spec, entry);
+    let classification = version.map(|version| version.classification_at(now));
+    let is_removable = edit.state == RetirementState::Removable;
+    let details = RetirementDetails {
+        lost_upgrade_paths: match is_removable {
+            true => lost_upgrade_paths(profile, spec, entry, now),
+            false => Vec::new(),
+        },
+        profile_shoots: profile.shoots.len(),
+        is_unannounced_removal: is_removable
+            && edit.removal.is_some()
+            && classification.is_some_and(|current| {
+                current.is_active() && current != Classification::Deprecated
+            }),
+        projects: Projects::new(&files),
     };
 
     let deprecated = edit.text.as_ref().and_then(|_| edited.parse().pop());
@@ -78,8 +91,6 @@ pub(crate) fn plan_retirement<T>(
     });
     let index = old_items.iter().position(|old| std::ptr::eq(old, item));
     let usable = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
-    let version = version_of(spec, entry);
-    let classification = version.map(|version| version.classification_at(now));
     let others = other_versions(spec, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
     let (file, span) = (item.file, deprecation::name_span(spec, entry));
@@ -118,11 +129,11 @@ pub(crate) fn plan_retirement<T>(
         diff: None,
     };
     if edited.copies.is_empty() {
-        return Ok(report(&retirement, stranded));
+        return Ok(report(&retirement, &details));
     }
     Ok(diff(edited.revisions(texts.inputs), settings, |diff| {
         let diff = Some(diff);
-        report(&Retirement { diff, ..retirement }, stranded)
+        report(&Retirement { diff, ..retirement }, &details)
     }))
 }
 

@@ -63,7 +63,7 @@ pub struct AddReport<'a> {
     pub deprecation_helps: bool,
     /// The versions that `--deprecate-previous` deprecates.
     pub deprecated: Vec<String>,
-    /// Their expiration date, from `--notice`.
+    /// Their expiration date, from `--notice`. A version that expires earlier keeps its date.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub deprecated_until: Option<Time>,
@@ -186,10 +186,14 @@ impl<'a> AddReport<'a> {
         }
     }
 
-    pub(crate) fn with_related(self, related: RelatedChanges) -> Self {
+    pub(crate) fn with_related(self, related: &RelatedChanges) -> Self {
         Self {
             deprecation_helps: related.deprecation_helps,
-            deprecated: related.deprecated,
+            deprecated: related
+                .deprecated
+                .iter()
+                .map(|(name, _)| name.clone())
+                .collect(),
             deprecated_until: related.expiration,
             filled_artifacts: related.filled_references,
             ..self
@@ -197,7 +201,11 @@ impl<'a> AddReport<'a> {
     }
 
     /// Describes the edit in the past tense, for `--write`.
-    pub(crate) fn describe_edit(&self, addition: &Addition<'_>) -> Vec<String> {
+    pub(crate) fn describe_edit(
+        &self,
+        addition: &Addition<'_>,
+        related: &RelatedChanges,
+    ) -> Vec<String> {
         let mut lines = vec![format!(
             "added {} to {} ({}, copied from {})",
             uses::entry_title(addition.entry),
@@ -211,21 +219,8 @@ impl<'a> AddReport<'a> {
                 pluralize(self.filled_artifacts, "image reference")
             ));
         }
-        lines.extend(
-            self.deprecations()
-                .map(|version| format!("deprecated {version}")),
-        );
+        lines.extend(describe_deprecations(related).map(|version| format!("deprecated {version}")));
         lines
-    }
-
-    fn deprecations(&self) -> impl Iterator<Item = String> {
-        let expires = self
-            .deprecated_until
-            .map(|date| format!(" (expires {})", messages::format_date(date)))
-            .unwrap_or_default();
-        self.deprecated
-            .iter()
-            .map(move |version| format!("{version}{expires}"))
     }
 
     /// Returns the options that were verified to resolve the errors.
@@ -260,6 +255,7 @@ impl<'a> AddReport<'a> {
     pub(crate) fn document(
         &self,
         addition: &'a Addition<'a>,
+        related: &RelatedChanges,
         changes: &'a EditEffects<'a>,
     ) -> Document {
         let mut out = Document::default();
@@ -272,7 +268,7 @@ impl<'a> AddReport<'a> {
             self.profile.place.file,
             self.line
         ));
-        out.wrapped(0, self.summary());
+        out.wrapped(0, self.summary(related));
         let refused: Vec<String> = addition.diff.refused.iter().map(Finding::told).collect();
         if self.errors.iter().any(|error| refused.contains(error)) {
             out.wrapped(0, "The API server would reject this edit (see below).");
@@ -323,7 +319,7 @@ impl<'a> AddReport<'a> {
         out
     }
 
-    fn summary(&self) -> String {
+    fn summary(&self, related: &RelatedChanges) -> String {
         let mut text = format!(
             "The new version is classified as `{}`.",
             self.classification
@@ -345,7 +341,7 @@ impl<'a> AddReport<'a> {
                 messages::join_with_and(&parts)
             ));
         }
-        for version in self.deprecations() {
+        for version in describe_deprecations(related) {
             text.push_str(&format!(" The edit also deprecates {version}."));
         }
         if self.filled_artifacts > 0 {
@@ -395,6 +391,17 @@ impl<'a> AddReport<'a> {
         }
         table
     }
+}
+
+fn describe_deprecations(related: &RelatedChanges) -> impl Iterator<Item = String> {
+    related
+        .deprecated
+        .iter()
+        .map(|(version, date)| match (date, related.expiration) {
+            (Some(date), _) => format!("{version} (expires {})", messages::format_date(*date)),
+            (None, Some(_)) => format!("{version} (keeps its earlier expiration date)"),
+            (None, None) => version.clone(),
+        })
 }
 
 /// Describes the region and flavor of an image reference.

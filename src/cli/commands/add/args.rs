@@ -40,7 +40,8 @@ pub(in crate::cli) struct AddArgs {
     /// Read image references from a CSV, YAML or JSON file.
     ///
     /// The file needs one row for each combination of region and flavor. Use a `region` column, one
-    /// column per capability, and a column for the image reference, such as `ami`.
+    /// column per capability, and a column for the image reference, such as `ami`. Other columns,
+    /// and regions that the profile does not offer, are ignored.
     #[arg(long, value_name = "FILE")]
     pub artifacts: Option<PathBuf>,
     /// Deprecate the previous version in the same edit.
@@ -48,8 +49,8 @@ pub(in crate::cli) struct AddArgs {
     pub deprecate_previous: bool,
     /// Expiration date for the previous version.
     ///
-    /// Takes a date or a duration such as 90d. Without this option, the expiration date is not
-    /// changed.
+    /// Takes a date or a duration such as 90d. An earlier expiration date is kept. Without this
+    /// option, the expiration date is not changed.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, requires = "deprecate_previous")]
     pub notice: Option<TimeArg>,
     /// Classification of the new version.

@@ -15,7 +15,8 @@ use crate::cli::values;
 use crate::cli::{CliError, CliResult, Io};
 use crate::cli::{inputs, shoots};
 use crate::ops::add::{
-    AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, add_version,
+    AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, RelatedChanges,
+    add_version,
 };
 use crate::ops::editing::{EditTarget, edit_targets};
 use crate::output::json;
@@ -89,8 +90,9 @@ fn execute(
             &loaded.settings,
             |addition, related| {
                 let changes = EditEffects::new(addition.diff, addition.sources);
-                let report = AddReport::new(addition, &changes).with_related(related);
-                let document = || report.document(addition, &changes);
+                let report = AddReport::new(addition, &changes).with_related(&related);
+                print_notes(&related.artifact_notes, io);
+                let document = || report.document(addition, &related, &changes);
                 edits.reports.push(match args.format {
                     AddFormat::Table => {
                         io.render(document(), args.display.quiet, args.display.color)
@@ -98,14 +100,17 @@ fn execute(
                     AddFormat::Markdown => document().quiet(args.display.quiet).markdown(),
                     AddFormat::Json => json::text(&report)?,
                 });
-                record_edit(args, addition, &report, &mut edits);
+                record_edit(args, (addition, &related), &report, &mut edits);
                 CliResult::Ok(report.refused)
             },
         );
         match (&result, &target) {
-            (Err(AddError::Artifacts { errors, .. }), _) => errors
-                .iter()
-                .for_each(|error| io.complain(&error.to_string())),
+            (Err(AddError::Artifacts { errors, notes, .. }), _) => {
+                print_notes(notes, io);
+                for error in errors {
+                    io.complain(&error.to_string());
+                }
+            }
             (Err(_), Some(target)) => io.complain(&format!(
                 "cannot edit CloudProfile `{}`; no files were changed",
                 target.name
@@ -159,6 +164,12 @@ fn select_targets(
     Ok(targets.into_iter().map(Some).collect())
 }
 
+fn print_notes(notes: &[String], io: &mut Io<'_>) {
+    for note in notes {
+        io.complain(&format!("note: {note}"));
+    }
+}
+
 fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<ArtifactTable> {
     if args.what != AddWhat::Image {
         return Err(CliError::usage(
@@ -189,7 +200,7 @@ fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<Path
 
 fn record_edit(
     args: &AddArgs,
-    addition: &Addition<'_>,
+    (addition, related): (&Addition<'_>, &RelatedChanges),
     report: &AddReport<'_>,
     edits: &mut PendingEdits<'_>,
 ) {
@@ -197,7 +208,7 @@ fn record_edit(
     edits.record(
         addition.profile.file,
         addition.text,
-        report.describe_edit(addition),
+        report.describe_edit(addition, related),
     );
     edits.reject(&profile, addition.errors);
     let warnings = &mut edits.warnings;

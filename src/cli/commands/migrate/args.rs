@@ -11,7 +11,7 @@ use crate::cli::flags::{
 use crate::cli::settings::args::GateArgs;
 use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 
-/// Migrate legacy profiles to machine capabilities.
+/// Migrate profiles to machine capabilities, or add a capability.
 ///
 /// Legacy profiles describe hardware only by architecture. This command defines an `architecture`
 /// capability in `spec.machineCapabilities`. It then adds capabilities to the machine types, and
@@ -23,14 +23,17 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 /// object. The results are printed to stderr. If verification fails, the affected worker pools are
 /// listed, and nothing is written unless you pass `--force`.
 ///
-/// If a profile is partly migrated, the remaining steps are run. NamespacedCloudProfiles are
+/// If a profile is partly migrated, the remaining steps are run. Use `--capability` to add a
+/// capability to a profile that is already migrated. NamespacedCloudProfiles are
 /// migrated after their parents. Files read with `--with` are not modified.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Print the verification only if it fails")))]
 pub(in crate::cli) struct MigrateArgs {
     /// Files, directories, globs, or `-` for stdin.
-    #[arg(value_name = "PROFILE", required_unless_present = "profiles")]
+    ///
+    /// Optional with `--profile`, `--landscape` or `--render`.
+    #[arg(value_name = "PROFILE", required_unless_present_any = ["profiles", "landscape", "render"])]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,
@@ -154,5 +157,6 @@ Examples:
   cpcap migrate --diff profiles/
   cpcap migrate --write --drop-legacy profile.yaml
   cpcap migrate --stage vocabulary profile.yaml     # Run the first of five steps
+  cpcap migrate --write --landscape live --suggested=generation
   cpcap migrate --write projects/ --with profiles/  # Migrate NamespacedCloudProfiles
   cpcap migrate --diff profiles/ --with shoots/     # Also verify worker pools";

@@ -93,6 +93,21 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
         };
         lines.iter().for_each(|line| io.complain(line));
     }
+    let mut suggestions = plan
+        .profiles
+        .iter()
+        .flat_map(|profile| &profile.suggestions);
+    let merges = suggestions.any(|suggestion| suggestion.is_taken && !suggestion.united.is_empty());
+    let changes = plan
+        .profiles
+        .iter()
+        .any(|profile| profile.migrated.text.is_some());
+    if merges && changes && plan.pools.is_none() {
+        io.complain(
+            "warning: the input has no Shoots, so suffixed versions are removed even if they are \
+             in use; pass an export with --stored",
+        );
+    }
     if args.format == MigrateFormat::Json {
         io.print_json(&view::json(&plan, name))?;
     } else if !holds && !args.force {

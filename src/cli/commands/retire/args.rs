@@ -58,7 +58,8 @@ pub(in crate::cli) struct RetireArgs {
     ///
     /// Takes a date or a duration such as 30d. Defaults to the version's current expiration date,
     /// or to 90d if it has none. An unused version is normally removed at once. With this option,
-    /// it is deprecated instead, and you remove it in a second run.
+    /// it is deprecated instead, and you remove it in a second run. To postpone an expiration
+    /// date, name the full version instead of a prefix.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub notice: Option<TimeArg>,
     #[command(flatten)]
@@ -75,6 +76,12 @@ pub(in crate::cli) struct RetireArgs {
         help_heading = "Output"
     )]
     pub format: RetireFormat,
+    /// Group the affected Shoots.
+    ///
+    /// Shows each project's owner if its Project is in the input, and each Shoot's creator if it has
+    /// the annotation `gardener.cloud/created-by`. CSV is always ordered by project.
+    #[arg(long, value_enum, value_name = "KEY", conflicts_with_all = ["write", "diff"], help_heading = "Output")]
+    pub group_by: Option<GroupBy>,
     #[command(flatten)]
     pub display: DisplayArgs,
 }
@@ -90,6 +97,13 @@ pub(in crate::cli) enum WhatArg {
     MachineType,
 }
 
+/// How Shoots are grouped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(in crate::cli) enum GroupBy {
+    /// One section per project, with its owner.
+    Project,
+}
+
 /// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum RetireFormat {
@@ -101,6 +115,8 @@ pub(in crate::cli) enum RetireFormat {
     Markdown,
     /// JSON (see `cpcap schema retire`).
     Json,
+    /// The affected Shoots, with their projects and owners.
+    Csv,
 }
 
 const EXAMPLES: &str = "\
@@ -113,4 +129,5 @@ Examples:
   cpcap retire kubernetes 1.31.14 --profile profile.yaml --with landscape/
   cpcap retire image gardenlinux 1592.2.0 -p profile.yaml --notice 30d --write
   cpcap retire kubernetes 1.32 --all-profiles --notice 90d --write
+  cpcap retire kubernetes 1.32 --stored export.yaml --group-by project
   cpcap retire machine-type m5.large -p profile.yaml --with shoots/ -f markdown";

@@ -8,6 +8,7 @@ use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::time::Time;
 use crate::cli::edits::{PendingEdits, expiration_date, focus_inputs};
+use crate::cli::io::ColorChoice;
 use crate::cli::landscapes::find_unevaluated_mentions;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
@@ -15,15 +16,23 @@ use crate::cli::values::{self, TimeArg};
 use crate::cli::{CliError, CliResult, Io, shoots};
 use crate::ops::editing::{EditTarget, edit_targets};
 use crate::ops::retire::{
-    DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementState, plan_retirement,
+    DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementDetails,
+    RetirementState, plan_retirement,
 };
-use crate::output::json;
 use crate::output::views::diff::EditEffects;
-use crate::output::views::retire::{ADD_VERSION, RetireReport, describe_existing_errors};
+use crate::output::views::retire::{
+    ADD_VERSION, Notifications, RetireReport, describe_existing_errors,
+};
+use crate::output::{Document, json};
 
 use args::{RetireArgs, RetireFormat, WhatArg};
 
 pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
+    if args.group_by.is_some() && args.format == RetireFormat::Json {
+        return Err(CliError::usage(
+            "--group-by does not apply to JSON; use --format csv",
+        ));
+    }
     let (entry, paths) = entry(args, &io.cwd)?;
     let now = TimeArg::or_now(args.clock.now, io.now);
     let notice = expiration_date(
@@ -51,80 +60,108 @@ fn execute(
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let mut is_complete = !check_before_editing(AnalysisCommand::Retire, loaded, io);
+    let is_complete = !check_before_editing(AnalysisCommand::Retire, loaded, io);
     let profile = args
         .profile_name
         .as_deref()
         .or(loaded.selection.single_name());
     let targets = select_targets(args, entry, profile, loaded)?;
-    let is_batch = targets.iter().any(Option::is_some);
-    let mut edits = PendingEdits::new(&loaded.sources, loaded.stdin);
+    let mut run = RetireRun {
+        args,
+        paths,
+        loaded,
+        edits: PendingEdits::new(&loaded.sources, loaded.stdin),
+        notifications: Notifications::default(),
+        is_complete,
+        fails: false,
+    };
     // An unreadable file may contain one of the profiles.
-    edits.is_blocked = args.all_profiles && !(is_complete && loaded.failures.is_empty());
-    let mut fails = false;
+    run.edits.is_blocked = args.all_profiles && !(is_complete && loaded.failures.is_empty());
+    let request = RetireRequest {
+        entry,
+        profile,
+        notice,
+        replaces: args.notice.is_some(),
+    };
     for target in &targets {
-        let (inputs, asked) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
-        let names = target
-            .as_ref()
-            .filter(|target| !target.is_incomplete)
-            .map_or_else(|| vec![entry.name], |target| target.matching(entry));
-        let requests: Vec<_> = names
-            .into_iter()
-            .map(|name| RetireRequest {
-                entry: EntryKey { name, ..entry },
-                profile: target
-                    .as_ref()
-                    .map(|target| target.name.as_str())
-                    .or(profile),
-                notice,
-                replaces: args.notice.is_some(),
-            })
-            .collect();
+        run.retire_from_profile(request, target.as_ref(), io)?;
+    }
+    let mut edits = run.edits;
+    match args.format {
+        RetireFormat::Json if targets.iter().any(Option::is_some) => edits.combine_json_reports(),
+        RetireFormat::Csv => edits.reports = vec![run.notifications.csv()],
+        _ if args.group_by.is_some() => {
+            let projects = render(args, run.notifications.document(), io);
+            edits
+                .reports
+                .extend(Some(projects).filter(|text| !text.is_empty()));
+        }
+        _ => {}
+    }
+    edits.finish(&args.edit, &args.display, io)?;
+    Ok(shoots::exit_code(
+        run.is_complete,
+        run.fails || edits.is_blocked,
+    ))
+}
+
+fn render(args: &RetireArgs, document: Document, io: &Io<'_>) -> String {
+    match args.format {
+        RetireFormat::Markdown => document.quiet(args.display.quiet).markdown(),
+        _ => io.render(document, args.display.quiet, args.display.color),
+    }
+}
+
+/// The state of the command in one landscape.
+struct RetireRun<'a, 'l> {
+    args: &'a RetireArgs,
+    paths: &'a [PathBuf],
+    loaded: &'l LoadedInputs<'l>,
+    edits: PendingEdits<'l>,
+    notifications: Notifications,
+    is_complete: bool,
+    fails: bool,
+}
+
+impl RetireRun<'_, '_> {
+    /// Plans the retirement of each entry of one profile that `request` covers.
+    fn retire_from_profile(
+        &mut self,
+        request: RetireRequest<'_>,
+        target: Option<&EditTarget>,
+        io: &mut Io<'_>,
+    ) -> CliResult<()> {
+        let loaded = self.loaded;
+        let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target);
+        let requests =
+            target.map_or_else(|| vec![request], |target| expand_prefix(request, target));
         let original = EditInputs {
             sources: &loaded.sources,
             inputs: &inputs,
-            asked,
+            asked: primary,
         };
         // While one patch version is in its notice period, the others remain as upgrade targets.
         let needs_notice = |request: &RetireRequest<'_>| {
-            let state = plan_retirement(original, *request, true, &loaded.settings, |plan, _| {
-                plan.state
-            });
             matches!(
-                state,
+                plan_retirement(original, *request, true, &loaded.settings, |plan, _| plan
+                    .state),
                 Ok(RetirementState::Announce | RetirementState::Wait(_))
             )
         };
         let allow_removal =
-            args.notice.is_none() && (requests.len() == 1 || !requests.iter().any(needs_notice));
+            !request.replaces && (requests.len() == 1 || !requests.iter().any(needs_notice));
         for request in requests {
-            let texts = EditInputs {
-                sources: &edits.sources.clone(),
-                inputs: &inputs,
-                asked,
+            let current = EditInputs {
+                sources: &self.edits.sources.clone(),
+                ..original
             };
             let is_valid = plan_retirement(
-                texts,
+                current,
                 request,
                 allow_removal,
                 &loaded.settings,
-                |plan, stranded| {
-                    let changes = plan.diff.map(|diff| EditEffects::new(diff, plan.sources));
-                    let mut report = RetireReport::new(plan, changes.as_ref(), loaded.settings.now);
-                    report.lost_upgrade_paths = stranded;
-                    let document = || report.document(plan, changes.as_ref());
-                    edits.reports.push(match args.format {
-                        RetireFormat::Table => {
-                            io.render(document(), args.display.quiet, args.display.color)
-                        }
-                        RetireFormat::Markdown => document().quiet(args.display.quiet).markdown(),
-                        RetireFormat::Json => json::text(&report)?,
-                    });
-                    record_edit(args, plan, &report, &mut edits);
-                    guard_removal(args, plan, (paths, &io.cwd), loaded, &mut edits)?;
-                    edits.is_blocked |= args.all_profiles && plan.remaining > 0;
-                    is_complete &= plan.unjudged.is_empty() && plan.is_editable;
-                    fails |= report.fails || plan.remaining > 0;
+                |plan, details| {
+                    self.add_plan(plan, details, io)?;
                     CliResult::Ok(new_errors(plan).is_empty())
                 },
             )
@@ -134,12 +171,65 @@ fn execute(
                 break;
             }
         }
+        Ok(())
     }
-    if is_batch && args.format == RetireFormat::Json {
-        edits.combine_json_reports();
+
+    fn add_plan(
+        &mut self,
+        plan: &Retirement<'_>,
+        details: &RetirementDetails,
+        io: &mut Io<'_>,
+    ) -> CliResult<()> {
+        let (args, edits) = (self.args, &mut self.edits);
+        let changes = plan.diff.map(|diff| EditEffects::new(diff, plan.sources));
+        let report = RetireReport::new(plan, changes.as_ref(), self.loaded.settings.now)
+            .with_details(details);
+        self.notifications.add(plan, &report, &details.projects);
+        match args.format {
+            RetireFormat::Json => edits.reports.push(json::text(&report)?),
+            // The table has no place for what could not be determined.
+            RetireFormat::Csv => {
+                let mut caveats = Document::default();
+                report.add_caveats(plan, &mut caveats);
+                for line in io.render(caveats, true, Some(ColorChoice::Never)).lines() {
+                    io.complain(line);
+                }
+            }
+            RetireFormat::Table | RetireFormat::Markdown => {
+                let document = report.document(plan, changes.as_ref(), args.group_by.is_none());
+                edits.reports.push(render(args, document, io));
+            }
+        }
+        record_edit(args, plan, &report, edits);
+        guard_removal(args, plan, (self.paths, &io.cwd), self.loaded, edits)?;
+        edits.is_blocked |= args.all_profiles && plan.remaining > 0;
+        self.is_complete &= plan.unjudged.is_empty() && plan.is_editable;
+        self.fails |= report.fails || plan.remaining > 0;
+        Ok(())
     }
-    edits.finish(&args.edit, &args.display, io)?;
-    Ok(shoots::exit_code(is_complete, fails || edits.is_blocked))
+}
+
+/// Returns a request for each entry that `request` covers. A prefix never postpones an expiration.
+fn expand_prefix<'r>(request: RetireRequest<'r>, target: &'r EditTarget) -> Vec<RetireRequest<'r>> {
+    let names = match target.is_incomplete {
+        true => vec![request.entry.name],
+        false => target.matching(request.entry),
+    };
+    let to_request = |name: &'r str| {
+        let current = target.expiration_dates.get(name);
+        RetireRequest {
+            entry: EntryKey {
+                name,
+                ..request.entry
+            },
+            profile: Some(&target.name),
+            notice: current
+                .filter(|_| name != request.entry.name)
+                .map_or(request.notice, |current| request.notice.min(*current)),
+            ..request
+        }
+    };
+    names.into_iter().map(to_request).collect()
 }
 
 /// Returns the profiles for `--all-profiles` or a version prefix. `None` leaves the choice, or the
@@ -295,6 +385,7 @@ fn record_edit(
             .iter()
             .map(|comment| format!("the edit deletes the comment `{comment}`")),
     );
+    warnings.extend(report.unannounced_removal_warning());
     warnings.extend(report.upgrade_path_warning());
     if let Some(reason) = report.removal_blocker() {
         edits.is_blocked = true;

@@ -296,16 +296,23 @@ fn add_verification(
     proof: &MigrationVerification,
     lines: &mut Vec<String>,
 ) {
+    let (gained, changed): (Vec<_>, Vec<_>) = proof
+        .differences
+        .iter()
+        .partition(|difference| difference.is_harmless());
     lines.push(format!(
         "images: compared {} of machine type, image version and region ({} with an image); {}",
         pluralize(proof.compared, "combination"),
         proof.with_artifact,
-        match proof.differences.len() {
-            0 => "all unchanged".to_owned(),
-            count => format!("{count} changed"),
+        match (changed.len(), gained.len()) {
+            (0, 0) => "all unchanged".to_owned(),
+            (changed, 0) => format!("{changed} changed"),
+            (0, gained) => format!("none changed, {gained} gained an image"),
+            (changed, gained) => format!("{changed} changed, {gained} gained an image"),
         }
     ));
-    for difference in proof.differences.iter().take(SHOWN) {
+    let listed = if changed.is_empty() { gained } else { changed };
+    for difference in listed.iter().take(SHOWN) {
         let region = if difference.region.is_empty() {
             String::new()
         } else {
@@ -323,7 +330,7 @@ fn add_verification(
             difference.cause.words()
         ));
     }
-    lines.extend(more(proof.differences.len()));
+    lines.extend(more(listed.len()));
     let (update, create) = match &planned.stage {
         Some(_) => (
             "as an update of the previous stage",

@@ -7,6 +7,8 @@ use super::SHOWN;
 use crate::analysis::messages;
 use crate::ops::migrate::{CapabilitySuggestion, VersionMerge};
 
+const MAX_USERS: usize = 3;
+
 /// A capability that could replace a naming convention.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -45,7 +47,8 @@ pub struct UnitedReport<'a> {
     pub version: &'a str,
     /// The original versions.
     pub members: Vec<MemberReport<'a>>,
-    /// The objects that use a version that is merged away.
+    /// The objects that use a suffixed version. If there is an unsuffixed one, the suffixed version
+    /// then remains.
     pub users: &'a [String],
 }
 
@@ -117,11 +120,19 @@ pub(super) fn lines(all: &[CapabilitySuggestion], lines: &mut Vec<String>) {
                 united.version
             ));
             if !united.users.is_empty() {
-                lines.push(format!(
-                    "    in use: {}; update them first, because a version in use cannot be \
-                     removed",
-                    messages::join_truncated(&united.users, SHOWN, united.users.len())
-                ));
+                let users = messages::join_truncated(&united.users, MAX_USERS, MAX_USERS);
+                lines.push(if united.keeps_variants() {
+                    format!(
+                        "    in use: {users}; the suffixed version remains until they use `{}` \
+                         and you migrate again",
+                        united.version
+                    )
+                } else {
+                    format!(
+                        "    in use: {users}; update them first, because a version in use cannot \
+                         be removed"
+                    )
+                });
             }
         }
         lines.extend(super::more(suggestion.united.len()));

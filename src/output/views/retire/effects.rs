@@ -68,6 +68,26 @@ impl RetireReport<'_> {
         messages::quoted_short_list(names.iter().map(String::as_str), NAMED)
     }
 
+    /// States the evidence for removing a version that Shoot owners may still rely on.
+    pub(crate) fn unannounced_removal_warning(&self) -> Option<String> {
+        let evidence = match self.profile_shoots {
+            0 => "no Shoot in the input uses this profile".to_owned(),
+            1 => "the profile's only Shoot in the input does not use it".to_owned(),
+            count => format!("none of the profile's {count} Shoots in the input uses it"),
+        };
+        (self.is_unannounced_removal && self.removal_blocker().is_none()).then(|| {
+            format!(
+                "warning: {} is still {}, and is removed without notice because {evidence}; pass \
+                 any other Shoots with --stored, or use --notice to deprecate it first",
+                self.name,
+                match self.classification {
+                    Some("preview") => "in preview",
+                    _ => "supported",
+                }
+            )
+        })
+    }
+
     pub(crate) fn upgrade_path_warning(&self) -> Option<String> {
         (!self.lost_upgrade_paths.is_empty()
             && self.removal.is_some()

@@ -1,6 +1,8 @@
 //! Renders the plan of `cpcap retire`.
 
 mod effects;
+mod notifications;
+mod shoots;
 mod steps;
 
 use schemars::JsonSchema;
@@ -11,18 +13,19 @@ use crate::analysis::messages::codes::codes;
 use crate::analysis::messages::{self, pluralize};
 use crate::analysis::uses::{self, EntryKind, required_fields};
 use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::object::qualified_name;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::just_after;
 use crate::ops::maintain::{
-    self, DocumentLocation, ForecastOptions, MissingUpgradePath, ShootForecast, VersionComponent,
-    VersionForecast, WindowForecast,
+    self, DocumentLocation, ForecastOptions, MissingUpgradePath, ShootForecast,
 };
-use crate::ops::retire::{Retirement, RetirementShoot, RetirementState};
+use crate::ops::retire::{Retirement, RetirementDetails, RetirementShoot, RetirementState};
 use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker, Paragraph};
+use crate::output::{Document, DocumentBlock, ListMarker, Paragraph};
+
+pub(crate) use notifications::Notifications;
+use shoots::ShootOutlook;
 
 /// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -122,6 +125,12 @@ pub struct RetireReport<'a> {
     /// The Shoots on other versions whose maintenance fails after the next edit.
     #[serde(skip)]
     lost: Vec<String>,
+    /// The number of Shoots in the input that use the profile.
+    #[serde(skip)]
+    profile_shoots: usize,
+    /// Whether the next edit removes a version that was neither deprecated nor expired.
+    #[serde(skip)]
+    is_unannounced_removal: bool,
     /// The `cpcap diff` report for the next edit, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub diff: Option<DiffReport<'a>>,
@@ -257,20 +266,20 @@ impl<'a> RetireReport<'a> {
     pub fn new(plan: &'a Retirement<'a>, changes: Option<&'a EditEffects<'a>>, now: Time) -> Self {
         let sources = plan.sources;
         let object = |item: &'a DecodedObject<'a>| EditedObjectJson::new(item, sources);
-        let asked = ForecastOptions {
+        let options = ForecastOptions {
             start: now,
             until: plan.until.map(just_after),
             settle: true,
             explain: true,
         };
-        let user = |mover: &'a RetirementShoot<'a>| RetirementShootJson {
-            control_plane: mover.whole,
-            pools: &mover.pools,
+        let user = |shoot: &'a RetirementShoot<'a>| RetirementShootJson {
+            control_plane: shoot.whole,
+            pools: &shoot.pools,
             maintenance: maintain::forecast_shoot(
-                mover.item,
-                &mover.stored,
-                mover.profile,
-                asked,
+                shoot.item,
+                &shoot.stored,
+                shoot.profile,
+                options,
                 sources,
             ),
         };
@@ -313,11 +322,22 @@ impl<'a> RetireReport<'a> {
             fails: false,
             lost_upgrade_paths: Vec::new(),
             lost: effects::newly_failing_shoots(plan),
+            profile_shoots: 0,
+            is_unannounced_removal: false,
             diff: changes.map(|changes| changes.json()),
         };
         report.steps = report.steps(plan);
         report.fails = report.fails(plan);
         report
+    }
+
+    pub(crate) fn with_details(self, details: &RetirementDetails) -> Self {
+        Self {
+            lost_upgrade_paths: details.lost_upgrade_paths.clone(),
+            profile_shoots: details.profile_shoots,
+            is_unannounced_removal: details.is_unannounced_removal,
+            ..self
+        }
     }
 
     fn is_version(&self) -> bool {
@@ -331,11 +351,12 @@ impl<'a> RetireReport<'a> {
         }
     }
 
-    /// Renders the report as a document.
+    /// Renders the report as a document. Without `list_shoots`, the table of Shoots is omitted.
     pub(crate) fn document(
         &self,
         plan: &Retirement<'_>,
         changes: Option<&EditEffects<'_>>,
+        list_shoots: bool,
     ) -> Document {
         let mut out = Document::default();
         let (title, profile) = (
@@ -349,7 +370,11 @@ impl<'a> RetireReport<'a> {
             self.line
         ));
         out.wrapped(0, self.summary(plan));
-        if let Some(warning) = self.upgrade_path_warning() {
+        let warnings = [
+            self.unannounced_removal_warning(),
+            self.upgrade_path_warning(),
+        ];
+        for warning in warnings.into_iter().flatten() {
             out.wrapped(0, format!("{}.", capitalize(&warning)));
         }
         for (at, step) in self.steps.iter().enumerate() {
@@ -369,8 +394,8 @@ impl<'a> RetireReport<'a> {
             });
         }
         out.blank();
-        if !self.shoots.is_empty() {
-            out.push(DocumentBlock::Table(self.table()));
+        if list_shoots && !self.shoots.is_empty() {
+            out.push(DocumentBlock::Table(self.shoot_table()));
         }
         if let Some(changes) = changes.filter(|_| self.changes_others(plan)) {
             out.wrapped(0, "Impact of this edit:");
@@ -385,7 +410,7 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Lists what could not be determined from the input.
-    fn add_caveats(&self, plan: &Retirement<'_>, out: &mut Document) {
+    pub(crate) fn add_caveats(&self, plan: &Retirement<'_>, out: &mut Document) {
         for shoot in &plan.unjudged {
             let shoot = plain(&messages::describe_object(shoot));
             out.wrapped(
@@ -502,66 +527,6 @@ impl<'a> RetireReport<'a> {
             RetirementAction::Wait | RetirementAction::Move => None,
         }
     }
-
-    fn table(&self) -> DocumentTable {
-        let mut table = DocumentTable::new(
-            ["Shoot", "Pools", "Date", "Target", "Update"],
-            ColumnWidths::Within,
-        );
-        for user in &self.shoots {
-            let shoot = &user.maintenance;
-            let name = qualified_name(shoot.namespace.unwrap_or_default(), shoot.name);
-            let whole = (user.control_plane && self.list == EntryKind::KubernetesVersion)
-                .then_some(uses::CONTROL_PLANE);
-            let users: Vec<&str> = whole
-                .into_iter()
-                .chain(user.pools.iter().copied())
-                .collect();
-            let pools = users.join(", ");
-            let none = || "—".to_owned();
-            let when = |window: &WindowForecast<'_>| match window.date {
-                Some(date) => format!("after {}", messages::format_date(date)),
-                None => "next window".to_owned(),
-            };
-            let [when, to, how] = match self.outlook(user) {
-                ShootOutlook::Moves(window, to, how) => {
-                    [when(window), to.to_owned(), how.to_owned()]
-                }
-                ShootOutlook::Fails(window, why) => [when(window), none(), format!("fails: {why}")],
-                ShootOutlook::Stays if self.is_version() => {
-                    [none(), none(), "unchanged".to_owned()]
-                }
-                ShootOutlook::Stays => [none(), none(), "manual".to_owned()],
-            };
-            table.row([name, pools, when, to, how]);
-        }
-        table
-    }
-
-    /// Finds the first maintenance window that updates a Shoot or fails.
-    fn outlook<'u>(&self, user: &'u RetirementShootJson<'_>) -> ShootOutlook<'u> {
-        let is_meant = |version: &VersionForecast<'_>| {
-            version.before.version == self.name
-                && version.image.unwrap_or_default() == self.image
-                && (version.what == VersionComponent::Kubernetes)
-                    == (self.list == EntryKind::KubernetesVersion)
-                && version
-                    .pool
-                    .is_none_or(|pool| user.pools.is_empty() || user.pools.contains(&pool))
-        };
-        let shoot = &user.maintenance;
-        for window in shoot.windows.iter().filter(|_| self.is_version()) {
-            for version in window.versions.iter().filter(|version| is_meant(version)) {
-                if let Some(after) = &version.after {
-                    return ShootOutlook::Moves(window, after.version, version.outcome.code());
-                }
-                if version.fails() {
-                    return ShootOutlook::Fails(window, &version.reason);
-                }
-            }
-        }
-        ShootOutlook::Stays
-    }
 }
 
 /// Returns the removal if the retirement is in `state`.
@@ -574,15 +539,6 @@ fn removal<'a>(plan: &'a Retirement<'a>, state: RetirementState) -> Option<Retir
         errors: &removal.refused,
         remaining: removal.remaining,
     })
-}
-
-/// The maintenance forecast for a Shoot.
-enum ShootOutlook<'u> {
-    /// The window, the target version and the kind of update.
-    Moves(&'u WindowForecast<'u>, &'u str, &'u str),
-    /// The failing window and the reason.
-    Fails(&'u WindowForecast<'u>, &'u str),
-    Stays,
 }
 
 /// Explains that existing errors get the edit rejected.

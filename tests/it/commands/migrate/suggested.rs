@@ -108,8 +108,13 @@ fn suffixed_versions_become_flavors() {
                     .into_iter()
                     .flatten(),
             );
+            if has_arm {
+                let ran = dir.run(&args);
+                assert_eq!((code(&ran), ran.stdout.as_str()), (1, ""), "{provider}");
+                args.push("--force");
+            }
             let ran = dir.run(&args);
-            assert_eq!(code(&ran), 0, "{provider}: {}\n{text}", ran.stderr);
+            assert_eq!(code(&ran), i32::from(has_arm), "{provider}: {}", ran.stderr);
             let is = artifacts(&ran.stdout);
             assert!(is.keys().all(|key| key[3] == "1.0.0"), "{}", ran.stdout);
             assert_eq!(
@@ -124,9 +129,9 @@ fn suffixed_versions_become_flavors() {
                 "{provider}"
             );
             assert_eq!(of(&is, "arm", "1.0.0").is_some(), has_arm, "{provider}");
-            // Each difference is reported with its cause.
+            // The arm64 machine type switches to the gen2 image, which needs `--force`.
             let differs = ran.stderr.matches("selects a different flavor").count();
-            assert_eq!(differs, 1 + usize::from(has_arm), "{}", ran.stderr);
+            assert_eq!(differs, usize::from(has_arm), "{}", ran.stderr);
             dir.write("new.yaml", &ran.stdout);
             let update = errors_of(&dir, &["--old", "p.yaml", "new.yaml"]);
             assert_eq!(update["summary"]["errors"], 0, "{update}");
@@ -202,7 +207,12 @@ fn each_word_of_a_suffix_suggests_a_capability() {
         ),
         (&["--suggested"], vec!["1.0.0"], "1.0.0"),
         (
-            &["--suggested", "--set", "machineHostType=metal:small"],
+            &[
+                "--suggested",
+                "--set",
+                "machineHostType=metal:small",
+                "--force",
+            ],
             vec!["1.0.0"],
             "1.0.0-metal",
         ),
@@ -217,7 +227,8 @@ fn each_word_of_a_suffix_suggests_a_capability() {
             _ => all,
         };
         let ran = dir.run(&all);
-        assert_eq!(code(&ran), 0, "{args:?}: {}", ran.stderr);
+        let switches = whose != "1.0.0";
+        assert_eq!(code(&ran), i32::from(switches), "{args:?}: {}", ran.stderr);
         let is = artifacts(&ran.stdout);
         let versions: std::collections::BTreeSet<&str> =
             is.keys().map(|key| key[3].as_str()).collect();
@@ -327,56 +338,70 @@ const CHILD: &str = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCl
 
 /// The API server rejects removing a version in use, and no pool may change its image silently.
 #[test]
-fn objects_that_use_renamed_versions_are_listed() {
+fn suffixed_versions_remain_while_they_are_in_use() {
     let mut profile = of_page("gcp");
     with_version(&mut profile, "1.0.0-gen2");
     let text = yaml(&profile);
     let dir = Dir::with(&[("p.yaml", &*text), ("users/c.yaml", CHILD)]);
     dir.write("users/s.yaml", shoot("1.0.0-gen2"));
-    let args = [
-        "migrate", "--now", NOW, "--write", "p.yaml", "--with", "users",
-    ];
-    let ran = dir.run(&[&args[..], &GEN2].concat());
-    assert_eq!(code(&ran), 1, "{}", ran.stderr);
-    for said in [
+    let migrate = |more: &[&str]| {
+        let args = [
+            "migrate", "--now", NOW, "--write", "p.yaml", "--with", "users",
+        ];
+        dir.run(&[&args[..], &["--suggested=generation"], more].concat())
+    };
+    let ran = migrate(&[]);
+    assert_eq!(code(&ran), 0, "{}", ran.stderr);
+    for user in [
         "in use: NamespacedCloudProfile `garden-a/c`",
         "worker pool `pool` of Shoot `garden-a/s`",
-        "worker pool `pool` of Shoot garden-a/s (users/s.yaml): linux 1.0.0-gen2 with image",
-        "as an update of the original: ",
     ] {
-        assert!(ran.stderr.contains(said), "{said}: {}", ran.stderr);
+        assert!(ran.stderr.contains(user), "{user}: {}", ran.stderr);
     }
-    assert!(
-        !ran.stderr
-            .contains("as an update of the original: no error"),
-        "{}",
-        ran.stderr
-    );
-    assert_eq!(text_of(&dir, "p.yaml"), text);
-    // The same applies to objects among the migrated files.
-    let ran = dir.run(&[&["migrate", "--now", NOW, "--diff", "."], &GEN2[..]].concat());
-    assert_ne!(code(&ran), 0, "{}", ran.stderr);
-    assert!(
-        ran.stderr
-            .contains("worker pool `pool` of Shoot `garden-a/s`"),
-        "{}",
-        ran.stderr
-    );
-    // A pool on the unsuffixed version keeps its provider image, or the change is reported.
+    let kept = text_of(&dir, "p.yaml");
+    assert!(kept.contains("generation: [gen2]"), "{kept}");
+    assert_eq!(artifacts(&kept), artifacts(&text));
+    // Nothing changes until the last user has left.
+    assert_eq!(code(&migrate(&[])), 0);
+    assert_eq!(text_of(&dir, "p.yaml"), kept);
     fs::remove_file(dir.path().join("users/c.yaml")).unwrap();
     dir.write("users/s.yaml", shoot("1.0.0"));
-    let shown = [
-        "migrate", "--now", NOW, "--diff", "p.yaml", "--with", "users",
-    ];
-    let ran = dir.run(&[&shown[..], &GEN2].concat());
-    assert_eq!(code(&ran), 0, "{}", ran.stderr);
-    let ran = dir.run(&[&shown[..], &["--suggested=generation"]].concat());
+    assert_eq!(code(&migrate(&[])), 0);
+    let finished = text_of(&dir, "p.yaml");
+    dir.write("p.yaml", &text);
+    assert_eq!(code(&migrate(&[])), 0);
+    assert_eq!(finished, text_of(&dir, "p.yaml"));
+    // Preferring gen2 switches the pool on the unsuffixed version, which needs `--force`.
+    dir.write("p.yaml", &text);
+    let ran = migrate(&["--capability", "generation=gen2,gen1"]);
     assert_eq!(code(&ran), 1, "{}", ran.stderr);
     assert!(ran.stderr.contains("Shoot; 1 changed"), "{}", ran.stderr);
-    // `--force` writes the change anyway.
-    let ran = dir.run(&[&args[..], &["--suggested=generation", "--force"]].concat());
+    assert_eq!(text_of(&dir, "p.yaml"), text);
+    let ran = migrate(&["--capability", "generation=gen2,gen1", "--force"]);
     assert_eq!(code(&ran), 1, "{}", ran.stderr);
     assert_ne!(text_of(&dir, "p.yaml"), text);
+}
+
+/// Sizes and series in names say nothing about a capability, and neither does a missing keyword.
+#[test]
+fn machine_type_names_are_not_overinterpreted() {
+    for (name, capability, expected) in [
+        ("Standard_G2", "generation=gen1,gen2", json!([])),
+        ("Standard_F4s_v2", "hypervisor=V1,V2", json!([])),
+        (
+            "large-gen2",
+            "generation=gen1,gen2",
+            json!([[{"value": "gen2", "names": ["large-gen2"]}]]),
+        ),
+    ] {
+        let mut profile = of_page("aws");
+        profile["spec"]["machineTypes"][0]["name"] = json!(name);
+        let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
+        let (_, report, _) = report(&dir, &["p.yaml", "--capability", capability]);
+        let suggestions = report["profiles"][0]["suggestions"].as_array().unwrap();
+        let assigned = suggestions.iter().map(|item| item["machineTypes"].clone());
+        assert_eq!(assigned.collect::<Value>(), expected, "{name}");
+    }
 }
 
 type Change = fn(&mut Value);
@@ -413,7 +438,7 @@ fn ambiguous_suffixes_are_rejected() {
             "1.0.0-fips",
             |_| {},
             &["--suggested"],
-            "define the capability with --capability NAME=fips,OTHER",
+            "define the capability with --capability NAME=OTHER,fips",
         ),
         (
             "1.0.0-gen2",
@@ -421,10 +446,10 @@ fn ambiguous_suffixes_are_rejected() {
                 let versions = profile
                     .pointer_mut("/spec/machineImages/0/versions")
                     .unwrap();
-                versions[1]["classification"] = json!("preview");
+                versions[1]["kubeletVersionConstraint"] = json!(">= 1.30");
             },
             &["--suggested"],
-            "differ in `classification`; set the same value in both first",
+            "differ in `kubeletVersionConstraint`; set the same value in both first",
         ),
         (
             "1.0.0-fast",
@@ -466,7 +491,7 @@ fn ambiguous_suffixes_are_rejected() {
     let mut profile = of_page("gcp");
     with_version(&mut profile, "1.0.0-fips");
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
-    let own = ["--capability", "crypto=fips,standard", "--suggested=crypto"];
+    let own = ["--capability", "crypto=standard,fips", "--suggested=crypto"];
     let ran = dir.run(&[&["migrate", "--now", NOW, "p.yaml"][..], &own].concat());
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
     assert!(

@@ -1,0 +1,88 @@
+//! Finds the project of a Shoot, and the people to notify about it.
+
+use std::collections::HashMap;
+
+use crate::analysis::embedded::string_field;
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::base::model::object::GROUP;
+use crate::base::yaml::{NodeId, Tree};
+
+const CREATED_BY: &str = "gardener.cloud/created-by";
+const NAMESPACE_PREFIX: &str = "garden-";
+
+/// Who is responsible for a Shoot.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Ownership {
+    /// The name of the Project. If that is not in the input, it is derived from the namespace.
+    pub project: String,
+    /// The Project's `spec.owner`.
+    pub owner: Option<String>,
+    /// The Shoot's `gardener.cloud/created-by` annotation.
+    pub created_by: Option<String>,
+}
+
+/// The Projects in the input, by namespace.
+#[derive(Debug, Default)]
+pub(crate) struct Projects(HashMap<String, Ownership>);
+
+impl Projects {
+    /// Of several Projects with the same namespace, the first one counts.
+    pub fn new<'f>(files: impl IntoIterator<Item = &'f ParsedFile<'f>>) -> Self {
+        let mut projects = Self::default();
+        for document in files.into_iter().flat_map(|file| &file.documents) {
+            let tree = &document.tree;
+            let Some(root) = tree.root() else { continue };
+            match tree.get(root, "items") {
+                Some(items) => {
+                    for item in tree.items(items.value) {
+                        projects.add(tree, *item, root);
+                    }
+                }
+                None => projects.add(tree, root, root),
+            }
+        }
+        projects
+    }
+
+    /// The items of a `ProjectList` may omit their type, so it is also looked up in `root`.
+    fn add(&mut self, tree: &Tree<'_>, node: NodeId, root: NodeId) {
+        let type_field = |name| string_field(tree, node, name).or(string_field(tree, root, name));
+        let is_project = matches!(type_field("kind"), Some("Project" | "ProjectList"))
+            && type_field("apiVersion").is_some_and(|version| version.starts_with(GROUP));
+        let Some(name) = string_at(tree, node, &["metadata", "name"]).filter(|_| is_project) else {
+            return;
+        };
+        let namespace = string_at(tree, node, &["spec", "namespace"])
+            .unwrap_or_else(|| format!("{NAMESPACE_PREFIX}{name}"));
+        self.0.entry(namespace).or_insert_with(|| Ownership {
+            project: name,
+            owner: string_at(tree, node, &["spec", "owner", "name"]),
+            created_by: None,
+        });
+    }
+
+    pub fn ownership(&self, shoot: &DecodedObject<'_>) -> Ownership {
+        let namespace = *shoot.object.meta.namespace;
+        let project = self.0.get(namespace).cloned().unwrap_or_else(|| Ownership {
+            project: namespace
+                .strip_prefix(NAMESPACE_PREFIX)
+                .unwrap_or(namespace)
+                .to_owned(),
+            ..Ownership::default()
+        });
+        let annotation = ["metadata", "annotations", CREATED_BY];
+        Ownership {
+            created_by: string_at(&shoot.document.tree, shoot.object.node, &annotation),
+            ..project
+        }
+    }
+}
+
+/// Returns the non-empty string at a path of keys.
+fn string_at(tree: &Tree<'_>, node: NodeId, path: &[&str]) -> Option<String> {
+    let (last, parents) = path.split_last()?;
+    let mut parents = parents.iter();
+    let map = parents.try_fold(node, |map, key| Some(tree.get(map, key)?.value))?;
+    let text = string_field(tree, map, last)?;
+    (!text.is_empty()).then(|| text.to_owned())
+}
