@@ -1,11 +1,13 @@
 //! The objects in the input and the references between them.
 
 pub(crate) mod embedded;
+pub(crate) mod forecast;
 pub(crate) mod garden;
 #[allow(missing_docs)]
 pub mod impact;
 pub mod landscape;
 pub(crate) mod maintenance_update;
+pub(crate) mod manifest_gaps;
 #[doc(hidden)]
 pub mod messages;
 pub(crate) mod projects;

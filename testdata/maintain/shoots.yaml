@@ -41,11 +41,12 @@ spec:
       minimum: 1
       maximum: 3
       machine:
-        type: m6g.large
-        architecture: arm64
+        type: m5.large
+        architecture: amd64
         image:
           name: suse-chost
           version: 15.5.20240101
+      cri: {name: containerd, containerRuntimes: [{type: gvisor}]}
       kubernetes:
         version: 1.31.13
 ---

@@ -4,6 +4,7 @@ pub mod artifacts;
 pub mod bastion;
 pub(crate) mod codes;
 pub(crate) mod maintenance;
+pub(crate) mod rejections;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};

@@ -12,6 +12,7 @@ use crate::check::apply::store::{BATCH_SIZE, Store};
 use crate::check::lint;
 use crate::gardener::apply::{ShootVersions, VersionField};
 use crate::gardener::maintenance::Cluster;
+use crate::gardener::shoot::validation::plan_cleanup;
 
 /// A version field, and the version to which maintenance updates it.
 pub(super) type VersionUpdate<'t> = (VersionField<'t>, &'t str);
@@ -33,6 +34,10 @@ impl Store<'_> {
                 overlay.set(field.path(), (*target).into());
                 updated.foreign_fields.push(field.managed_path());
             }
+            updated.overlay = Some(Arc::new(overlay.clone()));
+            let content = updated.content();
+            let (manifest, deployment) = (content.cursor(), self.sources.deployment());
+            overlay.extend(plan_cleanup(manifest, &Shoot::read(manifest), deployment));
             updated.overlay = Some(Arc::new(overlay));
             requests.push(MergedRequest::new(id, updated, Some(stored.content())));
         });

@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use super::shoot_validation::{add_violations, is_stored};
+use crate::analysis::forecast::build_image_lookup;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::manifest_gaps::ManifestGaps;
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, SHOOT_RELEVANT_FIELDS,
@@ -20,7 +22,9 @@ use crate::check::rules::shoot::view::{PlannedMaintenance, ProfileLookup, ShootV
 use crate::check::rules::{self, Rule, RuleCheck, shoot_errors};
 use crate::gardener::maintenance::{Cluster, Maintenance, PlanCache};
 use crate::gardener::shoot::{
-    self, ImageLookupCache, ProfileAvailability, ProfileCatalog, ShootError, ShootRequest,
+    self, AdmissionDecision, AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot,
+    ProfileAvailability, ProfileCatalog, ShootError, ShootRequest, SubmittedShoot,
+    decide_admission,
 };
 
 static SHOOT_RULES: LazyLock<Vec<&'static Rule>> =
@@ -66,24 +70,12 @@ pub(crate) fn maintenance<'a>(
         .collect_ordered()
 }
 
-/// Builds the image lookup of each profile with a supported provider. Other rules report a missing
-/// or undecodable `providerConfig`.
+/// Builds the image lookup of each profile with a supported provider.
 pub(super) fn artifacts<'a>(
     referred: &'a ShootProfiles<'a>,
 ) -> BTreeMap<usize, ImageLookupCache<'a, 'a>> {
-    let lookup = |(at, usable): (usize, &'a EffectiveProfile<'a>)| {
-        let artifacts = usable.artifacts.as_ref()?;
-        let is_usable = artifacts.is_there
-            && usable.unread(&["spec.providerConfig"]).is_none()
-            && artifacts.undecodable.is_none()
-            && artifacts.provider.lookup.is_known();
-        is_usable.then(|| {
-            (
-                at,
-                ImageLookupCache::new(artifacts.catalog(&usable.profile)),
-            )
-        })
-    };
+    let lookup =
+        |(at, usable): (usize, &'a EffectiveProfile<'a>)| Some((at, build_image_lookup(usable)?));
     referred.profiles().filter_map(lookup).collect_ordered()
 }
 
@@ -164,37 +156,59 @@ pub(super) fn lint_shoot<'a>(
         return;
     }
     let before = old.and_then(|item| Some((item, item.shoot()?)));
-    let stored = before.as_ref().map(|(item, shoot)| (*item, shoot));
+    let replaced = before.as_ref().map(|(item, shoot)| (*item, shoot));
     let create = settings.operation == Operation::Create;
-    let is_deleted = item.object.meta.is_deleted();
     // Treat a Shoot that already exists as unchanged.
     let stored =
-        stored.or_else(|| (!create && is_stored(item, deployment)).then_some((item, written)));
+        replaced.or_else(|| (!create && is_stored(item, deployment)).then_some((item, written)));
     let profile = profiles.of(item, written);
-    let request = ShootRequest {
-        profile: known(profile),
-        old: stored.map(|(item, shoot)| (shoot, known(profiles.of(item, shoot)))),
-        create,
-        gates: settings.gates,
-    };
-    let mut judged = shoot::admit_shoot(written, request);
     let number = profiles
         .referred
         .of(item)
         .map(|(at, _)| at)
         .filter(|_| !matches!(profile, ProfileLookup::Unread { .. }));
-    let artifacts = number
-        .and_then(|at| profiles.artifacts.get(&at))
-        .filter(|_| !is_deleted);
-    let mut of_extension = artifacts.map_or_else(Vec::new, |artifacts| {
-        shoot::check_image_references(&judged, artifacts)
-    });
-    if let (ProfileLookup::Known(usable, _), false) = (profile, is_deleted) {
-        of_extension.extend(usable.terms().map_or_else(Vec::new, |terms| {
-            shoot::check_provider_constraints(&judged, terms)
-        }));
+    let mut extension = ExtensionInputs {
+        provider: (settings.provider_rules).of(*written.provider.provider_type),
+        ..ExtensionInputs::default()
+    };
+    if !item.object.meta.is_deleted() {
+        extension.images = number.and_then(|at| profiles.artifacts.get(&at));
+        if let ProfileLookup::Known(usable, _) = profile {
+            extension.profile = usable.terms();
+        }
     }
-    drop_repeated_errors(&mut judged);
+    let gaps = ManifestGaps(&item.unread, undecodable);
+    let old_gaps = old.map(|old| ManifestGaps(&old.unread, &old.refused));
+    let previous = match (replaced, stored) {
+        (Some((old, shoot)), _) if !std::ptr::eq(old, item) => {
+            PreviousShoot::Replaced(SubmittedShoot {
+                manifest: old.cursor(),
+                shoot,
+                unknown: old_gaps.as_ref().and_then(ManifestGaps::if_any),
+                profile: known(profiles.of(old, shoot)),
+            })
+        }
+        (_, Some(_)) => PreviousShoot::Identical,
+        (_, None) => PreviousShoot::Absent,
+    };
+    let AdmissionDecision {
+        admitted: judged,
+        extension_errors,
+        validation,
+    } = decide_admission(AdmissionRequest {
+        new: SubmittedShoot {
+            manifest: item.cursor(),
+            shoot: written,
+            unknown: gaps.if_any(),
+            profile: known(profile),
+        },
+        previous,
+        is_create: create,
+        extension,
+        gates: settings.gates,
+        deployment,
+        now: settings.now,
+    });
     let maintained = number.and_then(|at| profiles.maintenance.get(&at));
     let planned = maintained
         .filter(|_| judged.mutation.is_empty())
@@ -208,7 +222,7 @@ pub(super) fn lint_shoot<'a>(
         item,
         written,
         judged: &judged,
-        of_extension: &of_extension,
+        of_extension: &extension_errors,
         profile,
         referred: profiles.referred,
         namesakes: &namesakes,
@@ -220,36 +234,48 @@ pub(super) fn lint_shoot<'a>(
     found.append(&mut errors_to_findings(&view));
 
     rules::older_releases::check_shoot(&view, found);
-    add_violations(&view, undecodable, deployment, found);
+    add_violations(&view, &validation, deployment, found);
 
     for rule in SHOOT_RULES.iter() {
         if let RuleCheck::Shoot(check) = rule.check {
             check(&view, &mut rule.reporter_of(item, found));
         }
     }
-    if let ProfileLookup::Unread {
+    add_errors_of_readable_part(view, stored, profiles, found);
+}
+
+/// Validates a Shoot against the readable fields of a partly unreadable profile.
+fn add_errors_of_readable_part<'v, 'a: 'v>(
+    view: ShootView<'v>,
+    stored: Option<(&'a DecodedObject<'a>, &Shoot<'a>)>,
+    profiles: ShootLintContext<'a>,
+    found: &mut Vec<Finding>,
+) {
+    let ProfileLookup::Unread {
         rest: Some((usable, offer)),
         ..
-    } = profile
-    {
-        // Default the stored Shoot the same way, so that unchanged pools still compare equal.
-        let request = ShootRequest {
-            profile: ProfileAvailability::Offer(offer),
-            old: stored.map(|(item, shoot)| (shoot, readable_part(profiles.of(item, shoot)))),
-            ..request
-        };
-        let mut judged = shoot::admit_shoot(written, request);
-        judged.keep_parts(|parts| usable.unread(parts).is_none());
-        let view = ShootView {
-            judged: &judged,
-            of_extension: &[],
-            profile: ProfileLookup::Known(usable, offer),
-            maintenance: None,
-            planned: None,
-            ..view
-        };
-        add_new_errors(found, errors_to_findings(&view));
-    }
+    } = view.profile
+    else {
+        return;
+    };
+    // Default the stored Shoot the same way, so that unchanged pools still compare equal.
+    let request = ShootRequest {
+        profile: ProfileAvailability::Offer(offer),
+        old: stored.map(|(item, shoot)| (shoot, readable_part(profiles.of(item, shoot)))),
+        create: view.settings.operation == Operation::Create,
+        gates: view.settings.gates,
+    };
+    let mut judged = shoot::admit_shoot(view.written, request);
+    judged.keep_parts(|parts| usable.unread(parts).is_none());
+    let view = ShootView {
+        judged: &judged,
+        of_extension: &[],
+        profile: ProfileLookup::Known(usable, offer),
+        maintenance: None,
+        planned: None,
+        ..view
+    };
+    add_new_errors(found, errors_to_findings(&view));
 }
 
 /// Converts a Shoot's validation errors into findings, stage by stage.
@@ -302,16 +328,4 @@ fn add_new_errors(found: &mut Vec<Finding>, more: Vec<Finding>) {
         more.into_iter()
             .filter(|finding| !reported.contains(&(finding.field.clone(), finding.error_type))),
     );
-}
-
-/// Drops the admission errors that static validation already reports.
-fn drop_repeated_errors(judged: &mut shoot::AdmittedShoot<'_>) {
-    let reported: BTreeSet<_> = judged
-        .statics
-        .iter()
-        .map(|fault| (fault.path.clone(), fault.error))
-        .collect_ordered();
-    judged
-        .admission
-        .retain(|fault| !reported.contains(&(fault.path.clone(), fault.error)));
 }

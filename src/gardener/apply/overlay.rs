@@ -22,6 +22,18 @@ impl EditStep for PathStep {
     }
 }
 
+/// Sets each field that has a value, and removes the others.
+impl Extend<(FieldPath, Option<Json>)> for FieldOverlay {
+    fn extend<I: IntoIterator<Item = (FieldPath, Option<Json>)>>(&mut self, edits: I) {
+        for (path, value) in edits {
+            match value {
+                Some(value) => self.set(path, value),
+                None => self.remove(path),
+            }
+        }
+    }
+}
+
 impl FieldOverlay {
     /// Sets a scalar, or adds a collection that the manifest does not have.
     pub fn set(&mut self, path: FieldPath, value: Json) {

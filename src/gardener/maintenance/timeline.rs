@@ -143,7 +143,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Returns an upper bound on the number of windows with updates. At worst, each component steps
     /// through every version in its list.
-    fn most_moves(&self, cluster: &Cluster<'_>) -> usize {
+    pub(crate) fn most_moves(&self, cluster: &Cluster<'_>) -> usize {
         let versions =
             self.matcher.versions().len() + self.matcher.profile().kubernetes_versions.len() + 2;
         versions.saturating_mul(2 * cluster.pools.len() + 2)

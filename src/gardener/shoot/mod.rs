@@ -4,6 +4,7 @@
 mod admission;
 mod artifact;
 mod catalog;
+mod decision;
 mod defaulted_fields;
 mod defaults;
 mod error;
@@ -13,6 +14,7 @@ mod pool;
 mod profile_sections;
 mod profile_switch;
 mod reference;
+mod rejection;
 mod request;
 mod statics;
 pub mod validation;
@@ -21,6 +23,10 @@ mod webhook;
 pub use admission::minimum_node_count;
 pub use artifact::{ImageLookupCache, check_image_references};
 pub use catalog::{CatalogIdentity, ProfileCatalog};
+pub(crate) use decision::{
+    AdmissionDecision, AdmissionRequest, ExtensionInputs, PreviousShoot, SubmittedShoot,
+    decide_admission,
+};
 pub use defaulted_fields::{DefaultSource, DefaultedField, DefaultedValue, list_defaulted_fields};
 pub use defaults::apply_defaults;
 pub use error::{
@@ -31,6 +37,9 @@ pub use error::{
 pub use pipeline::{AdmittedShoot, admit_shoot, default_shoot};
 pub use pool::{PoolAdmissionKey, StandalonePool};
 pub use profile_sections::{IMAGE_SECTIONS, revert_unreliable_defaults};
+pub(crate) use rejection::{
+    ImageVersion, Rejection, RejectionCause, TypeName, find_unavailable_entries,
+};
 pub use request::{ProfileAvailability, ShootRequest, StoredShoot};
 pub use webhook::{WebhookProfile, check_provider_constraints};
 

@@ -1,48 +1,35 @@
-//! Validates the update that a maintenance window sends to the API server.
+//! Reports a maintenance window that the API server rejects.
 //!
 //! All new versions are sent in one request, so if it is rejected, none of them takes effect.
 
 use super::{UpdateOutcome, WindowForecast};
-use crate::analysis::maintenance_update::update_rejection;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::SimulatedWindow;
-use crate::gardener::shoot::ProfileCatalog;
+use crate::analysis::messages::rejections::describe_rejection;
+use crate::gardener::maintenance::Cluster;
+use crate::gardener::shoot::Rejection;
 
 /// The `fault` of a version whose update is rejected.
 pub(crate) const UPDATE_REJECTED: &str = "updateRejected";
 
-/// Returns why the API server would reject a window's update. `profile` is prepared for `start`.
-pub(super) fn rejection<'v>(
-    stored: &Shoot<'v>,
-    window: &SimulatedWindow<'v>,
-    profile: &'v PreparedProfile<'v>,
-    start: Time,
-) -> Option<String> {
-    if !window.plan.moves() {
-        return None;
-    }
-    let error = update_rejection(stored, &window.cluster, &window.plan, &profile.offer)?;
-    if window.at == start {
-        return Some(error);
-    }
-    // The target may only become available after `start`.
-    update_rejection(
-        stored,
-        &window.cluster,
-        &window.plan,
-        &ProfileCatalog::for_release(
-            profile.usable.item.release(),
-            profile.maintenance.matcher(),
-            profile.usable.identity(),
-            window.at,
-        ),
-    )
-}
+/// The maximum number of rejections that a reason lists.
+const MAX_REJECTIONS: usize = 3;
 
 /// Turns every update in a window into a failure.
-pub(super) fn reject_window(window: &mut WindowForecast<'_>, error: &str) {
+pub(super) fn reject_window(
+    window: &mut WindowForecast<'_>,
+    rejections: &[Rejection<'_>],
+    cluster: &Cluster<'_>,
+) {
+    let describe = |rejection: &Rejection<'_>| {
+        let cause = describe_rejection(&rejection.cause);
+        match rejection.pool.and_then(|index| cluster.pools.get(index)) {
+            Some(pool) => format!("in pool {}, {cause}", pool.name),
+            None => cause,
+        }
+    };
+    let mut errors: Vec<String> = (rejections.iter().take(MAX_REJECTIONS).map(describe)).collect();
+    if rejections.len() > errors.len() {
+        errors.push(format!("and {} more", rejections.len() - errors.len()));
+    }
     window.fails = true;
     for version in &mut window.versions {
         if let Some(target) = version.after.take() {
@@ -51,8 +38,9 @@ pub(super) fn reject_window(window: &mut WindowForecast<'_>, error: &str) {
             version.chosen = None;
             version.moves_to_nothing = false;
             version.reason = format!(
-                "the API server would reject the update to {}, so no version changes: {error}",
-                target.version
+                "the API server would reject the update to {}, so no version changes: {}",
+                target.version,
+                errors.join("; ")
             );
         }
     }

@@ -7,6 +7,7 @@ mod calendar;
 mod profile;
 mod shoot;
 mod simulation;
+mod windows;
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -27,8 +28,9 @@ pub(crate) use calendar::{
     TimelineChange, VersionCalendar, VersionTimeline, build_calendar, compare_calendars,
 };
 pub(crate) use profile::find_missing_upgrade_paths;
-pub use shoot::{ForecastOptions, forecast_shoot};
-pub use simulation::{MaintenanceForecast, forecast_profiles, forecast_shoots};
+pub use shoot::ForecastOptions;
+pub use simulation::{MaintenanceForecast, forecast_profiles, forecast_shoot, forecast_shoots};
+pub(crate) use windows::FleetSimulator;
 
 /// The version of the JSON format. Adding fields does not change it.
 pub const SCHEMA_VERSION: u32 = 1;

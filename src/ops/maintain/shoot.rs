@@ -1,7 +1,7 @@
-//! Simulates the maintenance windows of one Shoot.
+//! Explains the maintenance windows of one Shoot.
 
-use super::admission::{reject_window, rejection};
-use crate::analysis::landscape::DecodedObject;
+use super::admission::reject_window;
+use crate::analysis::forecast::{ForecastSubject, ForecastWindow};
 use crate::analysis::messages::maintenance::{
     self, PoolContext, describe_missing_upgrade_path, last_transition, next_expiration,
 };
@@ -9,7 +9,6 @@ use crate::analysis::messages::{QuoteStyle, artifacts, format_date};
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::capability::SelectionOutcome;
@@ -21,8 +20,8 @@ use crate::gardener::maintenance::{
 use crate::gardener::provider::lookup;
 use crate::ops::maintain::{
     AutoUpdateReport, DocumentLocation, FilterReport, MissingVersionReport, PoolArtifactLookup,
-    ShootForecast, SimulationMode, UpdateCandidate, UpdateOutcome, VersionComponent,
-    VersionDetails, VersionForecast, WindowForecast, pool_artifact_lookup,
+    ShootForecast, UpdateCandidate, UpdateOutcome, VersionComponent, VersionDetails,
+    VersionForecast, WindowForecast, pool_artifact_lookup,
 };
 
 /// Selects the maintenance windows to simulate.
@@ -38,49 +37,30 @@ pub struct ForecastOptions {
     pub explain: bool,
 }
 
-/// Simulates the maintenance of a Shoot. `stored` is the Shoot after defaulting.
-#[must_use]
-pub fn forecast_shoot<'v>(
-    item: &'v DecodedObject<'v>,
-    stored: &Shoot<'v>,
+pub(super) fn report_shoot<'v>(
+    ForecastSubject { item, shoot }: ForecastSubject<'_, 'v>,
+    windows: &[ForecastWindow<'v>],
     profile: &'v PreparedProfile<'v>,
-    asked: ForecastOptions,
+    options: ForecastOptions,
     sources: &'v Sources,
 ) -> ShootForecast<'v> {
-    let (maintenance, cluster, start) = (&profile.maintenance, Cluster::new(stored), asked.start);
-    let (windows_are, windows) = match (asked.until, asked.settle) {
-        (None, false) => (
-            SimulationMode::Next,
-            maintenance.timeline(&cluster, start, start),
-        ),
-        (None, true) => (SimulationMode::Settled, maintenance.settle(&cluster, start)),
-        (Some(until), false) => (
-            SimulationMode::Timeline,
-            maintenance.timeline(&cluster, start, until),
-        ),
-        (Some(until), true) => (
-            SimulationMode::Settled,
-            maintenance.settle_over(&cluster, start, until),
-        ),
-    };
+    let (maintenance, cluster) = (&profile.maintenance, Cluster::new(shoot));
     let reporter = WindowReporter {
         maintenance,
-        artifact: pool_artifact_lookup(profile, stored),
-        explain: asked.explain,
+        artifact: pool_artifact_lookup(profile, shoot),
+        explain: options.explain,
     };
-    let mut answers = Vec::new();
-    for window in &windows {
-        let mut answer = reporter.window(window);
-        let error = rejection(stored, window, profile, start);
-        if let Some(error) = &error {
-            reject_window(&mut answer, error);
+    let report_window = |window: &ForecastWindow<'v>| {
+        let mut simulated = window.simulated.clone();
+        for (pool, named) in simulated.cluster.pools.iter_mut().zip(&cluster.pools) {
+            pool.name = named.name;
         }
-        answers.push(answer);
-        // Later windows assume that this one succeeded.
-        if error.is_some() && windows_are == SimulationMode::Settled {
-            break;
+        let mut report = reporter.window(&simulated);
+        if !window.rejections.is_empty() {
+            reject_window(&mut report, &window.rejections, &cluster);
         }
-    }
+        report
+    };
     let meta = &item.object.meta;
     ShootForecast {
         namespace: Some(*meta.namespace).filter(|namespace| !namespace.is_empty()),
@@ -91,13 +71,14 @@ pub fn forecast_shoot<'v>(
             kubernetes_version: cluster.auto_update.kubernetes,
             machine_image_version: cluster.auto_update.images,
         },
-        windows_are,
-        windows: answers,
+        windows_are: options.mode(),
+        windows: windows.iter().map(report_window).collect(),
         profile_place: DocumentLocation::of(profile.usable.item, sources),
         has_pools: !cluster.pools.is_empty(),
         later: windows
             .last()
-            .and_then(|last| maintenance.next_news(&last.cluster.after(&last.plan), last.at)),
+            .filter(|last| last.rejections.is_empty())
+            .and_then(|last| maintenance.next_news(&last.resulting_cluster(), last.simulated.at)),
     }
 }
 

@@ -5,12 +5,15 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::base::config::{Preview, ProviderRules};
+use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::gardener::shoot::ShootError;
-use crate::ops::maintain::{ForecastOptions, MaintainReport, forecast_shoot, profile};
+use crate::ops::maintain::{
+    FleetSimulator, ForecastOptions, MaintainReport, ShootForecast, profile,
+};
 
 /// The result of [`forecast_shoots`] and [`forecast_profiles`].
 #[derive(Debug)]
@@ -23,6 +26,18 @@ pub struct MaintenanceForecast<'v> {
     pub shoots: Vec<(&'v DecodedObject<'v>, Vec<ShootError<'v>>)>,
     /// The objects that could not be simulated.
     pub unanswered: Vec<UnresolvedShoot<'v>>,
+}
+
+/// Simulates the maintenance of a Shoot. `stored` is the Shoot after defaulting.
+#[must_use]
+pub fn forecast_shoot<'v>(
+    item: &'v DecodedObject<'v>,
+    stored: &Shoot<'v>,
+    profile: &'v PreparedProfile<'v>,
+    asked: ForecastOptions,
+    sources: &'v Sources,
+) -> ShootForecast<'v> {
+    FleetSimulator::new(asked, sources).forecast(item, stored, profile)
 }
 
 /// Simulates the maintenance of all Shoots in `landscape`, resolving references in `around` too.
@@ -78,11 +93,12 @@ pub fn forecast_shoots<T>(
     // Each profile is prepared once, however many Shoots it has.
     let prepared = PreparedProfile::all(&matchers, asked.start);
     let (mut of_shoots, mut shoots, mut unanswered) = (Vec::new(), Vec::new(), Vec::new());
+    let mut simulator = FleetSimulator::new(asked, sources);
     for (item, written) in landscape.shoots() {
         match PreparedProfile::whole_of(item, (referred, ties), &prepared) {
             Ok(profile) => {
                 let judged = profile.stored(&written);
-                of_shoots.push(forecast_shoot(item, &judged.shoot, profile, asked, sources));
+                of_shoots.push(simulator.forecast(item, &judged.shoot, profile));
                 shoots.push((item, judged.mutation));
             }
             Err(why) => unanswered.push(why),

@@ -18,13 +18,9 @@ fn golden_files() {
     for (name, input, args) in [
         ("next.txt", shoots, &[][..]),
         ("explain.txt", shoots, &["--explain"]),
-        ("timeline.txt", shoots, &["--until", LATER]),
+        ("timeline.txt", shoots, &["--per-date", "--until", LATER]),
         ("settle.txt", shoots, &["--settle"]),
-        (
-            "settle-timeline.txt",
-            shoots,
-            &["--settle", "--until", LATER],
-        ),
+        ("settle-timeline.txt", shoots, &["--until", LATER]),
         ("next.md", shoots, &["--format", "markdown"]),
         (
             "timeline.csv",
@@ -201,16 +197,16 @@ fn reports_a_target_without_a_regional_image() {
     let image = &json["shoots"][0]["windows"][0]["versions"][1];
     assert_eq!(image["before"]["artifact"], "ami ami-1");
     assert_eq!(
-        image["after"]["noArtifact"],
-        "`providerConfig` lists the version only for other regions"
+        (&image["after"], &image["fault"]),
+        (&Value::Null, &"updateRejected".into())
+    );
+    let reason = image["reason"].as_str().unwrap();
+    assert!(
+        reason.ends_with("`providerConfig` lists the version only for other regions"),
+        "{reason}"
     );
     let ran = maintain(&["testdata/artifacts"]);
-    assert!(
-        ran.stdout.contains(" ami-1 → none:") && ran.stdout.contains("no image ID"),
-        "{}",
-        ran.stdout
-    );
-    assert_eq!(ran.exit.code(), 1, "no machine comes up");
+    assert_eq!(ran.exit.code(), 1, "the webhook rejects the window");
     let unasked = maintain(&["testdata/artifacts", "--provider-rules", "off"]);
     assert!(
         !unasked.stdout.contains("ami") && unasked.exit.code() == 0,

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, ValueEnum};
+use clap::{ArgGroup, Args, ValueEnum};
 
 use crate::cli::flags::{ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs};
 use crate::cli::settings::args::ReleaseArgs;
@@ -18,6 +18,7 @@ use crate::cli::values::{self, TimeArg};
 /// without an upgrade path.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(group = ArgGroup::new("timeline").args(["from", "until"]).multiple(true))]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the reasons for updates")))]
 pub(in crate::cli) struct MaintainArgs {
     /// Files, directories, globs, or `-` for stdin.
@@ -35,20 +36,30 @@ pub(in crate::cli) struct MaintainArgs {
     pub at: Option<TimeArg>,
     /// Show a timeline that starts at TIME.
     ///
-    /// The timeline lists every date on which the result changes.
+    /// The timeline lists every window that updates a Shoot or fails.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, conflicts_with = "at", help_heading = "Time")]
     pub from: Option<TimeArg>,
     /// Show a timeline that ends at TIME.
     ///
-    /// The timeline starts now unless `--from` is given.
+    /// The timeline starts now unless `--from` is given. Each window starts from the result of the
+    /// previous one.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.
     ///
-    /// Use this to follow a chain of upgrades, such as 1.31 to 1.32 to 1.33. Without this option,
-    /// each date in a timeline is simulated separately, starting from the version in the manifest.
+    /// Use this to follow a chain of upgrades, such as 1.31 to 1.32 to 1.33. A timeline implies it.
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
+    /// Simulate each date of a timeline separately.
+    ///
+    /// Every window starts from the versions in the input, as if no earlier window had run.
+    #[arg(
+        long,
+        conflicts_with = "settle",
+        requires = "timeline",
+        help_heading = "Time"
+    )]
+    pub per_date: bool,
 
     #[command(flatten)]
     pub profile: ProfileArgs,
@@ -72,8 +83,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub format: MaintainFormat,
     /// Group the updates of all Shoots by version and date.
     ///
-    /// Shows failures first. With `--until`, implies `--settle`. Supports the table, Markdown and
-    /// JSON formats (see `cpcap schema maintain-summary`).
+    /// Shows failures first. Supports the table, Markdown and JSON formats (see `cpcap schema
+    /// maintain-summary`).
     #[arg(long, help_heading = "Output")]
     pub summary: bool,
     /// Explain why other versions were not selected.
@@ -91,7 +102,7 @@ nearest directory is used. Shoots are defaulted before the simulation.
 
 Exit codes:
   0  No maintenance failure was found
-  1  There is no upgrade path, or the target image is missing in a Shoot's region
+  1  There is no upgrade path, an update is rejected, or its image is missing in the region
   2  No Shoot or profile was found, or the input is unreadable
 
 Examples:

@@ -110,7 +110,7 @@ fn execute(
         let asked = ForecastOptions {
             start,
             until: run.until(),
-            settle: args.settle || (args.summary && args.is_timeline()),
+            settle: args.settle || (args.is_timeline() && !args.per_date),
             explain: !args.summary && (args.explain || args.format == MaintainFormat::Json),
         };
         maintain::forecast_shoots(landscape, context, sources, rules, asked, |answer| {

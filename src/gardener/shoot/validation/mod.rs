@@ -8,6 +8,7 @@ mod admission;
 mod api_server;
 mod changes;
 mod cidr;
+mod cleanup;
 mod components;
 mod context;
 mod deprecations;
@@ -36,6 +37,7 @@ use crate::gardener::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 use field::ViolationCollector;
 
+pub(crate) use cleanup::plan_cleanup;
 pub use context::{ShootRevision, ValidationRequest};
 pub use feature_tables::NEWEST_KUBERNETES_MINOR;
 pub use field::UnknownValues;

@@ -510,9 +510,9 @@ fn a_maintenance_target_without_a_provider_image_is_reported() {
         "-f",
         "markdown",
     ]);
-    let told = "the target has no image reference: the provider-aws webhook rejects such Shoots";
+    let told = "no version changes: in pool blue, gardenlinux 2000.0.0 has no provider image";
     assert!(
-        ran.stdout.contains("| no image ID |") && ran.stdout.contains(told),
+        ran.stdout.contains("| fails |") && ran.stdout.contains(told),
         "{}{}",
         ran.stdout,
         ran.stderr

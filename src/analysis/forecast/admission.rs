@@ -1,0 +1,166 @@
+//! Sends updates of a stored Shoot through admission.
+
+use std::cell::OnceCell;
+
+use super::{ForecastSubject, Forecaster};
+use crate::analysis::manifest_gaps::ManifestGaps;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::config::Gates;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::shoot::Shoot;
+use crate::gardener::apply::FieldOverlay;
+use crate::gardener::maintenance::{Cluster, SimulatedWindow};
+use crate::gardener::shoot::validation::plan_cleanup;
+use crate::gardener::shoot::{
+    AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
+    ProfileCatalog, Rejection, RejectionCause, SubmittedShoot, decide_admission,
+};
+
+/// Builds the lookup that the provider's webhook uses, unless the provider is not supported or its
+/// `providerConfig` is missing or undecodable.
+pub(crate) fn build_image_lookup<'a>(
+    profile: &'a EffectiveProfile<'a>,
+) -> Option<ImageLookupCache<'a, 'a>> {
+    let artifacts = profile.artifacts.as_ref()?;
+    let is_usable = artifacts.is_there
+        && profile.unread(&["spec.providerConfig"]).is_none()
+        && artifacts.undecodable.is_none()
+        && artifacts.provider.lookup.is_known();
+    is_usable.then(|| ImageLookupCache::new(artifacts.catalog(&profile.profile)))
+}
+
+/// Predicts the API server's answer to updates of one Shoot.
+pub(crate) struct UpdateSimulator<'s, 'a> {
+    forecaster: &'s Forecaster<'s, 'a>,
+    subject: ForecastSubject<'s, 'a>,
+    /// The errors that the manifest has with any profile. A stored Shoot has passed these checks,
+    /// so they only show that the input is incomplete. `lint` reports them.
+    manifest_errors: OnceCell<Vec<Rejection<'a>>>,
+}
+
+impl<'s, 'a> UpdateSimulator<'s, 'a> {
+    pub fn new(forecaster: &'s Forecaster<'s, 'a>, subject: ForecastSubject<'s, 'a>) -> Self {
+        Self {
+            forecaster,
+            subject,
+            manifest_errors: OnceCell::new(),
+        }
+    }
+
+    /// Validates the one request in which the controller sends all updates of a window.
+    pub fn check_window(&self, window: &SimulatedWindow<'a>) -> Vec<Rejection<'a>> {
+        if !window.plan.moves() {
+            return Vec::new();
+        }
+        let (forecaster, item) = (self.forecaster, self.subject.item);
+        let old = with_versions(self.subject.shoot, &window.cluster);
+        let new = with_versions(self.subject.shoot, &window.cluster.after(&window.plan));
+        let mut cleanup = FieldOverlay::default();
+        cleanup.extend(plan_cleanup(item.cursor(), &new, &forecaster.deployment));
+        let cleaned = (!cleanup.is_empty())
+            .then(|| cleanup.apply_to(item.document, item.text, item.object.node));
+        let manifest = (cleaned.as_ref())
+            .and_then(|document| {
+                Some(Cursor::new(
+                    &document.tree,
+                    item.text,
+                    document.tree.root()?,
+                ))
+            })
+            .unwrap_or_else(|| item.cursor());
+
+        let mut rejections = self.check_update(&old, (&new, manifest), forecaster.catalog);
+        let is_inactive = |rejection: &Rejection<'_>| {
+            matches!(rejection.cause, RejectionCause::InactiveVersion(_))
+        };
+        // The target may become available only after the first window.
+        if window.at != forecaster.start && rejections.iter().any(is_inactive) {
+            let profile = forecaster.profile;
+            let catalog = ProfileCatalog::for_release(
+                profile.item.release(),
+                forecaster.maintenance.matcher(),
+                profile.identity(),
+                window.at,
+            );
+            rejections = self.check_update(&old, (&new, manifest), &catalog);
+        }
+        // Today's status says nothing about a later date, and deleted Shoots are not maintained.
+        if window.date.is_some() || item.object.meta.is_deleted() {
+            rejections
+                .retain(|rejection| !matches!(rejection.cause, RejectionCause::ShootState(_)));
+        }
+        rejections
+    }
+
+    fn check_update(
+        &self,
+        old: &Shoot<'a>,
+        new: (&Shoot<'a>, Cursor<'_>),
+        catalog: &ProfileCatalog<'a>,
+    ) -> Vec<Rejection<'a>> {
+        let mut rejections = self.decide(old, new, Some(catalog));
+        if !rejections.is_empty() {
+            let ForecastSubject { item, shoot } = self.subject;
+            let known = (self.manifest_errors)
+                .get_or_init(|| self.decide(shoot, (shoot, item.cursor()), None));
+            rejections.retain(|rejection| !known.contains(rejection));
+        }
+        rejections
+    }
+
+    fn decide(
+        &self,
+        old: &Shoot<'a>,
+        (new, manifest): (&Shoot<'a>, Cursor<'_>),
+        catalog: Option<&ProfileCatalog<'a>>,
+    ) -> Vec<Rejection<'a>> {
+        let (forecaster, item) = (self.forecaster, self.subject.item);
+        let profile = forecaster.profile;
+        let mut extension = ExtensionInputs {
+            provider: (profile.artifacts.as_ref()).map(|artifacts| artifacts.provider.name),
+            ..ExtensionInputs::default()
+        };
+        if catalog.is_some() {
+            let images = (forecaster.image_lookup).get_or_init(|| build_image_lookup(profile));
+            (extension.images, extension.profile) = (images.as_ref(), profile.terms());
+        }
+        let gaps = ManifestGaps(&item.unread, &item.refused);
+        let previous = SubmittedShoot {
+            manifest: item.cursor(),
+            shoot: old,
+            unknown: gaps.if_any(),
+            profile: catalog.map_or(
+                ProfileAvailability::Absent { family: None },
+                ProfileAvailability::Offer,
+            ),
+        };
+        let decision = decide_admission(AdmissionRequest {
+            new: SubmittedShoot {
+                manifest,
+                shoot: new,
+                ..previous
+            },
+            previous: PreviousShoot::Replaced(previous),
+            is_create: false,
+            extension,
+            gates: Gates::default(),
+            deployment: &forecaster.deployment,
+            now: forecaster.start,
+        });
+        decision.rejections()
+    }
+}
+
+fn with_versions<'a>(stored: &Shoot<'a>, cluster: &Cluster<'a>) -> Shoot<'a> {
+    let mut shoot = stored.clone();
+    shoot.kubernetes_version.value = cluster.kubernetes;
+    for (worker, pool) in shoot.workers.value.iter_mut().zip(&cluster.pools) {
+        if let (Some(image), Some(planned)) = (&mut worker.image, pool.image) {
+            image.version.value = Some(planned.version);
+        }
+        if let Some(kubernetes) = &mut worker.kubernetes {
+            kubernetes.version.value = pool.kubernetes;
+        }
+    }
+    shoot
+}

@@ -1,0 +1,178 @@
+//! Chains maintenance windows. Each starts from the result of the previous one, and is admitted or
+//! rejected as a whole.
+
+use std::sync::Arc;
+
+use super::{ForecastSubject, Forecaster, UpdateSimulator};
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
+use crate::gardener::maintenance::{Cluster, MaintenancePlan, SimulatedWindow, just_after};
+use crate::gardener::shoot::Rejection;
+
+/// A maintenance window that updates something or fails, or the first window.
+#[derive(Clone, Debug)]
+pub(crate) struct ForecastWindow<'a> {
+    /// The versions before the window, and the controller's plan. Pools have no names, so that
+    /// Shoots can share a window.
+    pub simulated: SimulatedWindow<'a>,
+    /// Why the API server rejects the plan. If it does, no version changes.
+    pub rejections: Vec<Rejection<'a>>,
+}
+
+impl<'a> ForecastWindow<'a> {
+    /// Whether any version changes.
+    pub fn updates_shoot(&self) -> bool {
+        self.rejections.is_empty() && self.simulated.plan.moves()
+    }
+
+    /// The versions after the window.
+    pub fn resulting_cluster(&self) -> Cluster<'a> {
+        let SimulatedWindow { cluster, plan, .. } = &self.simulated;
+        if self.updates_shoot() {
+            cluster.after(plan)
+        } else {
+            cluster.clone()
+        }
+    }
+
+    fn fails(&self) -> bool {
+        !self.rejections.is_empty() || self.simulated.plan.fails()
+    }
+}
+
+/// A change of a version's classification.
+#[derive(Clone, Copy)]
+pub(super) struct VersionTransition {
+    date: Time,
+    /// The index of the image, or `None` for Kubernetes.
+    image: Option<usize>,
+    /// The index in the Kubernetes versions or in `Matcher::versions`.
+    version: usize,
+    is_expiration: bool,
+}
+
+impl VersionTransition {
+    /// Whether the transition can change a `plan` that updates nothing. The expiration of another
+    /// version never triggers an update, but it can change the target of one that keeps failing.
+    fn may_affect(self, plan: &MaintenancePlan<'_>, is_failing: bool) -> bool {
+        let is_relevant =
+            |current| is_failing || !self.is_expiration || current == Some(self.version);
+        match self.image {
+            None => (std::iter::once(&plan.kubernetes).chain(&plan.workers_kubernetes))
+                .any(|step| is_relevant(step.current)),
+            Some(_) => (plan.images.iter().flatten())
+                .any(|step| step.image == self.image && is_relevant(step.current)),
+        }
+    }
+}
+
+impl<'a> Forecaster<'_, 'a> {
+    /// The windows of a Shoot up to the end of the forecast.
+    pub fn forecast_windows(&self, subject: ForecastSubject<'_, 'a>) -> Arc<[ForecastWindow<'a>]> {
+        let schedule = self.plan_schedule(Cluster::new(subject.shoot));
+        self.admit_schedule(schedule, &UpdateSimulator::new(self, subject))
+    }
+
+    /// The windows that result if every update is admitted.
+    pub fn plan_schedule(&self, mut cluster: Cluster<'a>) -> Arc<[ForecastWindow<'a>]> {
+        for pool in &mut cluster.pools {
+            pool.name = "";
+        }
+        let plan = || self.chain_windows(cluster.clone(), &|_| Vec::new());
+        self.schedules.get_or_compute(cluster.clone(), plan)
+    }
+
+    /// Plans again if an update is rejected, because later windows then start from other versions.
+    pub(super) fn admit_schedule(
+        &self,
+        schedule: Arc<[ForecastWindow<'a>]>,
+        simulator: &UpdateSimulator<'_, 'a>,
+    ) -> Arc<[ForecastWindow<'a>]> {
+        let check = |window: &SimulatedWindow<'a>| simulator.check_window(window);
+        match schedule.first() {
+            Some(first) if (schedule.iter()).any(|window| !check(&window.simulated).is_empty()) => {
+                self.chain_windows(first.simulated.cluster.clone(), &check)
+            }
+            _ => schedule,
+        }
+    }
+
+    /// Runs windows until nothing changes, at the start and after each lifecycle date. This ends
+    /// because versions only increase, except when a pool is capped at the control plane version.
+    fn chain_windows(
+        &self,
+        mut cluster: Cluster<'a>,
+        check: &dyn Fn(&SimulatedWindow<'a>) -> Vec<Rejection<'a>>,
+    ) -> Arc<[ForecastWindow<'a>]> {
+        let mut windows: Vec<ForecastWindow<'a>> = Vec::new();
+        let mut transitions = self
+            .transitions
+            .get_or_init(|| self.list_transitions())
+            .iter();
+        let (mut date, mut updates_left) = (None, self.maintenance.most_moves(&cluster));
+        loop {
+            let at = date.map_or(self.start, just_after);
+            let plan = self.maintenance.plan(&cluster, at);
+            let simulated = SimulatedWindow {
+                date,
+                at,
+                cluster,
+                plan,
+            };
+            let window = ForecastWindow {
+                rejections: check(&simulated),
+                simulated,
+            };
+            let plan = &window.simulated.plan;
+            let continues = if window.updates_shoot() && updates_left > 0 {
+                updates_left -= 1;
+                true
+            } else {
+                let next = transitions.find(|transition| {
+                    Some(transition.date) > date && transition.may_affect(plan, window.fails())
+                });
+                date = next.map(|transition| transition.date);
+                date.is_some()
+            };
+            cluster = window.resulting_cluster();
+            let is_new = windows.last().is_none_or(|last| {
+                let is_repeated = plan.says_the_same(&last.simulated.plan)
+                    && window.rejections == last.rejections;
+                window.updates_shoot() || window.fails() && !is_repeated
+            });
+            if is_new {
+                windows.push(window);
+            }
+            if !continues {
+                return windows.into();
+            }
+        }
+    }
+
+    /// The transitions that take effect during the forecast, by date.
+    fn list_transitions(&self) -> Vec<VersionTransition> {
+        let matcher = self.maintenance.matcher();
+        let mut transitions = Vec::new();
+        let mut add = |image, version, entry: &ExpirableVersion<'_>| {
+            for (date, classification) in entry.transitions() {
+                if (self.start..self.until).contains(&date) {
+                    transitions.push(VersionTransition {
+                        date,
+                        image,
+                        version,
+                        is_expiration: classification == Classification::Expired,
+                    });
+                }
+            }
+        };
+        for (index, entry) in matcher.profile().kubernetes_versions.iter().enumerate() {
+            add(None, index, entry);
+        }
+        for (index, entry) in matcher.versions().iter().enumerate() {
+            add(Some(entry.image_index), index, &entry.version.expirable);
+        }
+        transitions.sort_by_key(|transition| transition.date);
+        transitions
+    }
+}

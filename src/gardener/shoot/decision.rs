@@ -1,0 +1,138 @@
+//! Decides whether the API server and its webhooks admit a Shoot. Linting, the apply simulation and
+//! maintenance forecasts all use [`decide_admission`], so they cannot disagree.
+
+use std::collections::BTreeSet;
+
+use crate::base::config::{Deployment, Gates};
+use crate::base::model::cursor::Cursor;
+use crate::base::model::shoot::Shoot;
+use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
+use crate::gardener::shoot::artifact::{ImageLookupCache, check_image_references};
+use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
+use crate::gardener::shoot::pipeline::{AdmittedShoot, admit_shoot};
+use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest};
+use crate::gardener::shoot::validation::{
+    ShootRevision, UnknownValues, ValidationOutcome, ValidationRequest, validate_shoot,
+};
+use crate::gardener::shoot::webhook::{WebhookProfile, check_provider_constraints};
+
+/// One revision of a Shoot, with its profile.
+#[derive(Clone, Copy)]
+pub(crate) struct SubmittedShoot<'r, 'a> {
+    pub manifest: Cursor<'r>,
+    /// The typed fields of `manifest`. Its versions take precedence over those in the tree.
+    pub shoot: &'r Shoot<'a>,
+    pub unknown: Option<&'r dyn UnknownValues>,
+    pub profile: ProfileAvailability<'r, 'a>,
+}
+
+/// What the API server holds before the request.
+#[derive(Clone, Copy)]
+pub(crate) enum PreviousShoot<'r, 'a> {
+    /// Nothing, as far as is known.
+    Absent,
+    /// The submitted Shoot itself.
+    Identical,
+    Replaced(SubmittedShoot<'r, 'a>),
+}
+
+/// The inputs of the provider extension's webhooks.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct ExtensionInputs<'r, 'o, 'a> {
+    /// The provider extension whose webhooks run.
+    pub provider: Option<&'r str>,
+    pub images: Option<&'r ImageLookupCache<'o, 'a>>,
+    pub profile: Option<WebhookProfile<'r, 'a>>,
+}
+
+/// A request to create or update a Shoot.
+#[derive(Clone, Copy)]
+pub(crate) struct AdmissionRequest<'r, 'o, 'a> {
+    pub new: SubmittedShoot<'r, 'a>,
+    pub previous: PreviousShoot<'r, 'a>,
+    /// Whether the Shoot is known to be new.
+    pub is_create: bool,
+    pub extension: ExtensionInputs<'r, 'o, 'a>,
+    pub gates: Gates,
+    pub deployment: &'r Deployment,
+    pub now: Time,
+}
+
+/// The defaulted Shoot, and the errors and warnings of every stage.
+#[derive(Debug)]
+pub(crate) struct AdmissionDecision<'a> {
+    /// The errors about the profile reference, versions and worker pools.
+    pub admitted: AdmittedShoot<'a>,
+    /// The errors from comparing the Shoot with the profile's `providerConfig`.
+    pub extension_errors: Vec<ShootError<'a>>,
+    /// The violations in all other fields.
+    pub validation: ValidationOutcome,
+}
+
+/// Runs every stage of the request, including those that the server would not reach.
+pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionDecision<'a> {
+    let (new, extension) = (request.new, request.extension);
+    let (stored, replaced) = match request.previous {
+        PreviousShoot::Absent => (None, None),
+        PreviousShoot::Identical => (Some(new), None),
+        PreviousShoot::Replaced(old) => (Some(old), Some(old)),
+    };
+    let mut admitted = admit_shoot(
+        new.shoot,
+        ShootRequest {
+            profile: new.profile,
+            old: stored.map(|old| (old.shoot, old.profile)),
+            create: request.is_create,
+            gates: request.gates,
+        },
+    );
+    let mut extension_errors = Vec::new();
+    if let Some(images) = extension.images {
+        extension_errors = check_image_references(&admitted, images);
+    }
+    if let Some(profile) = extension.profile {
+        extension_errors.extend(check_provider_constraints(&admitted, profile));
+    }
+    drop_repeated_errors(&mut admitted);
+
+    // The wrong extension's errors would only distract from a wrong provider type.
+    let has_wrong_type = (admitted.faults())
+        .any(|error| matches!(error.reason, ShootErrorReason::ProviderType { .. }));
+    let catalog = match new.profile {
+        ProfileAvailability::Offer(catalog) => Some(catalog),
+        ProfileAvailability::Nothing | ProfileAvailability::Absent { .. } => None,
+    };
+    let validation_request = ValidationRequest {
+        new: ShootRevision {
+            manifest: new.manifest,
+            defaulted: &admitted.shoot,
+            unknown: new.unknown,
+        },
+        old: (replaced.zip(admitted.old.as_ref())).map(|(old, defaulted)| ShootRevision {
+            manifest: old.manifest,
+            defaulted: &defaulted.shoot,
+            unknown: old.unknown,
+        }),
+        is_create: request.is_create && replaced.is_none(),
+        is_stored: matches!(request.previous, PreviousShoot::Identical),
+        provider: extension.provider.filter(|_| !has_wrong_type),
+        image_rejected: extension_errors.iter().any(|error| error.error.is_some()),
+        deployment: request.deployment,
+        now: request.now,
+    };
+    let validation = validate_shoot(validation_request, catalog);
+    AdmissionDecision {
+        admitted,
+        extension_errors,
+        validation,
+    }
+}
+
+/// Drops the admission errors that static validation already reports.
+fn drop_repeated_errors(admitted: &mut AdmittedShoot<'_>) {
+    let reported: BTreeSet<_> = (admitted.statics.iter())
+        .map(|error| (error.path.clone(), error.error))
+        .collect_ordered();
+    (admitted.admission).retain(|error| !reported.contains(&(error.path.clone(), error.error)));
+}
