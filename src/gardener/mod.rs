@@ -9,6 +9,7 @@ pub mod maintenance;
 pub mod matching;
 #[doc(hidden)]
 pub mod merge;
+pub(crate) mod nodes;
 #[doc(hidden)]
 pub mod provider;
 pub(crate) mod release_fields;

@@ -15,8 +15,8 @@ use serde_json::{Value, json};
 
 use crate::common::errors::{compare, server_errors, settings};
 use crate::common::{
-    apply, bastion, maintenance, namespaced, provider, reading, recorded, references, selection,
-    shoot, shoot_validation, values, versions,
+    apply, bastion, maintenance, namespaced, nodes, provider, reading, recorded, references,
+    selection, shoot, shoot_validation, values, versions,
 };
 
 type Agrees = fn(&Value) -> Result<(), String>;
@@ -45,6 +45,7 @@ const AREAS: &[(&str, &str, Agrees)] = &[
     ("references", "references", references::agrees),
     ("bastion", "bastion", bastion::agrees),
     ("documents", "real", documents),
+    ("nodes", "nodes", nodes::agrees),
     ("reading", "reading", reading::agrees),
     ("apply", "apply", apply::agrees),
 ];

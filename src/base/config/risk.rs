@@ -69,6 +69,21 @@ risk_kinds! {
     ArtifactChanged "artifactChanged",
         "A pool gets a different provider image, such as an AMI, for the same image version.",
         "Release the new provider image as a new version.";
+    ShootRenamed "shootRenamed",
+        "A Shoot is renamed, which deletes its cluster and creates an empty one.",
+        "Keep the name. To move to a new cluster, add it first and remove the old one in a later change.";
+    PoolRenamed "poolRenamed",
+        "A worker pool is renamed, which drains all its nodes together instead of rolling them.",
+        "Keep the name, or add the new pool first and scale the old one down in later changes.";
+    ZoneShrinks "zoneShrinks",
+        "Added zones share a pool's bounds, so a zone loses running nodes although the bounds are not lowered.",
+        "Raise `minimum` and `maximum` together with the number of zones.";
+    ProfileRollout "profileRollout",
+        "A profile change replaces nodes, or updates them in place, outside maintenance.",
+        "Set full image versions in the Shoot manifests first. For another change, announce the rollout and accept the risk.";
+    NodesReplaced "nodesReplaced",
+        "A change replaces nodes, updates them in place, or may do so. It is a risk only with `check.deny-node-replacement`.",
+        "Get the rollout approved, and accept the risk for the Shoot.";
 }
 
 impl RiskKind {

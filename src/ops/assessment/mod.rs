@@ -4,6 +4,7 @@
 //! [`ExitPolicy`].
 
 mod causes;
+mod nodes;
 mod policy;
 mod risks;
 mod summary;
@@ -17,10 +18,11 @@ use crate::analysis::impact::{Change, Risk};
 use crate::base::finding::Finding;
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
-    ChangeState, ChangeVerdict, ComparedObject, Comparison, NO_SHOOTS, OpenQuestion,
+    ChangeState, ChangeVerdict, ComparedObject, Comparison, NO_SHOOTS, NodeStep, OpenQuestion,
     UnanalyzedField,
 };
 
+pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use risks::{AssessedRisk, RiskEffect, unite_pools};
 pub(crate) use summary::{SideEffect, Summary, Verdict};
@@ -42,6 +44,8 @@ pub(crate) enum Category {
     Policy,
     /// A risk that the policy accepts.
     Accepted,
+    /// What the change does to the nodes of a worker pool.
+    Nodes,
     /// Something to know before applying the change, such as the order of the objects.
     Advice,
     /// A new finding below the failing severity.
@@ -82,6 +86,8 @@ pub(crate) enum ItemContent<'a> {
     Finding(Box<Finding>),
     Question(&'a OpenQuestion),
     Risk(AssessedRisk<'a>),
+    NodeRisk(AssessedNodeRisk<'a>),
+    NodeStep(NodeStep<'a>),
     Change(ComparedObject<'a>, &'a Change<'a>),
     /// An object that is added, removed or renamed, or whose modification has no other item.
     Object(ComparedObject<'a>),
@@ -137,7 +143,14 @@ impl<'a> Assessment<'a> {
 
     fn add(&mut self, category: Category, content: ItemContent<'a>) {
         let fails = match &content {
-            ItemContent::Risk(risk) => self.exit.fails_on_risk(risk),
+            ItemContent::Risk(risk) => {
+                self.exit
+                    .fails_on_risk(risk.kind, &risk.decision, &risk.pools)
+            }
+            ItemContent::NodeRisk(node) => {
+                self.exit
+                    .fails_on_risk(node.risk.kind(), &node.decision, &node.pools)
+            }
             _ => self.exit.fails_on(category),
         };
         self.summary.record(category, fails);
@@ -165,12 +178,12 @@ impl<'a> Assessment<'a> {
             } else if details.changes.is_empty()
                 && details.risks.is_empty()
                 && details.unanalyzed.is_empty()
+                && !details.affects_nodes
             {
                 self.add(Category::Routine, ItemContent::Object(object));
             }
         }
-        self.denied = denied.into_iter().map(DeniedKind::code).collect();
-        self.summary.count_shoots(&risks);
+        let mut at_risk = self.summary.count_shoots(&risks);
         for risk in risks::order_by_severity(risks) {
             let category = match risk.decision {
                 RiskDecision::Stands | RiskDecision::Denied => Category::Risk,
@@ -178,6 +191,9 @@ impl<'a> Assessment<'a> {
             };
             self.add(category, ItemContent::Risk(risk));
         }
+        at_risk.extend(self.add_nodes(&mut denied));
+        self.summary.shoots_at_risk = at_risk.len();
+        self.denied = denied.into_iter().map(DeniedKind::code).collect();
         changes.sort_by_key(|(_, (_, change))| change.kind());
         for (object, (category, change)) in changes {
             self.add(category, ItemContent::Change(object, change));

@@ -2,8 +2,9 @@
 
 use std::sync::LazyLock;
 
-use super::{AssessedRisk, Category};
+use super::Category;
 use crate::analysis::impact::{AffectedPool, Change, ImpactKind, Risk};
+use crate::analysis::landscape::DecodedObject;
 use crate::base::config::file::{AcceptedRisk, CheckPolicy};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::object::qualified_name;
@@ -82,7 +83,9 @@ impl<'p> LandscapePolicy<'p> {
         {
             return RiskDecision::HasNotice;
         }
-        if !self.policy.fail_on.contains(&risk.kind.code()) {
+        // A replacement is a risk only where the policy denies it.
+        if risk.kind != RiskKind::NodesReplaced && !self.policy.fail_on.contains(&risk.kind.code())
+        {
             return RiskDecision::NotEnforced;
         }
         let mut reasons = Vec::new();
@@ -99,6 +102,14 @@ impl<'p> LandscapePolicy<'p> {
             return RiskDecision::Stands;
         }
         RiskDecision::Accepted(reasons)
+    }
+
+    pub(super) fn denies_node_replacement(self, shoot: &DecodedObject<'_>) -> bool {
+        let mut patterns = self.policy.deny_node_replacement.iter();
+        self.policy
+            .fail_on
+            .contains(&RiskKind::NodesReplaced.code())
+            || patterns.any(|pattern| pattern.matches(&shoot.object.qualified()))
     }
 
     fn accepts(self, entry: &AcceptedRisk, kind: RiskKind, shoot: &str) -> bool {
@@ -133,11 +144,16 @@ impl<'p> ExitPolicy<'p> {
         }
     }
 
-    pub(super) fn fails_on_risk(self, risk: &AssessedRisk<'_>) -> bool {
-        match (&risk.decision, self) {
+    pub(super) fn fails_on_risk(
+        self,
+        kind: RiskKind,
+        decision: &RiskDecision<'_>,
+        pools: &[AffectedPool<'_>],
+    ) -> bool {
+        match (decision, self) {
             (RiskDecision::Denied, _) => true,
-            (RiskDecision::Stands, Self::Gate) => !risk.pools.is_empty(),
-            (RiskDecision::Stands, _) => self.rejects(risk.kind),
+            (RiskDecision::Stands, Self::Gate) => !pools.is_empty(),
+            (RiskDecision::Stands, _) => self.rejects(kind),
             _ => false,
         }
     }

@@ -6,10 +6,11 @@ use super::{AssessedRisk, Category, ExitPolicy, RiskDecision};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::source::Place;
 use crate::check::rules::change::{
     apply_order, implicit_update, rejected_on_reapply, version_drift,
 };
-use crate::ops::diff::{ChangeState, Diff, OpenReason};
+use crate::ops::diff::{ChangeState, Diff, NodeTotals, OpenReason};
 
 /// The overall result, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -57,6 +58,7 @@ pub(crate) struct Summary {
     pub needs_order: bool,
     pub changed_objects: usize,
     pub removed_shoots: usize,
+    pub nodes: NodeTotals,
     /// The number of objects that were linted.
     pub linted_objects: usize,
     /// The number of findings that only `lint` lists.
@@ -96,7 +98,8 @@ impl Summary {
         *self.counts.entry((category, fails)).or_default() += 1;
     }
 
-    pub(super) fn count_shoots(&mut self, risks: &[AssessedRisk<'_>]) {
+    /// Returns the Shoots with a risk that is not accepted.
+    pub(super) fn count_shoots(&mut self, risks: &[AssessedRisk<'_>]) -> HashSet<Place> {
         let (mut at_risk, mut blocked) = (HashSet::new(), HashSet::new());
         for risk in risks {
             let shoots = risk.pools.iter().map(|pool| pool.at);
@@ -108,7 +111,8 @@ impl Summary {
                 at_risk.extend(shoots);
             }
         }
-        (self.shoots_at_risk, self.blocked_shoots) = (at_risk.len(), blocked.len());
+        self.blocked_shoots = blocked.len();
+        at_risk
     }
 
     /// Adds the summary of another landscape.
@@ -126,6 +130,7 @@ impl Summary {
         self.needs_order |= other.needs_order;
         self.changed_objects += other.changed_objects;
         self.removed_shoots += other.removed_shoots;
+        self.nodes.merge(other.nodes);
         self.linted_objects += other.linted_objects;
         self.unlisted_findings += other.unlisted_findings;
     }
@@ -151,6 +156,7 @@ impl Summary {
             Verdict::Unknown
         } else if caveats.into_iter().any(|category| self.count(category) > 0)
             || self.removed_shoots > 0
+            || self.nodes.is_disruptive()
             || self.side_effect.is_some()
         {
             Verdict::Risky

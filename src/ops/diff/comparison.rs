@@ -9,7 +9,7 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Sources};
 use crate::ops::diff::unanalyzed::UnanalyzedField;
-use crate::ops::diff::{ChangedObject, Diff, NO_SHOOTS};
+use crate::ops::diff::{ChangedObject, Diff, NO_SHOOTS, NodePlan};
 
 /// The result of comparing two revisions.
 #[derive(Debug)]
@@ -17,6 +17,7 @@ pub(crate) struct Comparison<'a> {
     pub diff: Diff<'a>,
     /// One entry for each of `diff.objects`.
     pub details: Vec<ObjectDetails<'a>>,
+    pub nodes: NodePlan<'a>,
 }
 
 /// What a [`ChangedObject`] holds only as text, or not at all.
@@ -27,6 +28,8 @@ pub(crate) struct ObjectDetails<'a> {
     /// The harm that the change of this object does to Shoots.
     pub risks: Vec<ShootRisk<'a>>,
     pub unanalyzed: Vec<UnanalyzedField>,
+    /// Whether the node plan has an entry for the modification of this object.
+    pub affects_nodes: bool,
 }
 
 /// A changed object with its details.
@@ -53,6 +56,7 @@ impl<'a> Comparison<'a> {
         let details = diff.objects.iter().map(ObjectDetails::from_released);
         Self {
             details: details.collect(),
+            nodes: NodePlan::default(),
             diff,
         }
     }
@@ -87,6 +91,7 @@ impl<'a> ObjectDetails<'a> {
             changes,
             risks: Vec::new(),
             unanalyzed: unanalyzed.collect(),
+            affects_nodes: false,
         }
     }
 }

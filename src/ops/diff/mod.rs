@@ -7,6 +7,7 @@ mod comparison;
 mod findings;
 mod inherited;
 mod missing_shoots;
+mod nodes;
 mod objects;
 mod open_questions;
 mod removed;
@@ -32,6 +33,9 @@ use crate::check::apply::MaterializedObjects;
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
 pub(crate) use missing_shoots::NO_SHOOTS;
+pub(crate) use nodes::{
+    NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedPool, ShootEvent, ShootPlan, count_shoots,
+};
 pub use open_questions::{OpenQuestion, OpenReason};
 pub(crate) use unanalyzed::UnanalyzedField;
 pub use verdict::ChangeVerdict;
@@ -200,8 +204,10 @@ pub(crate) fn compare<T>(
     let now = settings.now;
     let sides = sides
         .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
-    let (objects, details) = landscapes.compare(&jobs, &matchers, sides.as_ref());
+    let (mut objects, mut details) = landscapes.compare(&jobs, &matchers, sides.as_ref());
     let [_, after] = &landscapes.snapshots;
+    let nodes = NodePlan::new(&all, &landscapes, &refused);
+    nodes.mark_explained(&mut objects, &mut details, after);
     notes.extend(
         (objects.iter().zip(&details))
             .filter_map(|(object, details)| missing_shoots::note(object, &details.changes, after)),
@@ -229,7 +235,11 @@ pub(crate) fn compare<T>(
         notes,
     }
     .with_rendering(sources, asks_users);
-    let mut comparison = Comparison { diff, details };
+    let mut comparison = Comparison {
+        diff,
+        details,
+        nodes,
+    };
     comparison.trace_details(sources);
     consume(&comparison)
 }

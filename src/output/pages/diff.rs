@@ -169,6 +169,7 @@ fn report_section(
         Category::Unknown => ("open", "mixed"),
         Category::Policy => ("policy", "mixed"),
         Category::Accepted => ("accepted", "accepted"),
+        Category::Nodes => ("nodes", "plain"),
         Category::Warning => ("warnings", "mixed"),
         Category::Existing => ("existing", "plain"),
         Category::Advice => ("advice", "plain"),

@@ -13,6 +13,7 @@ pub mod diff;
 pub mod errors;
 pub mod maintenance;
 pub mod namespaced;
+pub mod nodes;
 pub mod provider;
 pub mod reading;
 pub mod recorded;

@@ -1,11 +1,16 @@
 //! The `check` section: which risks fail `cpcap check`.
 
 use crate::base::config::file::read::{ConfigEntry, ConfigParser};
-use crate::base::config::risk::RISK_NAMES;
+use crate::base::config::risk::{RISK_NAMES, RiskKind};
 use crate::base::model::time::Time;
-use crate::base::yaml::NodeId;
+use crate::base::yaml::{NodeId, NodeValue};
 
-const POLICY_KEYS: [&str; 3] = ["fail-on", "forced-upgrade-days", "accept"];
+const POLICY_KEYS: [&str; 4] = [
+    "fail-on",
+    "forced-upgrade-days",
+    "deny-node-replacement",
+    "accept",
+];
 const ACCEPTANCE_KEYS: [&str; 5] = ["risk", "reason", "landscape", "shoots", "until"];
 
 /// Decides which risks to existing Shoots fail `cpcap check`.
@@ -16,14 +21,20 @@ pub struct CheckPolicy {
     pub fail_on: Vec<&'static str>,
     /// A newly forced upgrade fails the check if it is due within this number of days.
     pub forced_upgrade_days: u16,
+    /// The Shoots, as patterns for `namespace/name`, in which replacing nodes fails the check.
+    pub(crate) deny_node_replacement: Vec<glob::Pattern>,
     /// Intended risks.
     pub accept: Vec<AcceptedRisk>,
 }
 
 impl Default for CheckPolicy {
     fn default() -> Self {
+        let names = RISK_NAMES.iter().copied();
         Self {
-            fail_on: RISK_NAMES.to_vec(),
+            fail_on: names
+                .filter(|name| *name != RiskKind::NodesReplaced.code())
+                .collect(),
+            deny_node_replacement: Vec::new(),
             forced_upgrade_days: 14,
             accept: Vec::new(),
         }
@@ -58,6 +69,18 @@ impl ConfigParser<'_, '_> {
                         .filter_map(|(item, path)| self.risk(item, &path))
                         .collect();
                 }
+                "deny-node-replacement" => {
+                    policy.deny_node_replacement = match self.tree.value(node) {
+                        NodeValue::Bool(true) => glob::Pattern::new("*").into_iter().collect(),
+                        NodeValue::Bool(false) => Vec::new(),
+                        NodeValue::Sequence => self.shoot_patterns(node, &path),
+                        _ => {
+                            let message = "expected true, false or a list of Shoot patterns";
+                            self.problem(self.tree.span(node), &path, message.to_owned());
+                            Vec::new()
+                        }
+                    };
+                }
                 "forced-upgrade-days" => {
                     let days =
                         self.parsed(node, &path, "a number of days", |text| text.parse().ok());
@@ -84,20 +107,7 @@ impl ConfigParser<'_, '_> {
                     accepted.reason = self.string(node, &path, "a reason").unwrap_or_default();
                 }
                 "landscape" => accepted.landscape = self.string(node, &path, "a landscape name"),
-                "shoots" => {
-                    let patterns =
-                        self.list_items(node, &path)
-                            .into_iter()
-                            .filter_map(|(item, path)| {
-                                self.parsed(
-                                    item,
-                                    &path,
-                                    "a pattern such as garden-shop/*",
-                                    |text| glob::Pattern::new(text).ok(),
-                                )
-                            });
-                    accepted.shoots = Some(patterns.collect());
-                }
+                "shoots" => accepted.shoots = Some(self.shoot_patterns(node, &path)),
                 _ => {
                     accepted.until =
                         self.parsed(node, &path, "a date such as 2027-01-31", |text| {
@@ -108,6 +118,16 @@ impl ConfigParser<'_, '_> {
         }
         self.require(item, field, &["risk", "reason"]);
         accepted
+    }
+
+    fn shoot_patterns(&mut self, list: NodeId, field: &str) -> Vec<glob::Pattern> {
+        let items = self.list_items(list, field).into_iter();
+        let patterns = items.filter_map(|(item, path)| {
+            self.parsed(item, &path, "a pattern such as garden-shop/*", |text| {
+                glob::Pattern::new(text).ok()
+            })
+        });
+        patterns.collect()
     }
 
     fn risk(&mut self, node: NodeId, field: &str) -> Option<&'static str> {

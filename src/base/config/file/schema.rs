@@ -103,12 +103,24 @@ enum SourceSchema {
 #[derive(Debug, JsonSchema)]
 #[schemars(rename = "Policy", rename_all = "kebab-case", deny_unknown_fields)]
 struct PolicySchema {
-    /// The risks that fail the check. Default: all.
+    /// The risks that fail the check. Default: all but `nodesReplaced`.
     fail_on: Option<Vec<RiskSchema>>,
     /// A newly forced upgrade fails if it is due within this number of days. Default: 14.
     forced_upgrade_days: Option<u16>,
+    /// Whether every node replacement fails as the risk `nodesReplaced`. Default: false.
+    deny_node_replacement: Option<ShootSelectionSchema>,
     /// Intended risks.
     accept: Option<Vec<AcceptedRiskSchema>>,
+}
+
+/// All Shoots, none, or those whose `namespace/name` matches a glob.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "ShootSelection", untagged)]
+enum ShootSelectionSchema {
+    /// All Shoots, or none.
+    All(bool),
+    /// Globs for `namespace/name`.
+    Matching(Vec<String>),
 }
 
 /// A risk that is intended.

@@ -181,14 +181,24 @@ impl Quantity {
     /// The value in whole units (bytes of a memory size, CPUs), rounded away from zero as the
     /// server does it; `None` if it does not fit.
     pub fn whole_units(&self) -> Option<i128> {
-        let rounded = self.0.value.clone().rounded_to(0);
+        self.units(0)
+    }
+
+    /// The value in billionths, the smallest unit that the server keeps.
+    pub(crate) fn nano_units(&self) -> Option<i128> {
+        self.units(-9)
+    }
+
+    /// The value in units of `10^exponent`.
+    fn units(&self, exponent: i64) -> Option<i128> {
+        let rounded = self.0.value.clone().rounded_to(exponent);
         let digits: i128 = if rounded.is_zero() {
             0
         } else {
             rounded.digits.parse().ok()?
         };
-        let scaled =
-            digits.checked_mul(10_i128.checked_pow(u32::try_from(rounded.exponent).ok()?)?)?;
+        let zeros = u32::try_from(rounded.exponent.checked_sub(exponent)?).ok()?;
+        let scaled = digits.checked_mul(10_i128.checked_pow(zeros)?)?;
         Some(if rounded.negative { -scaled } else { scaled })
     }
 }

@@ -53,6 +53,7 @@ impl Category {
             Self::Unknown => "Could not be checked",
             Self::Policy => "This change modifies the check itself",
             Self::Accepted => "Accepted risks",
+            Self::Nodes => "Nodes",
             Self::Warning => "New warnings",
             Self::Existing => "Pre-existing errors",
             Self::Advice => "Before you apply",
@@ -72,7 +73,7 @@ impl Category {
             Self::Error | Self::Denied => "✗",
             Self::Risk | Self::Policy | Self::Accepted | Self::Warning => "!",
             Self::Unknown => "?",
-            Self::Unanalyzed | Self::Routine => "~",
+            Self::Nodes | Self::Unanalyzed | Self::Routine => "~",
             Self::Advice | Self::Existing | Self::Note => "•",
         }
     }

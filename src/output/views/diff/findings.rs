@@ -93,7 +93,7 @@ impl ReportFinding {
         };
         finding.severity = match self.category {
             _ if self.fails => Severity::Error,
-            Category::Note => Severity::Note,
+            Category::Nodes | Category::Note => Severity::Note,
             _ => finding.severity.min(Severity::Warning),
         };
         if self.category == Category::Existing {

@@ -7,6 +7,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::fields::printable_values;
+use super::nodes::{JsonPoolPlan, pool_plans};
 use super::summary::AffectedCounts;
 use super::{FindingJson, list_findings, messages};
 use crate::analysis::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
@@ -57,6 +58,8 @@ pub struct DiffReport<'a> {
     notes: Vec<JsonFinding<'a>>,
     /// The objects that are added, removed or changed, or whose parent changes.
     objects: Vec<JsonObject<'a>>,
+    /// What happens to the nodes of each affected worker pool. Rejected Shoots are left out.
+    nodes: Vec<JsonPoolPlan>,
     /// The number of impacts of each kind.
     counts: BTreeMap<&'static str, usize>,
     /// The impact kinds and risks that occurred and match `--deny-impact`.
@@ -369,6 +372,7 @@ impl<'a> DiffReport<'a> {
             objects: objects
                 .map(|(one, (details, risks))| object(one, &details.unanalyzed, risks, sources))
                 .collect(),
+            nodes: pool_plans(&assessment.comparison.nodes, sources),
             counts,
             denied: assessment.denied.clone(),
             concerned: Concerned {

@@ -11,6 +11,7 @@ mod json;
 mod markdown;
 mod matrix;
 mod messages;
+mod nodes;
 mod released;
 mod report;
 mod risks;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::impacts::ChangeDescription;
 use super::matrix::ChangeMatrix;
-use super::{ReportEntry, ReportFinding, ReportStatus, fields, messages, risks, summary};
+use super::{ReportEntry, ReportFinding, ReportStatus, fields, messages, nodes, risks, summary};
 use crate::analysis::impact::{Change, ImpactKind};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::{Finding, Origin, Severity};
@@ -143,6 +143,8 @@ impl<'a> ReportContext<'a> {
             }
             ItemContent::Change(object, change) => self.change_entry(item.category, object, change),
             ItemContent::Object(object) => self.object_entry(item.category, object),
+            ItemContent::NodeStep(ref step) => nodes::step_entry(self, step),
+            ItemContent::NodeRisk(ref risk) => nodes::risk_entry(self, item.category, risk),
             ItemContent::Finding(_) | ItemContent::Risk(_) | ItemContent::Field(..) => return None,
         })
     }
@@ -152,6 +154,8 @@ impl<'a> ReportContext<'a> {
         let mut finding = match &item.content {
             ItemContent::Finding(finding) => wrap(Finding::clone(finding)),
             ItemContent::Risk(risk) => risks::finding(self, item, risk),
+            ItemContent::NodeStep(step) => wrap(nodes::step_finding(self, step)),
+            ItemContent::NodeRisk(risk) => nodes::risk_finding(self, item, risk),
             ItemContent::Question(question) => wrap(Finding {
                 subject: Arc::new(question.subject.clone()),
                 ..Finding::without_rule(

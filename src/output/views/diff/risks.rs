@@ -138,7 +138,9 @@ fn describe<'a>(
         })),
     );
     if category == Category::Accepted {
-        let reasons = join_distinct(risks, "; ", |risk| describe_acceptance(context, risk));
+        let reasons = join_distinct(risks, "; ", |risk| {
+            describe_acceptance(context, risk.kind, &risk.decision)
+        });
         entry.add_detail("accepted", Some(reasons));
     }
     entry
@@ -185,14 +187,18 @@ fn join_distinct(
     parts.join(separator)
 }
 
-fn describe_acceptance(context: ReportContext<'_>, risk: &AssessedRisk<'_>) -> Option<String> {
-    Some(match &risk.decision {
+pub(super) fn describe_acceptance(
+    context: ReportContext<'_>,
+    kind: RiskKind,
+    decision: &RiskDecision<'_>,
+) -> Option<String> {
+    Some(match decision {
         RiskDecision::Denied | RiskDecision::Stands => return None,
         RiskDecision::HasNotice => {
             let days = context.assessment.policy.policy.forced_upgrade_days;
             format!("more than {days} days' notice")
         }
-        RiskDecision::NotEnforced => format!("{} is not in `check.fail-on`", risk.kind.code()),
+        RiskDecision::NotEnforced => format!("{} is not in `check.fail-on`", kind.code()),
         RiskDecision::Accepted(reasons) => reasons.join("; "),
     })
 }

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::messages;
+use super::{messages, nodes};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
@@ -64,6 +64,7 @@ pub(crate) fn describe_effects(summary: &Summary) -> Vec<String> {
         let shoots = pluralize(summary.removed_shoots, "Shoot");
         effects.push(format!("removes {shoots}"));
     }
+    effects.extend(nodes::describe_totals(summary.nodes));
     effects.extend(summary.side_effect.map(|effect| {
         String::from(match effect {
             SideEffect::ImplicitUpdate => "updates a Shoot outside its maintenance window",
@@ -268,6 +269,7 @@ impl AffectedCounts {
             .iter()
             .flat_map(|item| match &item.content {
                 ItemContent::Risk(risk) => risk.pools.as_slice(),
+                ItemContent::NodeRisk(risk) => &risk.pools,
                 _ => &[],
             });
         let (mut shoots, mut pools) = (HashSet::new(), HashSet::new());

@@ -13,7 +13,7 @@ impl ChangeReport {
             sections.retain(|(section, _)| {
                 matches!(
                     section,
-                    Category::Risk | Category::Accepted | Category::Routine
+                    Category::Risk | Category::Accepted | Category::Nodes | Category::Routine
                 )
             });
         } else {

@@ -2,6 +2,7 @@
 
 pub(crate) mod findings;
 pub(crate) mod impacts;
+mod nodes;
 pub(crate) mod output;
 pub(crate) mod pools;
 pub(crate) mod properties;

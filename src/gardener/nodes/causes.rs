@@ -1,0 +1,307 @@
+//! Finds the edits that affect one pool.
+
+use serde_json::Value as Json;
+
+use super::change::{CauseKind, NodeCause, NodeEffect, NodeTiming};
+use super::state::{FAULT_DOMAINS, PoolView, descend};
+use super::triggers::{PoolPair, Section, TRIGGERS, Trigger};
+use crate::base::model::cursor::Cursor;
+use crate::base::model::version::Version;
+use crate::base::source::Place;
+
+/// Longer values, such as certificates, are not quoted.
+const MAX_VALUE_LENGTH: usize = 60;
+const NETWORKS: &str = "provider.infrastructureConfig.networks";
+
+/// What a change of the Kubernetes version does to the nodes of a pool.
+pub(super) fn kubernetes_effect(before: &str, after: &str) -> NodeEffect {
+    let minor = |text| Version::parse(text).map(|version| (version.major, version.minor));
+    if minor(before) == minor(after) {
+        NodeEffect::RestartKubelet
+    } else {
+        NodeEffect::Update
+    }
+}
+
+pub(super) struct CauseCollector<'s, 'a> {
+    pub pair: PoolPair<'s, 'a>,
+    /// When an edit of the Shoot's `spec` takes effect.
+    pub timing: NodeTiming,
+    pub causes: Vec<NodeCause>,
+}
+
+impl<'a> CauseCollector<'_, 'a> {
+    pub fn add(&mut self, effect: NodeEffect, field: &str, at: Cursor<'_>, kind: CauseKind) {
+        let cause = NodeCause {
+            effect,
+            is_in_profile: matches!(kind, CauseKind::Resolved { .. }),
+            kind,
+            field: field.to_owned(),
+            place: self.pair.new.shoot.place(at),
+            timing: self.timing,
+        };
+        // Several differences within one kubelet setting share a cause.
+        if self.causes.last() != Some(&cause) {
+            self.causes.push(cause);
+        }
+    }
+
+    pub fn compare_versions(&mut self) {
+        let PoolPair { old, new, .. } = self.pair;
+        let kubernetes = |pool: PoolView<'_, 'a>| match descend(pool.worker, "kubernetes.version") {
+            own if own.is_set() => ("kubernetes.version", own),
+            _ => (
+                "spec.kubernetes.version",
+                pool.shoot.spec("kubernetes.version"),
+            ),
+        };
+        let (field, written) = kubernetes(new);
+        let versions = [old.state.kubernetes, new.state.kubernetes];
+        if versions[0] != versions[1] {
+            let effect = kubernetes_effect(versions[0], versions[1]);
+            self.add_version(effect, field, [kubernetes(old).1, written], versions);
+        }
+        let image = |path: &str| [old, new].map(|pool| descend(pool.worker, path));
+        let names = [old.state.image_name, new.state.image_name];
+        if names[0] != names[1] && !new.state.is_in_place() {
+            let field = "machine.image.name";
+            self.add_version(NodeEffect::Replace, field, image(field), names);
+        }
+        let versions = [old.state.image_version, new.state.image_version];
+        if versions[0] != versions[1] {
+            let field = "machine.image.version";
+            self.add_version(NodeEffect::Update, field, image(field), versions);
+        }
+    }
+
+    fn add_version(
+        &mut self,
+        effect: NodeEffect,
+        field: &str,
+        written: [Cursor<'_>; 2],
+        [before, after]: [&str; 2],
+    ) {
+        let PoolPair { old, new, .. } = self.pair;
+        let lacks_profile = old.shoot.profile.is_none() || new.shoot.profile.is_none();
+        let completes = |short: &str, full: &str| {
+            let rest = full.strip_prefix(short);
+            short.is_empty() || lacks_profile && rest.is_some_and(|rest| rest.starts_with('.'))
+        };
+        let text = *written[1].string();
+        let (effect, kind) = if completes(before, after) || completes(after, before) {
+            let effect = match effect {
+                NodeEffect::RestartKubelet => effect,
+                _ => NodeEffect::Unknown,
+            };
+            (effect, CauseKind::UnresolvedVersion)
+        } else if !text.is_empty() && text == *written[0].string() && text != after {
+            let [written, before, after] = [text, before, after].map(str::to_owned);
+            let kind = CauseKind::Resolved {
+                written,
+                before,
+                after,
+            };
+            (effect, kind)
+        } else {
+            let [before, after] = [before, after].map(|text| Some(text.to_owned()));
+            (effect, CauseKind::Value { before, after })
+        };
+        self.add(effect, field, written[1], kind);
+    }
+
+    pub fn compare_triggers(&mut self) {
+        let pair = self.pair;
+        for trigger in TRIGGERS.iter().filter(|trigger| (trigger.applies)(&pair)) {
+            let [old, new] = [pair.old, pair.new].map(|pool| {
+                let section = match trigger.section {
+                    Section::Cluster => pool.shoot.object.field("spec"),
+                    Section::Pool => pool.worker,
+                    Section::Kubelet => pool.kubelet(),
+                };
+                let field = match trigger.path {
+                    "" => section,
+                    path => descend(section, path),
+                };
+                (field, (trigger.value)(field, &pool))
+            });
+            self.compare_values(trigger, trigger.path, [old.0, new.0], [&old.1, &new.1]);
+        }
+    }
+
+    /// Adds a cause for each innermost field that differs. Lists are compared as a whole.
+    fn compare_values(
+        &mut self,
+        trigger: &Trigger,
+        path: &str,
+        fields: [Cursor<'_>; 2],
+        values: [&Json; 2],
+    ) {
+        if values[0] == values[1] {
+            return;
+        }
+        let maps = values.iter().filter_map(|value| value.as_object());
+        let mut keys: Vec<&String> = maps.flat_map(|map| map.keys()).collect();
+        keys.sort_unstable();
+        keys.dedup();
+        keys.retain(|key| values[0][key] != values[1][key]);
+        // A provider config that appears or disappears differs in its header too.
+        let is_whole = values.contains(&&Json::Null) && keys.iter().any(|key| *key == "kind");
+        if keys.is_empty() || is_whole {
+            return self.add_difference(trigger, path, fields, values);
+        }
+        for key in keys {
+            self.compare_values(
+                trigger,
+                format!("{path}.{key}").trim_start_matches('.'),
+                fields.map(|field| field.field(key)),
+                values.map(|value| &value[key]),
+            );
+        }
+    }
+
+    fn add_difference(
+        &mut self,
+        trigger: &Trigger,
+        path: &str,
+        fields: [Cursor<'_>; 2],
+        values: [&Json; 2],
+    ) {
+        let PoolPair { old, new, .. } = self.pair;
+        let prefix = match trigger.section {
+            Section::Cluster => "spec.",
+            Section::Pool => "",
+            Section::Kubelet if new.has_own_kubelet() => "kubernetes.kubelet.",
+            Section::Kubelet => "spec.kubernetes.kubelet.",
+        };
+        let switches_section =
+            trigger.section == Section::Kubelet && old.has_own_kubelet() != new.has_own_kubelet();
+        if switches_section && !(new.has_own_kubelet() && fields[1].is_set()) {
+            let section = descend(new.worker, "kubernetes.kubelet");
+            let setting = path.split('.').next().unwrap_or(path);
+            let (path, kind) = match new.has_own_kubelet() {
+                true if section.field(setting).is_set() => (path, CauseKind::DropsClusterKubelet),
+                true => (setting, CauseKind::DropsClusterKubelet),
+                false => (setting, CauseKind::InheritsClusterKubelet),
+            };
+            let field = format!("spec.kubernetes.kubelet.{path}");
+            return self.add(trigger.effect, &field, section, kind);
+        }
+        let kind = describe_difference(fields, values);
+        self.add(trigger.effect, &format!("{prefix}{path}"), fields[1], kind);
+    }
+
+    pub fn compare_sizes(&mut self) {
+        let PoolPair { old, new, .. } = self.pair;
+        let (before, after) = (&old.state.zones, &new.state.zones);
+        let mut common = before.iter().zip(after);
+        let zones = new.worker.field("zones");
+        if before.len() > after.len() || common.any(|(before, after)| before.0 != after.0) {
+            let kind = CauseKind::ZonesRearranged;
+            self.add(NodeEffect::Unknown, "zones", zones, kind);
+        } else if after.len() > before.len() {
+            let kind = CauseKind::ZonesAdded(after.len() - before.len());
+            self.add(NodeEffect::Resize, "zones", zones, kind);
+        }
+        let (before, after) = (old.state.size, new.state.size);
+        for (field, counts) in [
+            ("minimum", [before.minimum, after.minimum]),
+            ("maximum", [before.maximum, after.maximum]),
+        ] {
+            if counts[0] != counts[1] {
+                let [before, after] = counts.map(|count| Some(count.to_string()));
+                let kind = CauseKind::Value { before, after };
+                self.add(NodeEffect::Resize, field, new.worker.field(field), kind);
+            }
+        }
+    }
+
+    /// Handles an Azure Shoot that moves to one subnet per zone. Returns the zone that keeps the
+    /// old subnet, if that move is the only reason to replace nodes.
+    pub fn compare_subnets(&mut self) -> Option<&'a str> {
+        let PoolPair { old, new, .. } = self.pair;
+        if self.pair.provider != "azure" {
+            return None;
+        }
+        let (before, zones) = (
+            old.shoot.spec(NETWORKS),
+            new.shoot.spec(NETWORKS).field("zones"),
+        );
+        let subnets = zones.list(|zone| ["name", "cidr"].map(|name| *zone.field(name).string()));
+        if subnets.is_empty() || !before.field("zones").list(|_| ()).is_empty() {
+            return None;
+        }
+        let cidr = *before.field("workers").string();
+        let kept = subnets.iter().find(|[_, subnet]| *subnet == cidr);
+        let kept = kept.map(|[zone, _]| *zone);
+        let is_only_cause = self
+            .causes
+            .iter()
+            .all(|cause| cause.effect > NodeEffect::Update);
+        if old.state.zones.iter().any(|(zone, _)| Some(*zone) != kept) {
+            let field = format!("spec.{NETWORKS}.zones");
+            self.add(NodeEffect::Replace, &field, zones, CauseKind::SubnetPerZone);
+        }
+        kept.filter(|_| is_only_cause)
+    }
+
+    pub fn compare_profiles(&mut self) {
+        let PoolPair { old, new, .. } = self.pair;
+        let (Some(before), Some(after)) = (old.shoot.profile, new.shoot.profile) else {
+            return;
+        };
+        let mut changes = Vec::new();
+        let is_zoned = new.shoot.spec("provider.infrastructureConfig.zoned");
+        if self.pair.provider == "azure" && *is_zoned.boolean() != Some(true) {
+            let region = *new.shoot.spec("region").string();
+            let counts = [before, after].map(|profile| profile.fault_domains(region));
+            let effect = if counts.iter().all(|(_, count)| count.is_set()) {
+                NodeEffect::Replace
+            } else {
+                NodeEffect::Unknown
+            };
+            changes.push((effect, FAULT_DOMAINS, counts));
+        }
+        let bundles = before.ca_bundles().into_iter().zip(after.ca_bundles());
+        changes.extend(bundles.map(|pair| (NodeEffect::RestartKubelet, "caBundle", pair.into())));
+        for (effect, field, [(_, before), (file, after)]) in changes {
+            if *before.optional_string() == *after.optional_string() {
+                continue;
+            }
+            self.causes.push(NodeCause {
+                effect,
+                kind: describe_difference([before, after], [&Json::Null; 2]),
+                field: format!("spec.{field}"),
+                place: Place {
+                    file,
+                    span: after.at(),
+                },
+                is_in_profile: true,
+                timing: NodeTiming::NextReconciliation,
+            });
+        }
+    }
+}
+
+/// Quotes scalars as they are written, or else as they are defaulted.
+fn describe_difference(fields: [Cursor<'_>; 2], values: [&Json; 2]) -> CauseKind {
+    let [before, after] =
+        [0, 1].map(
+            |side| match (*fields[side].optional_string(), values[side]) {
+                (Some(text), _) => Some(text.to_owned()),
+                (None, Json::String(text)) => Some(text.clone()),
+                (None, value @ (Json::Bool(_) | Json::Number(_))) => Some(value.to_string()),
+                (None, _) => None,
+            },
+        );
+    let mut texts = before.iter().chain(&after).peekable();
+    if texts.peek().is_some()
+        && texts.all(|text| text.len() <= MAX_VALUE_LENGTH && !text.contains('\n'))
+    {
+        return CauseKind::Value { before, after };
+    }
+    match fields.map(Cursor::is_set) {
+        [false, true] => CauseKind::Added,
+        [true, false] => CauseKind::Removed,
+        _ => CauseKind::Modified,
+    }
+}

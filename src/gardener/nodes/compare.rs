@@ -1,0 +1,241 @@
+//! Compares two states of a Shoot, pool by pool.
+
+use std::collections::{HashMap, HashSet};
+
+use super::causes::CauseCollector;
+use super::change::{
+    CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange, ZoneChange,
+};
+use super::operations::RequestedOperations;
+use super::state::{NodeRange, PoolView, ShootState, descend};
+use super::triggers::PoolPair;
+use crate::base::model::shoot::UpdateStrategy;
+
+/// What may differ between two states.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ComparisonScope {
+    Everything,
+    /// The manifest is unchanged, so only the profile and the versions resolved from it can differ.
+    Profile,
+}
+
+impl NodeAction {
+    fn for_effect(effect: NodeEffect, is_in_place: bool) -> Self {
+        match effect {
+            NodeEffect::Update if is_in_place => Self::InPlace,
+            NodeEffect::Replace | NodeEffect::Update => Self::Roll,
+            NodeEffect::Unknown => Self::Unknown,
+            NodeEffect::Existence | NodeEffect::RestartKubelet | NodeEffect::Resize => Self::None,
+        }
+    }
+}
+
+/// Returns the affected pools: those of `new` in order, then the deleted ones.
+pub(crate) fn compare_pools<'a>(
+    old: &ShootState<'a>,
+    new: &ShootState<'a>,
+    scope: ComparisonScope,
+) -> Vec<PoolChange> {
+    let hibernated = [old.is_hibernated(), new.is_hibernated()];
+    let operations = RequestedOperations::new(old, new);
+    let is_confined = new.spec("maintenance.confineSpecUpdateRollout").boolean();
+    let timing = match *is_confined {
+        Some(true) if hibernated[0] == hibernated[1] && !operations.reconciles => {
+            NodeTiming::MaintenanceWindow
+        }
+        _ => NodeTiming::Immediate,
+    };
+    let (old_pools, new_pools) = (list_pools(old), list_pools(new));
+    let mut remaining: HashMap<&str, PoolView<'_, 'a>> = old_pools
+        .iter()
+        .map(|pool| (pool.state.name, *pool))
+        .collect();
+    let mut changes = Vec::new();
+    for pool in new_pools {
+        changes.extend(match (remaining.remove(pool.state.name), hibernated) {
+            (None, [_, true]) | (_, [true, true]) => None,
+            (None, _) => Some(whole_pool(pool, NodeAction::Create, timing)),
+            (Some(before), [false, false]) => update_pool(before, pool, scope, timing, &operations),
+            (Some(before), _) => Some(toggle_hibernation(before, pool)),
+        });
+    }
+    let deleted = old_pools
+        .into_iter()
+        .filter(|pool| !hibernated[0] && remaining.contains_key(pool.state.name));
+    changes.extend(deleted.map(|pool| whole_pool(pool, NodeAction::Delete, timing)));
+    changes
+}
+
+/// The changes for a new Shoot.
+pub(crate) fn create_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
+    whole_shoot(shoot, NodeAction::Create)
+}
+
+/// The changes for a deleted Shoot.
+pub(crate) fn delete_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
+    whole_shoot(shoot, NodeAction::Delete)
+}
+
+fn whole_shoot(shoot: &ShootState<'_>, action: NodeAction) -> Vec<PoolChange> {
+    let pools = list_pools(shoot).into_iter();
+    pools
+        .filter(|_| !shoot.is_hibernated())
+        .map(|pool| {
+            let mut change = whole_pool(pool, action, NodeTiming::Immediate);
+            for cause in &mut change.causes {
+                (cause.kind, cause.field) = (CauseKind::WithShoot, "metadata.name".to_owned());
+                cause.place = shoot.place(descend(shoot.object, "metadata.name"));
+            }
+            change
+        })
+        .collect()
+}
+
+/// Like the API server, keeps the first of several pools with the same name.
+fn list_pools<'s, 'a>(shoot: &'s ShootState<'a>) -> Vec<PoolView<'s, 'a>> {
+    let mut names = HashSet::new();
+    let pools = shoot.pools.iter().zip(shoot.workers());
+    pools
+        .filter(|(state, _)| names.insert(state.name))
+        .map(|(state, worker)| PoolView {
+            shoot,
+            state,
+            worker,
+        })
+        .collect()
+}
+
+type ZoneSizes<'s, 'a> = &'s [(&'a str, NodeRange)];
+
+fn compare_zones(before: ZoneSizes<'_, '_>, after: ZoneSizes<'_, '_>) -> Vec<ZoneChange> {
+    let mut sizes: HashMap<&str, NodeRange> = after.iter().copied().collect();
+    let mut zones: Vec<ZoneChange> = before
+        .iter()
+        .map(|(name, size)| ZoneChange {
+            name: (*name).to_owned(),
+            before: Some(*size),
+            after: sizes.remove(name),
+        })
+        .collect();
+    zones.extend(after.iter().filter_map(|(name, _)| {
+        Some(ZoneChange {
+            name: (*name).to_owned(),
+            before: None,
+            after: Some(sizes.remove(name)?),
+        })
+    }));
+    zones
+}
+
+fn unchanged(pool: PoolView<'_, '_>, zones: Vec<ZoneChange>, timing: NodeTiming) -> PoolChange {
+    PoolChange {
+        name: pool.state.name.to_owned(),
+        place: pool.shoot.place(pool.worker.field("name")),
+        action: NodeAction::None,
+        restarts_kubelet: false,
+        is_manual: false,
+        nodes: pool.state.size,
+        zones,
+        causes: Vec::new(),
+        timing,
+    }
+}
+
+fn whole_pool(pool: PoolView<'_, '_>, action: NodeAction, timing: NodeTiming) -> PoolChange {
+    let (zones, kind) = match action {
+        NodeAction::Create => (compare_zones(&[], &pool.state.zones), CauseKind::Added),
+        _ => (compare_zones(&pool.state.zones, &[]), CauseKind::Removed),
+    };
+    let mut change = unchanged(pool, zones, timing);
+    change.action = action;
+    change.causes.push(NodeCause {
+        effect: NodeEffect::Existence,
+        kind,
+        field: format!("spec.provider.workers[{}]", pool.state.name),
+        place: change.place,
+        is_in_profile: false,
+        timing,
+    });
+    change
+}
+
+/// A hibernated pool has no nodes, so no other edit matters.
+fn toggle_hibernation(old: PoolView<'_, '_>, new: PoolView<'_, '_>) -> PoolChange {
+    let mut zones = compare_zones(&old.state.zones, &new.state.zones);
+    let hibernates = new.shoot.is_hibernated();
+    for zone in &mut zones {
+        let size = if hibernates {
+            &mut zone.after
+        } else {
+            &mut zone.before
+        };
+        *size = size.map(|_| NodeRange::default());
+    }
+    let mut change = unchanged(new, zones, NodeTiming::Immediate);
+    change.causes.push(NodeCause {
+        effect: NodeEffect::Resize,
+        kind: if hibernates {
+            CauseKind::Hibernates
+        } else {
+            CauseKind::Wakes
+        },
+        field: "spec.hibernation.enabled".to_owned(),
+        place: new.shoot.place(new.shoot.spec("hibernation.enabled")),
+        is_in_profile: false,
+        timing: NodeTiming::Immediate,
+    });
+    change
+}
+
+fn update_pool<'a>(
+    old: PoolView<'_, 'a>,
+    new: PoolView<'_, 'a>,
+    scope: ComparisonScope,
+    timing: NodeTiming,
+    operations: &RequestedOperations<'_>,
+) -> Option<PoolChange> {
+    let mut collector = CauseCollector {
+        pair: PoolPair {
+            old,
+            new,
+            provider: *new.shoot.spec("provider.type").string(),
+            minor: new.state.kubernetes_minor().unwrap_or(u64::MAX),
+        },
+        timing,
+        causes: operations.causes_for(new.state),
+    };
+    collector.compare_versions();
+    collector.compare_profiles();
+    let mut kept_zone = None;
+    if scope == ComparisonScope::Everything {
+        collector.compare_triggers();
+        collector.compare_sizes();
+        kept_zone = collector.compare_subnets();
+    }
+    let mut causes = collector.causes;
+    causes.sort_by_key(|cause| cause.effect);
+    let action = NodeAction::for_effect(causes.first()?.effect, new.state.is_in_place());
+    let affected = old.state.zones.iter();
+    let affected = affected.filter(|(zone, _)| Some(*zone) != kept_zone);
+    let mut change = PoolChange {
+        action,
+        is_manual: action == NodeAction::InPlace
+            && new.state.strategy == UpdateStrategy::ManualInPlace,
+        nodes: match action {
+            NodeAction::Roll => affected.map(|(_, size)| *size).sum(),
+            _ => old.state.size,
+        },
+        causes,
+        ..unchanged(
+            new,
+            compare_zones(&old.state.zones, &new.state.zones),
+            timing,
+        )
+    };
+    let mut effects = change.causes.iter().map(|cause| cause.effect);
+    change.restarts_kubelet =
+        !change.updates_nodes() && effects.any(|effect| effect == NodeEffect::RestartKubelet);
+    let earliest = change.action_causes().map(|cause| cause.timing).min();
+    change.timing = earliest.unwrap_or(timing);
+    Some(change)
+}

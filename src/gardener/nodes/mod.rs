@@ -1,0 +1,16 @@
+//! Predicts what an update of a Shoot or its profile does to the nodes (`docs/guide/nodes.md`).
+//!
+//! `state` describes a Shoot at one time, `triggers` is the table of the fields that matter, and
+//! `compare` turns two states into one [`PoolChange`] per affected pool.
+
+mod causes;
+mod change;
+mod compare;
+mod operations;
+mod state;
+mod triggers;
+mod values;
+
+pub(crate) use change::{CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange};
+pub(crate) use compare::{ComparisonScope, compare_pools, create_pools, delete_pools};
+pub(crate) use state::{NodeRange, PoolState, ProfileNodeSettings, ShootState};

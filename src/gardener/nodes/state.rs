@@ -1,0 +1,260 @@
+//! The worker pools of a defaulted Shoot, and their sizes per zone.
+
+use std::collections::HashMap;
+use std::fmt;
+use std::iter::Sum;
+use std::ops::AddAssign;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::model::cursor::Cursor;
+use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
+use crate::base::model::version::Version;
+use crate::base::source::{FileId, Place};
+
+/// The bounds of a node count.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, JsonSchema)]
+pub(crate) struct NodeRange {
+    /// The lowest number of nodes.
+    pub minimum: u64,
+    /// The highest number of nodes.
+    pub maximum: u64,
+}
+
+impl NodeRange {
+    pub fn exactly(count: u64) -> Self {
+        Self {
+            minimum: count,
+            maximum: count,
+        }
+    }
+
+    fn read(worker: &Worker<'_>) -> Self {
+        let count = |value: Option<i64>| value.and_then(|value| u64::try_from(value).ok());
+        Self {
+            minimum: count(*worker.minimum).unwrap_or(0),
+            maximum: count(*worker.maximum).unwrap_or(0),
+        }
+    }
+
+    /// The share of the zone at `index`. The first zones get the remainder.
+    fn share(self, index: u64, zones: u64) -> Self {
+        let share = |value: u64| value / zones + u64::from(index < value % zones);
+        Self {
+            minimum: share(self.minimum),
+            maximum: share(self.maximum),
+        }
+    }
+}
+
+/// `3–9`, or `3` if the bounds are equal.
+impl fmt::Display for NodeRange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.minimum == self.maximum {
+            self.minimum.fmt(f)
+        } else {
+            write!(f, "{}–{}", self.minimum, self.maximum)
+        }
+    }
+}
+
+impl AddAssign for NodeRange {
+    fn add_assign(&mut self, other: Self) {
+        self.minimum = self.minimum.saturating_add(other.minimum);
+        self.maximum = self.maximum.saturating_add(other.maximum);
+    }
+}
+
+impl Sum for NodeRange {
+    fn sum<I: Iterator<Item = Self>>(ranges: I) -> Self {
+        let mut total = Self::default();
+        ranges.for_each(|range| total += range);
+        total
+    }
+}
+
+/// A worker pool after defaulting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct PoolState<'a> {
+    pub name: &'a str,
+    pub machine_type: &'a str,
+    /// Empty if it is omitted and the profile is unknown, as is the version.
+    pub image_name: &'a str,
+    pub image_version: &'a str,
+    /// The pool's own Kubernetes version, or else that of the control plane.
+    pub kubernetes: &'a str,
+    pub strategy: UpdateStrategy,
+    pub size: NodeRange,
+    /// The size of each zone. An undivided pool has one zone with an empty name.
+    pub zones: Vec<(&'a str, NodeRange)>,
+}
+
+impl<'a> PoolState<'a> {
+    /// Reads the pools of a defaulted Shoot, in order.
+    pub fn read_all(shoot: &Shoot<'a>) -> Vec<Self> {
+        let workers = shoot.workers.iter();
+        workers.map(|worker| Self::read(shoot, worker)).collect()
+    }
+
+    fn read(shoot: &Shoot<'a>, worker: &Worker<'a>) -> Self {
+        let size = NodeRange::read(worker);
+        let count = worker.zones.len() as u64;
+        let zones = worker.zones.iter().zip(0..);
+        let mut zones: Vec<_> = zones
+            .map(|(zone, index)| (**zone, size.share(index, count)))
+            .collect();
+        if zones.is_empty() {
+            zones.push(("", size));
+        }
+        let own_version = worker.kubernetes_version();
+        Self {
+            name: *worker.name,
+            machine_type: *worker.machine_type,
+            image_name: worker.image.map_or("", |image| *image.name),
+            image_version: worker.image.and_then(|image| *image.version).unwrap_or(""),
+            kubernetes: *own_version.unwrap_or(shoot.kubernetes_version),
+            strategy: worker.strategy().unwrap_or(UpdateStrategy::AutoRolling),
+            size,
+            zones,
+        }
+    }
+
+    pub fn is_in_place(&self) -> bool {
+        self.strategy != UpdateStrategy::AutoRolling
+    }
+
+    pub(super) fn kubernetes_minor(&self) -> Option<u64> {
+        Version::parse(self.kubernetes).map(|version| version.minor)
+    }
+}
+
+/// One revision of a Shoot.
+#[derive(Debug)]
+pub(crate) struct ShootState<'a> {
+    pub file: FileId,
+    /// Supplies the fields that [`PoolState`] does not have, and all locations.
+    pub object: Cursor<'a>,
+    /// In the order of `spec.provider.workers`.
+    pub pools: Vec<PoolState<'a>>,
+    /// `None` if the profile is not in the input, so that versions may be incomplete.
+    pub profile: Option<ProfileNodeSettings<'a>>,
+}
+
+impl<'a> ShootState<'a> {
+    /// The field at a dotted path below `spec`.
+    pub(super) fn spec(&self, path: &str) -> Cursor<'a> {
+        descend(self.object.field("spec"), path)
+    }
+
+    pub(super) fn workers(&self) -> Vec<Cursor<'a>> {
+        self.spec("provider.workers").list(|worker| worker).value
+    }
+
+    pub(super) fn place(&self, cursor: Cursor<'_>) -> Place {
+        Place {
+            file: self.file,
+            span: cursor.at(),
+        }
+    }
+
+    /// Without a profile nothing is defaulted, but a pool still keeps an image that it omits.
+    pub fn keep_omitted_images(&mut self, stored: &Self) {
+        let stored: HashMap<_, _> = stored.pools.iter().map(|pool| (pool.name, pool)).collect();
+        for pool in self
+            .pools
+            .iter_mut()
+            .filter(|pool| pool.image_version.is_empty())
+        {
+            if let Some(old) = stored.get(pool.name)
+                && ["", old.image_name].contains(&pool.image_name)
+            {
+                (pool.image_name, pool.image_version) = (old.image_name, old.image_version);
+            }
+        }
+    }
+
+    pub fn is_hibernated(&self) -> bool {
+        self.spec("hibernation.enabled").boolean().unwrap_or(false)
+    }
+
+    /// Whether the API server would allow this Shoot to be deleted.
+    pub fn confirms_deletion(&self) -> bool {
+        let value = self.annotation("confirmation.gardener.cloud/deletion");
+        matches!(*value.string(), "true" | "True" | "TRUE" | "t" | "T" | "1")
+    }
+
+    pub(super) fn annotation(&self, key: &str) -> Cursor<'a> {
+        descend(self.object, "metadata.annotations").field(key)
+    }
+}
+
+/// The parts of a profile that reach the nodes of existing Shoots, with the file of each.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ProfileNodeSettings<'a> {
+    /// The `spec` of the CloudProfile, which may be the parent.
+    pub cloud_profile: (FileId, Cursor<'a>),
+    /// The `spec` of the NamespacedCloudProfile.
+    pub child: Option<(FileId, Cursor<'a>)>,
+}
+
+impl<'a> ProfileNodeSettings<'a> {
+    /// The `count` field for a region.
+    pub(super) fn fault_domains(&self, region: &str) -> (FileId, Cursor<'a>) {
+        let (file, spec) = self.cloud_profile;
+        let list = descend(spec, FAULT_DOMAINS);
+        let mut entries = list.list(|entry| entry).value.into_iter();
+        let entry = entries.find(|entry| *entry.field("region").string() == region);
+        (file, entry.unwrap_or(list).field("count"))
+    }
+
+    /// The `caBundle` of the CloudProfile and of the child. Nodes get both.
+    pub(super) fn ca_bundles(&self) -> [(FileId, Cursor<'a>); 2] {
+        let (file, spec) = self.cloud_profile;
+        let child = self
+            .child
+            .map(|(file, spec)| (file, spec.field("caBundle")));
+        [
+            (file, spec.field("caBundle")),
+            child.unwrap_or((file, spec.field(""))),
+        ]
+    }
+
+    /// Whether a Shoot can be affected even though none of its versions changes.
+    pub fn differs_from(&self, other: &Self) -> bool {
+        let [own_domains, other_domains] =
+            [self, other].map(|profile| descend(profile.cloud_profile.1, FAULT_DOMAINS));
+        let mut bundles = self.ca_bundles().into_iter().zip(other.ca_bundles());
+        !own_domains.same_as(other_domains) || bundles.any(|(own, other)| !own.1.same_as(other.1))
+    }
+}
+
+pub(super) const FAULT_DOMAINS: &str = "providerConfig.countFaultDomains";
+
+/// Follows a dotted path.
+pub(super) fn descend<'a>(cursor: Cursor<'a>, path: &str) -> Cursor<'a> {
+    path.split('.').fold(cursor, Cursor::field)
+}
+
+/// A pool with the manifest sections that configure it.
+#[derive(Clone, Copy)]
+pub(super) struct PoolView<'s, 'a> {
+    pub shoot: &'s ShootState<'a>,
+    pub state: &'s PoolState<'a>,
+    pub worker: Cursor<'a>,
+}
+
+impl<'a> PoolView<'_, 'a> {
+    pub fn has_own_kubelet(&self) -> bool {
+        descend(self.worker, "kubernetes.kubelet").is_set()
+    }
+
+    /// The effective kubelet settings. The pool's section replaces the cluster's as a whole.
+    pub fn kubelet(&self) -> Cursor<'a> {
+        if self.has_own_kubelet() {
+            descend(self.worker, "kubernetes.kubelet")
+        } else {
+            self.shoot.spec("kubernetes.kubelet")
+        }
+    }
+}

@@ -1,0 +1,320 @@
+//! Selects the Shoots whose nodes a change can affect, and compares their states.
+
+use std::collections::{HashMap, HashSet};
+
+use super::{ShootEvent, ShootPlan};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
+use crate::analysis::uses::in_use::has_full_versions;
+use crate::base::deployment::ApplyMode;
+use crate::base::model::object::ObjectKind;
+use crate::base::model::shoot::Shoot;
+use crate::base::source::FileId;
+use crate::base::threads;
+use crate::gardener::apply::{ShootVersions, VersionField};
+use crate::gardener::nodes::{
+    ComparisonScope, PoolState, ProfileNodeSettings, ShootState, compare_pools, create_pools,
+    delete_pools,
+};
+use crate::gardener::shoot::{
+    ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
+};
+use crate::ops::diff::ChangeState;
+use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
+
+/// Fewer Shoots than this are not worth a thread.
+const SHOOTS_PER_TASK: usize = 256;
+
+/// A Shoot in one revision.
+#[derive(Clone, Copy)]
+struct ShootRevision<'a> {
+    /// The stored or merged object where that is known, and otherwise the manifest.
+    content: &'a DecodedObject<'a>,
+    profile: Option<&'a EffectiveProfile<'a>>,
+}
+
+/// A Shoot whose nodes may be affected.
+struct Candidate<'a> {
+    /// The new manifest, or the old one if the Shoot is removed.
+    item: &'a DecodedObject<'a>,
+    old: Option<ShootRevision<'a>>,
+    new: Option<ShootRevision<'a>>,
+    scope: ComparisonScope,
+    changed_profile: Option<&'a DecodedObject<'a>>,
+}
+
+/// The old and the new revision of each changed profile.
+type ChangedProfiles<'a> = HashMap<ObjectId<'a>, [&'a DecodedObject<'a>; 2]>;
+
+type Catalogs<'m> = HashMap<ObjectId<'m>, ProfileCatalog<'m>>;
+
+/// Plans the Shoots that change, and those that a changed profile reaches outside maintenance.
+pub(super) fn plan_shoots<'a>(
+    pairs: &[ObjectPair<'a>],
+    revisions: &'a ComparedRevisions<'a>,
+    rejected: &HashSet<(FileId, String)>,
+) -> Vec<ShootPlan<'a>> {
+    let mut candidates = changed_shoots(pairs, revisions);
+    let changed_profiles: ChangedProfiles<'a> = pairs
+        .iter()
+        .filter(|pair| pair.asked && pair.state == ChangeState::Changed)
+        .filter_map(|pair| pair.old.zip(pair.new).filter(|(_, new)| !is_shoot(new)))
+        .map(|(old, new)| (new.standing(), [old, new]))
+        .collect();
+    if !changed_profiles.is_empty() {
+        candidates.extend(reached_shoots(pairs, &changed_profiles, revisions));
+    }
+    for shoot in &mut candidates {
+        let profile = shoot.new.and_then(|new| new.profile);
+        let mut items = profile
+            .into_iter()
+            .flat_map(|profile| profile.parent.into_iter().chain([profile.item]));
+        shoot.changed_profile = items.find(|item| changed_profiles.contains_key(&item.standing()));
+    }
+    candidates.retain(|candidate| {
+        let mut sides = candidate.old.iter().chain(&candidate.new);
+        let item = candidate.item;
+        (candidate.scope == ComparisonScope::Everything || candidate.changed_profile.is_some())
+            && sides.all(|side| first_unreadable_field(side.content).is_none())
+            && !item.object.meta.is_deleted()
+            && !rejected.contains(&(item.file, item.object.qualified()))
+    });
+    let profiles = [0, 1].map(|side| {
+        let shoots = candidates
+            .iter()
+            .filter_map(|shoot| [shoot.old, shoot.new][side]);
+        let mut seen = HashSet::new();
+        shoots
+            .filter_map(|shoot| shoot.profile)
+            .filter(|profile| seen.insert(profile.item.standing()))
+            .map(|profile| (profile, profile.matcher(revisions.settings.preview)))
+            .collect::<Vec<_>>()
+    });
+    let now = revisions.settings.now;
+    let catalogs: [Catalogs<'_>; 2] = profiles.each_ref().map(|profiles| {
+        let catalogs = profiles.iter().map(|(profile, matcher)| {
+            let release = profile.item.release();
+            let catalog = ProfileCatalog::for_release(release, matcher, profile.identity(), now);
+            (profile.item.standing(), catalog)
+        });
+        catalogs.collect()
+    });
+    let plan = |batch: &[Candidate<'a>]| -> Vec<ShootPlan<'a>> {
+        let plans = batch
+            .iter()
+            .filter_map(|shoot| plan_shoot(shoot, &catalogs, revisions));
+        plans.collect()
+    };
+    let batches = threads::parallel_map(
+        &candidates,
+        threads::MOST,
+        SHOOTS_PER_TASK,
+        plan,
+        &mut |_, _| {},
+    );
+    batches.into_iter().flatten().collect()
+}
+
+fn is_shoot(item: &DecodedObject<'_>) -> bool {
+    item.object.kind == ObjectKind::Shoot
+}
+
+fn candidate<'a>(
+    item: &'a DecodedObject<'a>,
+    manifests: [Option<&'a DecodedObject<'a>>; 2],
+    scope: ComparisonScope,
+    revisions: &'a ComparedRevisions<'a>,
+) -> Candidate<'a> {
+    let stored = manifests[1].and_then(|new| revisions.stored_shoots.get(&new.standing()));
+    let [old, new] = [0, 1].map(|side| {
+        let content = stored.map(|stored| stored[side]).or(manifests[side])?;
+        let profile = revisions.snapshots[side].profile_for(manifests[side].unwrap_or(content));
+        Some(ShootRevision {
+            content,
+            profile: profile.ok(),
+        })
+    });
+    Candidate {
+        item,
+        old,
+        new,
+        scope,
+        changed_profile: None,
+    }
+}
+
+fn changed_shoots<'a>(
+    pairs: &[ObjectPair<'a>],
+    revisions: &'a ComparedRevisions<'a>,
+) -> Vec<Candidate<'a>> {
+    let mut candidates = Vec::new();
+    for pair in pairs.iter().filter(|pair| pair.asked) {
+        let requests = match pair.state {
+            ChangeState::Same => continue,
+            // To the API server, an object with a different name is a new object.
+            ChangeState::Renamed => vec![[pair.old, None], [None, pair.new]],
+            _ => vec![[pair.old, pair.new]],
+        };
+        candidates.extend(requests.into_iter().filter_map(|[old, new]| {
+            let item = new.or(old).filter(|item| is_shoot(item))?;
+            Some(candidate(
+                item,
+                [old, new],
+                ComparisonScope::Everything,
+                revisions,
+            ))
+        }));
+    }
+    candidates
+}
+
+/// The unchanged Shoots that may get other node settings or versions from a changed profile.
+fn reached_shoots<'a>(
+    pairs: &[ObjectPair<'a>],
+    profiles: &ChangedProfiles<'a>,
+    revisions: &'a ComparedRevisions<'a>,
+) -> Vec<Candidate<'a>> {
+    let changes_settings = profiles
+        .values()
+        .any(|[old, new]| node_settings(old, None).differs_from(&node_settings(new, None)));
+    let is_reapplied = revisions.sources.deployment().apply_mode != ApplyMode::Replace;
+    let resolves_again = |shoot: &DecodedObject<'_>| {
+        let versions = is_reapplied.then(|| ShootVersions::read(shoot.cursor()));
+        versions.is_some_and(|versions| versions.fields.iter().any(VersionField::is_partial))
+    };
+    let unchanged = pairs.iter().filter(|pair| pair.state == ChangeState::Same);
+    let unchanged = unchanged.filter_map(|pair| pair.old.zip(pair.new));
+    let shoots = unchanged.chain(revisions.context.items.iter().map(|item| (item, item)));
+    shoots
+        .filter(|(_, new)| is_shoot(new) && (changes_settings || resolves_again(new)))
+        .map(|(old, new)| {
+            candidate(
+                new,
+                [Some(old), Some(new)],
+                ComparisonScope::Profile,
+                revisions,
+            )
+        })
+        .collect()
+}
+
+fn node_settings<'a>(
+    profile: &DecodedObject<'a>,
+    parent: Option<&DecodedObject<'a>>,
+) -> ProfileNodeSettings<'a> {
+    let spec = |item: &DecodedObject<'a>| (item.file, item.cursor().field("spec"));
+    ProfileNodeSettings {
+        cloud_profile: spec(parent.unwrap_or(profile)),
+        child: parent.map(|_| spec(profile)),
+    }
+}
+
+impl<'a> ShootRevision<'a> {
+    fn catalog<'c>(self, catalogs: &'c Catalogs<'a>) -> ProfileAvailability<'c, 'a> {
+        let catalog = self
+            .profile
+            .and_then(|profile| catalogs.get(&profile.item.standing()));
+        catalog.map_or(
+            ProfileAvailability::Absent { family: None },
+            ProfileAvailability::Offer,
+        )
+    }
+
+    fn state(self, shoot: &Shoot<'a>) -> ShootState<'a> {
+        ShootState {
+            file: self.content.file,
+            object: self.content.cursor(),
+            pools: PoolState::read_all(shoot),
+            profile: self
+                .profile
+                .map(|profile| node_settings(profile.item, profile.parent)),
+        }
+    }
+
+    /// The state without defaults, for a Shoot whose versions do not matter.
+    fn written_state(self) -> ShootState<'a> {
+        self.state(&Shoot::read(self.content.cursor()))
+    }
+}
+
+fn plan_shoot<'a: 'm, 'm>(
+    shoot: &Candidate<'a>,
+    catalogs: &[Catalogs<'m>; 2],
+    revisions: &ComparedRevisions<'_>,
+) -> Option<ShootPlan<'a>> {
+    let (event, pools) = match (shoot.old, shoot.new) {
+        (Some(old), Some(new)) => {
+            let [before, after] = updated_states([old, new], shoot.scope, catalogs, revisions);
+            let pools = compare_pools(&before, &after, shoot.scope);
+            match shoot.scope {
+                ComparisonScope::Everything if before.is_hibernated() && after.is_hibernated() => {
+                    (ShootEvent::StaysHibernated, pools)
+                }
+                _ if pools.is_empty() => return None,
+                _ => {
+                    let renamed_pools = super::renames::find_renamed_pools(&before, &after);
+                    (ShootEvent::Updated { renamed_pools }, pools)
+                }
+            }
+        }
+        (Some(old), None) => {
+            let state = old.written_state();
+            let is_confirmed = state.confirms_deletion();
+            (ShootEvent::Deleted { is_confirmed }, delete_pools(&state))
+        }
+        (None, new) => (ShootEvent::Created, create_pools(&new?.written_state())),
+    };
+    Some(ShootPlan {
+        item: shoot.item,
+        place: shoot.item.name_at(),
+        changed_profile: shoot.changed_profile,
+        event,
+        pools,
+    })
+}
+
+/// Defaults both revisions of a Shoot as the API server does in an update.
+fn updated_states<'m>(
+    [old, new]: [ShootRevision<'m>; 2],
+    scope: ComparisonScope,
+    catalogs: &[Catalogs<'m>; 2],
+    revisions: &ComparedRevisions<'_>,
+) -> [ShootState<'m>; 2] {
+    let [stored, sent] = [old, new].map(|side| Shoot::read(side.content.cursor()));
+    let profiles = [old.catalog(&catalogs[0]), new.catalog(&catalogs[1])];
+    let keeps_omitted = revisions.sources.deployment().apply_mode != ApplyMode::Replace;
+    let stored_state = || old.state(&default_shoot(&stored, profiles[0]).shoot);
+    let apply = |profile: ProfileAvailability<'_, 'm>| {
+        if has_full_versions(&sent) {
+            return new.state(&sent);
+        }
+        let mut sent = sent.clone();
+        if keeps_omitted && sent.kubernetes_version.is_empty() {
+            let stored = default_shoot(&stored, profiles[0]).shoot;
+            sent.kubernetes_version.value = *stored.kubernetes_version;
+        }
+        let request = ShootRequest {
+            profile,
+            old: Some((&stored, profiles[0])),
+            create: false,
+            gates: revisions.settings.gates,
+        };
+        new.state(&admit_shoot(&sent, request).shoot)
+    };
+    let before = match scope {
+        ComparisonScope::Everything => stored_state(),
+        // What the next apply does even without the profile change is not its effect.
+        ComparisonScope::Profile => ShootState {
+            profile: old
+                .profile
+                .map(|profile| node_settings(profile.item, profile.parent)),
+            ..apply(profiles[0])
+        },
+    };
+    let mut after = apply(profiles[1]);
+    if new.profile.is_none() {
+        after.keep_omitted_images(&before);
+    }
+    [before, after]
+}

@@ -1,0 +1,132 @@
+//! Describes what happens to the nodes of a pool, and when.
+
+use crate::analysis::messages::{join_with_and, pluralize};
+use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming, PoolChange};
+use crate::ops::diff::{NodeTotals, ShootEvent, ShootPlan};
+
+/// `3–9 nodes`, `up to 5 nodes`, `1 node`.
+fn count_nodes(range: NodeRange) -> String {
+    let noun = if range.maximum == 1 { "node" } else { "nodes" };
+    match range {
+        NodeRange { maximum: 0, .. } => "no nodes".to_owned(),
+        NodeRange {
+            minimum: 0,
+            maximum,
+        } => format!("up to {maximum} {noun}"),
+        _ => format!("{range} {noun}"),
+    }
+}
+
+/// The clauses for the headline, such as `replaces 3–9 nodes`.
+pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec<String> {
+    let clauses = [
+        ("replaces", totals.replaced, ""),
+        ("updates", totals.updated_in_place, " in place"),
+        ("removes", totals.removed, ""),
+    ];
+    let mut clauses: Vec<String> = clauses
+        .into_iter()
+        .filter(|(_, nodes, _)| nodes.maximum > 0)
+        .map(|(verb, nodes, suffix)| format!("{verb} {}{suffix}", count_nodes(nodes)))
+        .collect();
+    if totals.unknown_pools > 0 {
+        let pools = pluralize(totals.unknown_pools, "pool");
+        clauses.push(format!("may replace the nodes of {pools}"));
+    }
+    clauses
+}
+
+/// `owner` is `its` or `their`.
+pub(super) fn describe_timing(shoot: &ShootPlan<'_>, timing: NodeTiming, owner: &str) -> String {
+    match timing {
+        _ if matches!(
+            shoot.event,
+            ShootEvent::Deleted {
+                is_confirmed: false
+            }
+        ) =>
+        {
+            "once the annotation `confirmation.gardener.cloud/deletion` allows it".to_owned()
+        }
+        NodeTiming::Immediate => "immediately".to_owned(),
+        NodeTiming::NextReconciliation => format!("at {owner} next reconciliation"),
+        NodeTiming::MaintenanceWindow => format!("in {owner} next maintenance window"),
+    }
+}
+
+pub(super) fn shoot_heading(shoot: &ShootPlan<'_>, timing: NodeTiming) -> String {
+    let timing = describe_timing(shoot, timing, "its");
+    format!("Shoot {} ({timing})", shoot.item.object.qualified())
+}
+
+/// The symbol and the predicate for an action on `nodes`.
+pub(super) fn describe_action(change: &PoolChange, nodes: NodeRange) -> (&'static str, String) {
+    let count = count_nodes(nodes);
+    match change.action {
+        NodeAction::Create => ("+", format!("creates {count}")),
+        NodeAction::Delete if nodes.maximum > 1 => {
+            ("-", format!("removes {count}, all drained together"))
+        }
+        NodeAction::Delete => ("-", format!("removes {count}")),
+        NodeAction::Roll => ("↻", format!("replaces {count}")),
+        NodeAction::InPlace if change.is_manual => (
+            "↻",
+            format!("drains and updates {count} in place, each once you label it"),
+        ),
+        NodeAction::InPlace => ("↻", format!("drains and updates {count} in place")),
+        NodeAction::Unknown => ("?", format!("may replace {count}")),
+        NodeAction::None => ("~", "restarts kubelet".to_owned()),
+    }
+}
+
+pub(super) fn describe_resize(change: &PoolChange) -> (&'static str, String) {
+    let [before, after] = change.sizes();
+    let removed = change.removed_nodes();
+    if removed.maximum == 0 {
+        let symbol = if after.minimum > before.minimum {
+            "+"
+        } else {
+            "~"
+        };
+        let added: u64 = (change.zones.iter())
+            .map(|zone| {
+                let minimum = zone.after.unwrap_or_default().minimum;
+                minimum.saturating_sub(zone.before.unwrap_or_default().maximum)
+            })
+            .fold(0, u64::saturating_add);
+        return match added {
+            0 if before == after => (
+                "~",
+                format!("spreads {} over more zones", count_nodes(after)),
+            ),
+            0 => (symbol, format!("changes its size ({before} → {after})")),
+            _ => (
+                "+",
+                format!(
+                    "adds at least {} ({before} → {after})",
+                    count_nodes(NodeRange::exactly(added))
+                ),
+            ),
+        };
+    }
+    let amount = match removed.minimum {
+        _ if after.maximum == 0 => return ("-", format!("removes {}", count_nodes(before))),
+        0 => format!("may remove {}", count_nodes(removed)),
+        least => format!(
+            "removes at least {}",
+            count_nodes(NodeRange::exactly(least))
+        ),
+    };
+    let zones = change.zones.iter();
+    let zones: Vec<String> = zones
+        .filter(|zone| zone.removed_nodes().maximum > 0)
+        .map(|zone| {
+            let [before, after] = [zone.before, zone.after].map(Option::unwrap_or_default);
+            match zone.name.as_str() {
+                "" => format!("({before} → {after})"),
+                name => format!("in {name} ({before} → {after})"),
+            }
+        })
+        .collect();
+    ("-", format!("{amount} {}", join_with_and(&zones)))
+}

@@ -1,0 +1,79 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata:
+  name: api
+  namespace: garden-shop
+spec:
+  cloudProfile: {kind: CloudProfile, name: example}
+  credentialsBindingName: creds
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  region: eu
+  kubernetes: {version: 1.34.1}
+  provider:
+    type: example
+    workers:
+    - name: main
+      minimum: 3
+      maximum: 9
+      machine: {type: small, image: {name: os, version: "1"}}
+      zones: [eu-a]
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata:
+  name: cart
+  namespace: garden-shop
+spec:
+  cloudProfile: {kind: CloudProfile, name: example}
+  credentialsBindingName: creds
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  region: eu
+  kubernetes: {version: 1.34.1}
+  provider:
+    type: example
+    workers:
+    - name: main
+      minimum: 3
+      maximum: 9
+      machine: {type: small, image: {name: os, version: "1"}}
+      zones: [eu-a]
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata:
+  name: search
+  namespace: garden-shop
+spec:
+  cloudProfile: {kind: CloudProfile, name: example}
+  credentialsBindingName: creds
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  region: eu
+  kubernetes: {version: 1.34.1}
+  provider:
+    type: example
+    workers:
+    - name: main
+      minimum: 3
+      maximum: 9
+      machine: {type: small, image: {name: os, version: "1"}}
+      zones: [eu-a]
+---
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata:
+  name: web
+  namespace: garden-shop
+spec:
+  cloudProfile: {kind: CloudProfile, name: example}
+  credentialsBindingName: creds
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  region: eu
+  kubernetes: {version: 1.34.1}
+  provider:
+    type: example
+    workers:
+    - name: main
+      minimum: 3
+      maximum: 9
+      machine: {type: small, image: {name: os, version: "1"}}
+      zones: [eu-a]
