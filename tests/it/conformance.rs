@@ -48,6 +48,11 @@ const AREAS: &[(&str, &str, Agrees)] = &[
     ("nodes", "nodes", nodes::agrees),
     ("reading", "reading", reading::agrees),
     ("apply", "apply", apply::agrees),
+    (
+        "apply-webhooks",
+        "apply-webhooks",
+        apply::agrees_with_export,
+    ),
 ];
 
 /// The areas, beside those of providers, that have inputs which were changed at random
@@ -219,7 +224,24 @@ fn recorded_answers_for_mutated_input_agree() {
 
 #[test]
 fn recorded_profile_answers_agree() {
-    compare_areas(areas(), |area| !area.contains("shoot"));
+    compare_areas(areas(), |area| {
+        !area.contains("shoot") && area != "apply-webhooks"
+    });
+}
+
+#[test]
+fn recorded_webhook_steps_agree_with_an_export() {
+    compare_areas(areas(), |area| area == "apply-webhooks");
+}
+
+#[test]
+fn recorded_webhook_steps_agree_without_an_export() {
+    apply::assert_manifest_verdicts(false);
+}
+
+#[test]
+fn recorded_webhook_steps_agree_after_a_dry_run() {
+    apply::assert_manifest_verdicts(true);
 }
 
 #[test]

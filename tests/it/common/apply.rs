@@ -11,7 +11,7 @@ use cpcap::model::time::Time;
 use cpcap::source::{Source, Sources};
 use serde_json::{Value, json};
 
-use super::Dir;
+use super::{Dir, recorded};
 
 fn apply_mode(case: &Value) -> ApplyMode {
     match case["input"]["mode"].as_str().unwrap() {
@@ -185,16 +185,33 @@ fn stored_shoots(store: &Store<'_>, names: &BTreeSet<&str>) -> Value {
     shoots.collect()
 }
 
+/// Runs `cpcap diff` on the two revisions of a case.
+fn diff_report(case: &Value, mode: ApplyMode, flags: &[&str]) -> Value {
+    let [old, new, export] =
+        ["old", "new", "export"].map(|key| case["input"][key].as_str().unwrap_or_default());
+    let now = case["now"].as_str().unwrap();
+    let command = [
+        "diff",
+        "old",
+        "new",
+        "-f",
+        "json",
+        "--now",
+        now,
+        "--apply-mode",
+        mode.as_str(),
+    ];
+    let files = [
+        ("old/all.yaml", old),
+        ("new/all.yaml", new),
+        ("live.json", export),
+    ];
+    let ran = Dir::with(&files).run(&[&command, flags].concat());
+    serde_json::from_str(&ran.stdout).expect(&ran.stderr)
+}
+
 fn compare_verdict(case: &Value) -> Result<(), String> {
-    let [old, new] = ["old", "new"].map(|side| case["input"][side].as_str().unwrap());
-    let command = format!(
-        "diff old new -f json --provider-rules off --apply-mode {} --against-now {}",
-        apply_mode(case).as_str(),
-        case["now"].as_str().unwrap()
-    );
-    let ran = Dir::with(&[("old/all.yaml", old), ("new/all.yaml", new)])
-        .run(&command.split(' ').collect::<Vec<_>>());
-    let report: Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
+    let report = diff_report(case, apply_mode(case), &["--provider-rules", "off"]);
     // `diff` also fails a change that is stored, but blocks all later updates of a Shoot.
     let blocks_updates = case["expect"]["frozen"].get(0).is_some();
     let expected = if case["expect"]["outcome"] == "refused" || blocks_updates {
@@ -210,4 +227,51 @@ fn compare_verdict(case: &Value) -> Result<(), String> {
             report["verdict"]
         ))
     }
+}
+
+/// A step that is stored, but blocks later updates of a Shoot, may have either verdict.
+fn compare_outcome(case: &Value, outcome: &Value, verdict: &Value) -> Result<(), String> {
+    let agrees = match verdict.as_str() {
+        Some("accepted") => outcome != "refused",
+        Some("refused") => outcome == "refused" || case["expect"]["frozen"].get(0).is_some(),
+        _ => false,
+    };
+    agrees
+        .then_some(())
+        .ok_or_else(|| format!("the outcome was {outcome}, but the verdict is {verdict}"))
+}
+
+/// Checks a step with provider webhooks. With the export, no verdict may be unknown.
+pub fn agrees_with_export(case: &Value) -> Result<(), String> {
+    let report = diff_report(case, apply_mode(case), &["--stored", "live.json"]);
+    compare_outcome(case, &case["expect"]["outcome"], &report["verdict"])
+}
+
+/// Checks the steps with provider webhooks from their manifests. No verdict may be false, and few
+/// may be unknown.
+pub fn assert_manifest_verdicts(is_flux: bool) {
+    let key = if is_flux { "dryRunFirst" } else { "outcome" };
+    let mut cases = recorded::cases("apply-webhooks");
+    cases.retain(|case| case["expect"][key].is_string());
+    let (mut unknown, mut wrong) = (Vec::new(), Vec::new());
+    for case in &cases {
+        let mode = if is_flux {
+            ApplyMode::Flux
+        } else {
+            apply_mode(case)
+        };
+        let verdict = &diff_report(case, mode, &[])["verdict"];
+        if verdict == "notKnown" {
+            unknown.push(&case["id"]);
+        } else if let Err(error) = compare_outcome(case, &case["expect"][key], verdict) {
+            wrong.push(format!("{}: {error}", case["id"]));
+        }
+    }
+    assert!(cases.len() > 300, "only {} cases", cases.len());
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    // At most 3 %, rounded up.
+    assert!(
+        unknown.len() <= (cases.len() * 3).div_ceil(100),
+        "unknown: {unknown:#?}"
+    );
 }
