@@ -16,6 +16,8 @@ pub(crate) const MANAGED_PROFILE: &str = "ManagedCloudProfile";
 /// Stands in for the images that a ManagedCloudProfile's controller adds. Like any template
 /// expression, it makes the enclosing list count as incomplete.
 pub(crate) const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
+/// The same for the Kubernetes versions, which the controller replaces.
+pub(crate) const SYNCHRONIZED_VERSIONS: &str = "{{ kubernetesVersionUpdateConfig }}";
 /// Stands in for fields that cannot be separated from possibly secret text.
 pub(crate) const WITHHELD: &str = "{{ withheld }}";
 /// How many levels of YAML inside strings are parsed.
@@ -232,6 +234,9 @@ fn to_cloud_profile(managed: &Json) -> Json {
             config @ Json::Null => *config = json!(SYNCHRONIZED_IMAGES),
             _ => {}
         }
+    }
+    if managed["spec"]["kubernetesVersionUpdateConfig"].is_object() && spec.is_object() {
+        spec["kubernetes"] = json!({"versions": [SYNCHRONIZED_VERSIONS]});
     }
     json!({"apiVersion": API_VERSION, "kind": "CloudProfile", "metadata": {"name": managed["metadata"]["name"]}, "spec": spec})
 }

@@ -1,5 +1,10 @@
 //! Describes where and how a set of manifests is deployed.
 
+use std::collections::BTreeSet;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
 use crate::base::release::GardenerRelease;
 
 /// Where and how the manifests in a [`Sources`](crate::base::source::Sources) are deployed.
@@ -20,10 +25,64 @@ pub struct Deployment {
     pub live_migration: bool,
     /// The numbers of the context files (`FileId.0`) that hold exports of the stored objects.
     pub stored_files: Vec<u32>,
+    /// Where the stored objects came from.
+    pub(crate) exports: Vec<ExportSummary>,
+    /// The numbers of the files whose Shoots are created anew, and never updated.
+    pub(crate) create_only_files: BTreeSet<u32>,
+    /// Whether the files are known to form one landscape, in which names are unique.
+    pub(crate) is_one_landscape: bool,
     /// Set by `Sources::set_release`.
     pub(crate) release: GardenerRelease,
     /// The release that the landscape moves from, if a Gardener upgrade is being checked.
     pub(crate) previous_release: Option<GardenerRelease>,
+}
+
+/// The identity of an object within a landscape.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct OwnedObjectKey {
+    pub kind: &'static str,
+    pub namespace: String,
+    pub name: String,
+}
+
+impl OwnedObjectKey {
+    pub fn is_shoot(&self) -> bool {
+        self.kind == "Shoot"
+    }
+}
+
+/// An export or a cluster that stored objects were read from.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct ExportSummary {
+    /// The file name, or a description of the cluster.
+    pub name: String,
+    /// The number of Shoots.
+    pub shoots: usize,
+    /// The number of Shoots that no manifest and no earlier export has.
+    pub shoots_without_manifest: usize,
+    /// The number of CloudProfiles and NamespacedCloudProfiles.
+    pub profiles: usize,
+    /// The namespaces that were read. Present only if the others were not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub namespaces: Option<Vec<String>>,
+}
+
+impl ExportSummary {
+    pub fn new(name: &str, namespaces: Option<Vec<String>>) -> Self {
+        Self {
+            name: name.to_owned(),
+            namespaces,
+            ..Self::default()
+        }
+    }
+
+    /// Counts an object. `is_new` says whether only this export has it so far.
+    pub fn count(&mut self, is_shoot: bool, is_new: bool) {
+        self.shoots += usize::from(is_shoot);
+        self.shoots_without_manifest += usize::from(is_shoot && is_new);
+        self.profiles += usize::from(!is_shoot);
+    }
 }
 
 /// The Gardener feature gates that [`Deployment`] holds. Both are off by default.

@@ -8,9 +8,9 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::base::model::object::qualified_name;
+use crate::base::model::object::{listed, qualified_name};
 use crate::base::model::path::FieldPath;
-use crate::base::source::{Place, Span};
+use crate::base::source::{Place, Sources, Span};
 
 /// The severity of a finding. The highest severity determines the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -266,6 +266,21 @@ impl Finding {
             String::new()
         } else {
             format!("{}: ", self.field)
+        }
+    }
+
+    /// Like [`Self::lead`], but names an object from an export or a List, whose location says little.
+    pub(crate) fn named_lead(&self, sources: &Sources) -> String {
+        let item = listed(&self.field);
+        if self.subject.name.is_none()
+            || item.is_root() && !sources.get(self.place.file).is_stored()
+        {
+            return self.lead();
+        }
+        let object = format!("{} {}", self.subject.kind(), self.subject.qualified());
+        match self.field.below(&item).filter(|steps| !steps.is_empty()) {
+            Some(steps) => format!("{object}: {}: ", FieldPath::of(steps)),
+            None => format!("{object}: "),
         }
     }
 

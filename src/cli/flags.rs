@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use clap::builder::PossibleValue;
+use clap::builder::{NonEmptyStringValueParser, PossibleValue};
 use clap::{Args, ValueEnum};
 
 use crate::base::config::{Operation, Preview, ProviderRules};
@@ -37,6 +37,42 @@ pub(super) struct InputArgs {
     pub skip_unrelated: bool,
     #[command(flatten)]
     pub landscapes: LandscapeArgs,
+    #[command(flatten)]
+    pub stored: StoredArgs,
+}
+
+/// Selects the objects that exist in the garden cluster.
+#[derive(Clone, Debug, Default, Args)]
+pub(super) struct StoredArgs {
+    /// Read the live objects from an export.
+    ///
+    /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`,
+    /// or `-` for stdin. It supplies the Shoots and profiles that are not in the repository, and
+    /// the current state of those that are. Can be repeated.
+    #[arg(long, value_name = "[LANDSCAPE=]FILE", help_heading = "Live objects")]
+    pub stored: Vec<PathBuf>,
+    /// Read the live objects with `kubectl get`.
+    ///
+    /// Replaces the `stored` setting. If you may not list all namespaces, those of the manifests
+    /// are read.
+    #[arg(long, help_heading = "Live objects")]
+    pub live: bool,
+    /// The kubeconfig context for --live.
+    #[arg(long = "context", value_name = "NAME", requires = "live", value_parser = NonEmptyStringValueParser::new(), help_heading = "Live objects")]
+    pub kube_context: Option<String>,
+    /// Read only this namespace with --live.
+    ///
+    /// Can be repeated.
+    #[arg(long = "namespace", value_name = "NAME", requires = "live", value_parser = NonEmptyStringValueParser::new(), help_heading = "Live objects")]
+    pub kube_namespaces: Vec<String>,
+    /// Time limit for --live [default: 300].
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        requires = "live",
+        help_heading = "Live objects"
+    )]
+    pub live_timeout: Option<u32>,
 }
 
 /// Selects a landscape and controls Helm and Kustomize.
@@ -250,18 +286,4 @@ impl ValueEnum for ApplyMode {
     fn to_possible_value(&self) -> Option<PossibleValue> {
         Some(PossibleValue::new(self.as_str()))
     }
-}
-
-/// Describes how a change is applied, and to what.
-#[derive(Clone, Debug, Default, Args)]
-pub(super) struct ApplyArgs {
-    #[command(flatten)]
-    pub mode: ApplyModeArgs,
-    /// Read the live objects from an export.
-    ///
-    /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`.
-    /// Use it to include Shoots that exist only in the cluster, and to find manifests that are out
-    /// of date. Can be repeated.
-    #[arg(long, value_name = "FILE", help_heading = "Input")]
-    pub stored: Vec<PathBuf>,
 }

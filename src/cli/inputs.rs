@@ -33,11 +33,11 @@ pub(super) struct UnreadablePath {
 }
 
 /// Reads each file in `paths` once, sorted by name. Directory searches skip paths that match
-/// `exclude`.
+/// `exclude`, and the absolute paths in `exports`.
 pub(super) fn collect_inputs(
     paths: &[PathBuf],
     options: &InputArgs,
-    exclude: &Gitignore,
+    (exclude, exports): (&Gitignore, &[PathBuf]),
     sources: &mut Sources,
     io: &mut Io<'_>,
 ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
@@ -60,6 +60,7 @@ pub(super) fn collect_inputs(
             );
         }
     }
+    files.retain(|_, file| file.root.is_none() || !exports.contains(&normalize_path(&file.path)));
     let confinement = Confinement::new(&io.cwd);
     files.retain(|(name, _), file| {
         let error = confinement.check(&file.path).err();
@@ -109,6 +110,23 @@ pub(super) fn collect_inputs(
         }
     }
     (inputs, failures)
+}
+
+/// Expands a file, a directory or a glob, including git-ignored files. Returns the display name and
+/// the absolute path of each file.
+pub(super) fn find_files(
+    path: &Path,
+    cwd: &Path,
+) -> Result<Vec<(String, PathBuf)>, UnreadablePath> {
+    let (mut files, mut failures) = (DiscoveredFiles::new(), Vec::new());
+    let search = SearchOptions {
+        hidden: true,
+        exclude: &Gitignore::empty(),
+    };
+    discover_files(path, search, cwd, &mut files, &mut failures);
+    failures
+        .pop()
+        .map_or_else(|| Ok(files.into_keys().collect()), Err)
 }
 
 const TERRAFORM_HINT: &str = "Terraform files are not supported; move the manifest to a YAML file, \

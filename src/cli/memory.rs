@@ -11,6 +11,8 @@ pub(super) const LINT_FACTOR: u64 = 8;
 pub(super) const INDEX_FACTOR: u64 = 12;
 /// The same for commands that keep a result for every object.
 pub(super) const REPORT_FACTOR: u64 = 32;
+/// The same for what is kept of an export.
+pub(super) const EXPORT_FACTOR: u64 = 4;
 /// Smaller estimates are not checked.
 const MIN_CHECKED: u64 = 32 << 20;
 

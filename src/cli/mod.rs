@@ -12,6 +12,7 @@ mod destination;
 mod disk;
 mod edits;
 mod error;
+mod exports;
 mod fixes;
 mod flags;
 mod help;

@@ -79,6 +79,10 @@ impl ProfileSelection {
         }
     }
 
+    pub fn has_names(&self) -> bool {
+        !self.names.is_empty()
+    }
+
     /// Returns the profile name, if exactly one was given.
     pub fn single_name(&self) -> Option<&str> {
         match &self.names[..] {
@@ -121,7 +125,11 @@ impl ProfileSelection {
             let parsed = parse_files(&sources, &found);
             let landscape = Landscape::new(&parsed);
             for name in &names {
-                let profile = find_by_name(&landscape.items, name)?;
+                let profile = match find_by_name(&landscape.items, name) {
+                    // It may be a stored profile, which is read later.
+                    Err(CliError::Input(_)) if !reader.exports().is_empty() => continue,
+                    found => found?,
+                };
                 files.push(profile.source.name().into());
                 if let ObjectSpec::NamespacedCloudProfile(child) = &profile.body {
                     let parents = landscape

@@ -26,6 +26,8 @@ struct StatusLine {
     visible: bool,
     /// The number of finished objects, and their total.
     count: (usize, usize),
+    /// The number of objects read so far, while an export is being read.
+    read: usize,
 }
 
 impl StatusLine {
@@ -34,6 +36,7 @@ impl StatusLine {
         paused: false,
         visible: false,
         count: (0, 0),
+        read: 0,
     };
 
     fn draw(&mut self, command: &str, elapsed: Duration, terminal: &mut dyn Write) {
@@ -42,6 +45,7 @@ impl StatusLine {
         }
         let mut line = format!("{CLEAR_LINE}{command}: ");
         match self.count {
+            _ if self.read > 0 => line += &format!("read {} stored objects", self.read),
             (done, total) if done < total => line += &format!("{done}/{total} objects"),
             _ => line += "working",
         }
@@ -82,6 +86,11 @@ pub(super) fn start(command: String, env: &dyn Fn(&str) -> Option<String>) {
 /// Reports that `done` of `total` objects have been processed.
 pub(super) fn set_count(done: usize, total: usize) {
     status().count = (done, total);
+}
+
+/// Reports how many objects of an export have been read, or 0 when it has ended.
+pub(super) fn set_read_count(objects: usize) {
+    status().read = objects;
 }
 
 /// Removes the status line for the rest of the run.

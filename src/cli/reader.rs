@@ -14,12 +14,14 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Sources;
-use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
+use crate::cli::exports::ExportPlan;
+use crate::cli::flags::{InputArgs, ProviderArgs};
 use crate::cli::inputs::{self, UnreadablePath};
+use crate::cli::paths::normalize_path;
 use crate::cli::settings::args::GateArgs;
 use crate::cli::settings::server::configure_server;
 use crate::cli::settings::{self, LoadedConfig};
-use crate::cli::{CliError, CliResult, Io};
+use crate::cli::{CliResult, Io};
 
 /// Reads input files according to the flags and the configuration file.
 #[derive(Clone)]
@@ -27,6 +29,7 @@ pub(super) struct InputReader<'a> {
     options: &'a InputArgs,
     found: Option<LoadedConfig>,
     exclude: Gitignore,
+    exports: ExportPlan,
     /// The warnings printed so far. Shared, so that landscapes do not repeat them.
     warned: Rc<RefCell<HashSet<String>>>,
 }
@@ -38,6 +41,7 @@ impl<'a> InputReader<'a> {
         let exclude = settings::exclude_patterns(found.as_ref());
         Ok(Self {
             options,
+            exports: ExportPlan::new(&options.stored, found.as_ref(), &io.cwd),
             found,
             exclude,
             warned: Rc::default(),
@@ -91,9 +95,12 @@ impl<'a> InputReader<'a> {
         self.found.as_ref()
     }
 
-    /// Returns the configuration file, consuming the reader.
-    pub fn into_config(self) -> Option<LoadedConfig> {
-        self.found
+    pub fn exports(&self) -> &ExportPlan {
+        &self.exports
+    }
+
+    pub fn exports_mut(&mut self) -> &mut ExportPlan {
+        &mut self.exports
     }
 
     /// Returns the patterns that directory searches skip.
@@ -101,9 +108,16 @@ impl<'a> InputReader<'a> {
         &self.exclude
     }
 
-    /// Returns the `with` paths of the configuration file, relative to `cwd`.
+    /// Returns the `with` paths of the configuration file, relative to `cwd`, except for exports.
     pub fn configured_context_paths(&self, cwd: &Path) -> Vec<PathBuf> {
-        settings::context(self.config(), cwd)
+        let mut paths = settings::context(self.config(), cwd);
+        paths.retain(|path| {
+            !self
+                .exports
+                .paths()
+                .contains(&normalize_path(&cwd.join(path)))
+        });
+        paths
     }
 
     /// Reads primary input files.
@@ -113,7 +127,8 @@ impl<'a> InputReader<'a> {
         sources: &mut Sources,
         io: &mut Io<'_>,
     ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
-        inputs::collect_inputs(paths, self.options, &self.exclude, sources, io)
+        let skipped = (&self.exclude, self.exports.paths());
+        inputs::collect_inputs(paths, self.options, skipped, sources, io)
     }
 
     /// Reads context files, to which `exclude` does not apply.
@@ -123,8 +138,9 @@ impl<'a> InputReader<'a> {
         sources: &mut Sources,
         io: &mut Io<'_>,
     ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
+        let skipped = (&Gitignore::empty(), self.exports.paths());
         let (inputs, mut failures) =
-            inputs::collect_inputs(paths, self.options, &Gitignore::empty(), sources, io);
+            inputs::collect_inputs(paths, self.options, skipped, sources, io);
         // Point to the configuration file, since the path is not on the command line.
         for (path, at) in settings::context_paths_with_locations(self.config(), &io.cwd) {
             let path = path.display().to_string();
@@ -185,41 +201,5 @@ impl<'a> InputReader<'a> {
             provider_rules: self.provider_rules(provider),
             ..Settings::at(now)
         })
-    }
-
-    /// Records the apply mode in `sources` and reads the `--stored` files. Add the returned inputs to
-    /// the context.
-    pub fn configure_apply(
-        &self,
-        mode: ApplyModeArgs,
-        stored: &[PathBuf],
-        sources: &mut Sources,
-        io: &mut Io<'_>,
-    ) -> CliResult<Vec<InputFile>> {
-        let configured = self.config().and_then(|found| found.file.apply_mode);
-        let (exports, failures) = self.read_context(stored, sources, io);
-        if let Some(failure) = failures.first() {
-            return Err(CliError::input(format!(
-                "cannot read {}: {}",
-                failure.path, failure.reason
-            )));
-        }
-        // A failed `kubectl get > FILE` leaves an empty file, which must not pass for a live state.
-        if let Some(empty) = exports
-            .iter()
-            .map(|input| sources.get(input.file))
-            .find(|source| source.text().trim().is_empty())
-        {
-            return Err(CliError::input(format!(
-                "the export {} is empty",
-                empty.name()
-            )));
-        }
-        let deployment = sources.deployment_mut();
-        let selected = mode.apply_mode.or(configured.map(|mode| mode.value));
-        deployment.apply_mode = selected.unwrap_or_default();
-        deployment.is_apply_mode_assumed = selected.is_none();
-        deployment.stored_files = exports.iter().map(|input| input.file.0).collect();
-        Ok(exports)
     }
 }

@@ -304,7 +304,12 @@ impl SourceCode for IndexedSource<'_> {
         let line_of = |offset: usize| source.line_index(Span::at(offset).start);
         let bounds = |line: usize| source.line_span(line).range();
         let (first, last) = (line_of(from), line_of(to.saturating_sub(1).max(from)));
-        let is_short = |line: &usize| bounds(*line).len() <= LONG_LINE;
+        // The text of a stored object lacks some lines of its export.
+        let number =
+            |line: usize| source.position(Span::at(bounds(line).start).start).line as usize;
+        let is_short = |line: &usize| {
+            bounds(*line).len() <= LONG_LINE && number(*line) + first == number(first) + *line
+        };
         let above = (first.saturating_sub(before)..first)
             .rev()
             .take_while(is_short)
@@ -345,7 +350,7 @@ impl SourceCode for IndexedSource<'_> {
             sanitize::escape_line(source.name()).into_owned(),
             data,
             (start, end - start).into(),
-            line,
+            number(line) - 1,
             column,
             lines,
         )))

@@ -58,6 +58,14 @@ impl<'t> DecodedObject<'t> {
     pub(crate) fn is_stored_state(&self, sources: &Sources) -> bool {
         sources.deployment().stored_files.contains(&self.file.0)
     }
+
+    fn is_create_only(&self, sources: &Sources) -> bool {
+        self.object.kind == ObjectKind::Shoot
+            && sources
+                .deployment()
+                .create_only_files
+                .contains(&self.file.0)
+    }
 }
 
 impl<'t> Landscape<'t> {
@@ -67,6 +75,13 @@ impl<'t> Landscape<'t> {
         landscape.items.reserve_exact(objects.size_hint().0);
         objects.for_each(|object| landscape.push(object));
         landscape
+    }
+
+    /// Removes the Shoots that `check.create-only` declares never to exist when a change is applied.
+    pub(crate) fn remove_create_only(&mut self, sources: &Sources) {
+        if !sources.deployment().create_only_files.is_empty() {
+            self.retain(|_, item| !item.is_create_only(sources));
+        }
     }
 
     /// Removes and returns the exported objects of this context that also have a manifest.
@@ -92,7 +107,11 @@ impl<'t> Landscape<'t> {
         );
         let has_manifest =
             |item: &DecodedObject<'_>| item.is_stored_state(sources) && keys.contains(&key(item));
-        let exports = self.items.iter().filter(|item| has_manifest(item));
+        let manifests = revisions.iter().flat_map(|revision| &revision.items);
+        let recreated = manifests.filter(|item| item.is_create_only(sources));
+        let recreated: HashSet<_> = recreated.map(key).collect();
+        let exports = self.items.iter();
+        let exports = exports.filter(|item| has_manifest(item) && !recreated.contains(&key(item)));
         let exports = exports.map(|item| item.with_content(None)).collect();
         self.retain(|_, item| !has_manifest(item));
         exports

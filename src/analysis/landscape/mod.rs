@@ -1,9 +1,11 @@
 //! Parses input files and decodes the CloudProfiles, NamespacedCloudProfiles and Shoots in them.
 
 pub mod context_overlap;
+pub(crate) mod coverage;
 mod derived;
 pub mod duplicate_keys;
 pub mod duplicates;
+pub(crate) mod export;
 mod foreign_documents;
 pub mod kustomize;
 mod offsets;
@@ -30,7 +32,7 @@ use crate::base::model::object::{
     self, DocumentContent, ForeignObject, ObjectKind, RecognizedObject, UnrecognizedObject,
 };
 use crate::base::model::schema;
-use crate::base::model::shape::{self, ShapeProblem};
+use crate::base::model::shape::{self, ShapeKind, ShapeProblem};
 use crate::base::model::shoot::{ProfileReference, Shoot};
 use crate::base::release::GardenerRelease;
 use crate::base::source::{FileId, Source, Sources, Span};
@@ -181,6 +183,10 @@ pub struct Landscape<'t> {
     pub hides_objects: bool,
     /// Whether a document is so broken or heavily templated that even its kind is unknown.
     hides_texts: bool,
+    /// Whether something other than the unreadable name of a Shoot sets `hides_objects`.
+    hides_documents: bool,
+    /// Whether the name of a Shoot is unreadable.
+    hides_shoot_names: bool,
     /// Indices into `items`, by kind.
     of_kind: BTreeMap<ObjectKind, Vec<usize>>,
     files: Vec<&'t ParsedFile<'t>>,
@@ -208,6 +214,20 @@ impl<'t> DecodedObject<'t> {
     /// The Gardener release that the object is validated against.
     pub(crate) fn release(&self) -> GardenerRelease {
         self.source.release()
+    }
+
+    /// The unknown fields that a Gardener release which is newer than cpcap may have. They are not
+    /// in `shape`, because the API server may accept them.
+    pub(crate) fn possibly_newer_fields(&self, preview: Preview) -> Vec<ShapeProblem> {
+        if !self.release().is_newer_than_known() || self.source.is_stored() {
+            return Vec::new();
+        }
+        let mut problems = check_shape(self.document, &self.object, preview);
+        if self.patch.is_some() {
+            kustomize::without_directives(&mut problems);
+        }
+        problems.retain(|problem| may_be_newer_field(self.object.kind, problem));
+        problems
     }
 
     /// Decodes the Shoot fields that depend on the profile. The result is not cached.
@@ -339,7 +359,10 @@ fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
     } else {
         BTreeSet::new()
     };
-    let template = find_template(text, &documents, &strangers);
+    // Template syntax in a stored value is just text.
+    let template = (!source.is_stored())
+        .then(|| find_template(text, &documents, &strangers))
+        .flatten();
     ParsedFile {
         file: input.file,
         home: input.file,
@@ -441,6 +464,8 @@ impl<'t> Landscape<'t> {
             all.patches.append(&mut part.patches);
             all.hides_objects |= part.hides_objects;
             all.hides_texts |= part.hides_texts;
+            all.hides_documents |= part.hides_documents;
+            all.hides_shoot_names |= part.hides_shoot_names;
         }
         all
     }
@@ -470,6 +495,11 @@ impl<'t> Landscape<'t> {
         self.hides_objects || self.hides_texts || self.others.iter().any(OtherDocument::may_be_ours)
     }
 
+    /// Whether a profile may have been missed.
+    pub(crate) fn hides_profiles(&self) -> bool {
+        self.hides_objects && (self.hides_documents || !self.hides_shoot_names)
+    }
+
     /// The Shoots among the objects.
     pub fn shoots(&self) -> impl Iterator<Item = (&DecodedObject<'t>, Shoot<'t>)> {
         self.items
@@ -496,10 +526,14 @@ impl<'t> Landscape<'t> {
         }
         let units = object::classify_document(&document.tree, read.text);
         self.hides_texts |= has_unknown_content(document, read, &units);
-        self.hides_objects |=
+        let is_hidden =
             hides_object(document, read, &units) || read.lost_manifest(document).is_some();
+        self.hides_objects |= is_hidden;
+        self.hides_documents |= is_hidden;
         for unit in units {
             match unit {
+                DocumentContent::Object(object)
+                    if read.source.is_superseded(|| object.owned_key()) => {}
                 DocumentContent::Object(object) => {
                     let listed = read.patch_of.clone().map(PatchEvidence::Listed);
                     let patch = listed.or_else(|| {
@@ -512,13 +546,23 @@ impl<'t> Landscape<'t> {
                         continue;
                     }
                     let item = decode_object(read, document, object, None, preview);
-                    self.hides_objects |= item.hides_key()
-                        || item.unread.is_incomplete() && item.object.meta.name.is_empty();
+                    if item.hides_key()
+                        || item.unread.is_incomplete() && item.object.meta.name.is_empty()
+                    {
+                        self.hides_objects = true;
+                        match item.object.kind {
+                            ObjectKind::Shoot => self.hides_shoot_names = true,
+                            _ => self.hides_documents = true,
+                        }
+                    }
                     self.push(item);
                 }
                 DocumentContent::List(span) => self.lists.push(other(OtherKind::List(span))),
                 DocumentContent::Unknown(unknown) => {
-                    self.others.push(other(OtherKind::Unknown(unknown)));
+                    let is_newer = unknown.may_be_newer_kind(read.source.release());
+                    let mut other = other(OtherKind::Unknown(unknown));
+                    other.is_stranger |= is_newer;
+                    self.others.push(other);
                 }
                 DocumentContent::Foreign(foreign) => {
                     let foreign = foreign.in_patch(read.patch_of.is_some());
@@ -591,13 +635,41 @@ fn hides_object(
             DocumentContent::Unknown(_) | DocumentContent::Foreign(_)
         )
     };
-    let is_unread = || !document.readable() || yaml::template(text).is_some();
+    // A template in the values of another kind of object cannot make it a Gardener object.
+    let has_literal_kind = |unit: &DocumentContent<'_>| {
+        matches!(unit, DocumentContent::Foreign(foreign) if !foreign.may_be_ours()
+            && foreign.kind.is_some_and(|kind| yaml::template(kind).is_none()))
+    };
+    let is_unread = || {
+        !document.readable()
+            || !units.iter().all(has_literal_kind) && yaml::template(text).is_some()
+    };
     // One suspicious list item is enough, even if the others decode.
     let is_suspicious =
         units.is_empty() || units.iter().any(is_ours) || units.iter().all(is_other) && is_unread();
     !is_ignored
         && is_suspicious
         && (mentions(object::GROUP) || mentions(ObjectKind::CloudProfile.as_str()))
+}
+
+fn check_shape(
+    document: &YamlDocument<'_>,
+    object: &RecognizedObject<'_>,
+    preview: Preview,
+) -> Vec<ShapeProblem> {
+    let check = if preview.worker_capabilities {
+        shape::check_with_preview
+    } else {
+        shape::check
+    };
+    schema::root(object.kind.as_str())
+        .map_or_else(Vec::new, |root| check(&document.tree, object.node, root))
+}
+
+/// Whether a field is unknown, as opposed to known to have been removed.
+fn may_be_newer_field(kind: ObjectKind, problem: &ShapeProblem) -> bool {
+    matches!(problem.kind, ShapeKind::UnknownField { .. })
+        && release_fields::find_field_change(kind.as_str(), &problem.field).is_none()
 }
 
 fn decode_object<'t>(
@@ -607,13 +679,7 @@ fn decode_object<'t>(
     patch: Option<PatchEvidence>,
     preview: Preview,
 ) -> DecodedObject<'t> {
-    let check = if preview.worker_capabilities {
-        shape::check_with_preview
-    } else {
-        shape::check
-    };
-    let mut shape = schema::root(object.kind.as_str())
-        .map_or_else(Vec::new, |root| check(&document.tree, object.node, root));
+    let mut shape = check_shape(document, &object, preview);
     if patch.is_some() {
         kustomize::without_directives(&mut shape);
     }
@@ -624,6 +690,12 @@ fn decode_object<'t>(
         cursor,
         &mut shape,
     );
+    // The server that stored the object may be newer than cpcap.
+    if read.source.is_stored() {
+        shape.retain(|problem| !matches!(problem.kind, ShapeKind::UnknownField { .. }));
+    } else if read.source.release().is_newer_than_known() {
+        shape.retain(|problem| !may_be_newer_field(object.kind, problem));
+    }
     let body = ObjectSpec::read(object.kind, cursor);
     let refused = RejectedFields::of(&shape);
     let unread = UnreadableFields::new(document, object.node, &shape, read.template.is_some());

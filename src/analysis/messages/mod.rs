@@ -164,13 +164,19 @@ pub(crate) fn describe_ambiguous_pairing(rivals: &AmbiguousPairing, sources: &So
     if let Some(beside) = &rivals.beside {
         let all = [&rivals.old[..], &rivals.new].concat();
         let in_file = all.iter().all(|place| place.file == beside.file);
+        let is_beside = |place: &Place| sources.get(place.file).is_beside(sources.get(beside.file));
+        let in_directory = all.iter().all(is_beside);
         return format!(
             "{} is ambiguous: {} {} the same name as {} in the same {}. Keep only one",
             describe_subject(&rivals.subject),
             at(&all),
             if all.len() == 1 { "has" } else { "have" },
             at(&[*beside]),
-            if in_file { "file" } else { "directory" },
+            match (in_file, in_directory) {
+                (true, _) => "file",
+                (false, true) => "directory",
+                (false, false) => "landscape",
+            },
         );
     }
     format!(

@@ -220,6 +220,16 @@ pub(super) fn find_nearest<'c, T>(
             Ordering::Less => {}
         }
     }
+    // Depth alone is only a guess, unless the candidate's directory contains `from`.
+    if !own.is_below_directory_of(sources.get(file(best.found))) {
+        let ((common, below_root, _), _) = least;
+        let is_tied = |candidate: &&T| {
+            let ((other_common, other_below_root, _), _) = distance(candidate);
+            (other_common, other_below_root) == (common, below_root)
+                && !std::ptr::eq(*candidate, best.found)
+        };
+        best.as_near = candidates.iter().filter(is_tied).collect();
+    }
     Some(best)
 }
 

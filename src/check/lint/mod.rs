@@ -11,6 +11,7 @@ mod provider;
 mod shoot;
 mod shoot_validation;
 mod stages;
+pub(crate) mod stored;
 mod uncertainty;
 mod unreadable;
 mod update;
@@ -223,7 +224,9 @@ pub(crate) fn lint_snapshot<'a>(
     settings: &Settings,
     watch: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    let checked = check_snapshot(snapshot, stored, pairs, settings, watch);
+    let mut checked = check_snapshot(snapshot, stored, pairs, settings, watch);
+    let is_stored = |finding: &Finding| snapshot.sources.get(finding.place.file).is_stored();
+    checked.findings.retain(|finding| !is_stored(finding));
     summarize(checked, snapshot, stored, pairs, settings)
 }
 
@@ -263,7 +266,7 @@ fn check_snapshot<'a>(
     let referred = snapshot.referred_including(&stored.items);
     let matchers = referred.matchers(settings.preview);
     let hides = UnreadableInputs {
-        others: landscape.hides_objects || context.hides_objects,
+        others: landscape.hides_profiles() || context.hides_profiles(),
         stored: stored.hides_objects,
     };
     let run = LintContext {
@@ -683,7 +686,7 @@ fn drop_follow_up_errors(
     item: &DecodedObject<'_>,
     refused: &RejectedFields,
 ) {
-    let unreadable = |problem: &&ShapeProblem| {
+    let is_unreadable = |problem: &&ShapeProblem| {
         matches!(
             problem.kind,
             ShapeKind::WrongType {
@@ -695,7 +698,7 @@ fn drop_follow_up_errors(
     let spans: BTreeSet<Span> = item
         .shape
         .iter()
-        .filter(unreadable)
+        .filter(is_unreadable)
         .map(|problem| problem.span)
         .collect_ordered();
     let covers = |path: &FieldPath| refused.covers(relative_path(path, item).steps());
@@ -704,7 +707,11 @@ fn drop_follow_up_errors(
             || covers(&finding.field)
             || finding.needs.iter().any(covers)
     };
-    found.retain(|finding| finding.origin == Origin::Decode || !follows(finding));
+    found.retain(|finding| {
+        finding.origin == Origin::Decode
+            || !follows(finding)
+            || unreadable::is_about_presence(finding, item)
+    });
 }
 
 /// Makes a path relative to its object by removing any `items[n]` prefix.

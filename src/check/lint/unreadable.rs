@@ -22,6 +22,23 @@ pub(super) struct UnreadableParts<'a> {
     pub item: &'a DecodedObject<'a>,
 }
 
+/// The rules that report a field which a Kubernetes version forbids, whatever its value.
+const PRESENCE_RULES: [&str; 4] = [
+    "shoot/unavailable-in-version",
+    "shoot/deprecated-setting",
+    "shoot/upgrade-blocker",
+    "shoot/retired-profile-name",
+];
+
+/// Whether a finding holds for every value of its field. Shoot validation skips the checks of these
+/// rules that read an unknown value.
+pub(super) fn is_about_presence(finding: &Finding, item: &DecodedObject<'_>) -> bool {
+    PRESENCE_RULES.contains(&finding.rule)
+        && !item.unread.is_empty()
+        && item.document.readable()
+        && !item.unread.hides(&"spec.kubernetes.version".into())
+}
+
 impl UnreadableParts<'_> {
     pub(super) fn is_empty(self) -> bool {
         [Some(self.own), self.parent, self.stored]
@@ -55,6 +72,9 @@ impl UnreadableParts<'_> {
         let Some(rule) = rules::find(finding.rule) else {
             return true;
         };
+        if is_about_presence(finding, self.item) {
+            return true;
+        }
         let path = relative_path(&finding.field, self.item);
         // Map a path in the merged result back to the specs that it comes from.
         let path = match path.after(["status", "cloudProfileSpec"]) {

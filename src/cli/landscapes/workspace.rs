@@ -63,6 +63,7 @@ impl<'a> Workspace<'a> {
             Some(config) => head.relative_path(&normalize_path(&io.cwd.join(config.name()))),
             None => (!args.file.no_config).then(|| NAME.to_owned()),
         };
+        let exports = reader.exports().paths().iter();
         let options = RenderOptions {
             allow_remote: args.landscapes.allow_remote,
             limits: ProcessLimits {
@@ -83,7 +84,9 @@ impl<'a> Workspace<'a> {
                 sources,
                 display_root,
                 exclude: reader.exclude(),
-                ignored: Vec::new(),
+                ignored: exports
+                    .filter_map(|path| head.relative_path(path))
+                    .collect(),
                 options,
                 cache: LoaderCache::default(),
             },
@@ -307,34 +310,39 @@ impl<'a> Workspace<'a> {
             .extend(paths.filter(|path| base.is_none_or(|base| base.files_in(path).is_empty())));
     }
 
-    /// Reads those `paths` that exist in the newer revision, and removes them from the list.
+    /// Reads those `paths` that exist in the newer revision from both, and removes them from the list.
     pub fn take_context(
         &mut self,
         paths: &mut Vec<PathBuf>,
         cwd: &Path,
-    ) -> CliResult<Vec<InputFile>> {
-        let (head, mut files) = (self.loader.head, Vec::new());
+    ) -> CliResult<LandscapeManifests> {
+        let (loader, mut found) = (&mut self.loader, Vec::new());
         paths.retain(|path| {
-            let count = files.len();
-            files.extend(
-                head.relative_path(&normalize_path(&cwd.join(path)))
-                    .iter()
-                    .flat_map(|path| head.manifests_in(path)),
-            );
-            files.len() == count
+            let path = loader.head.relative_path(&normalize_path(&cwd.join(path)));
+            let path = path.filter(|path| !loader.head.manifests_in(path).is_empty());
+            path.map(|path| found.push(path)).is_none()
         });
-        files.sort_unstable();
-        files.dedup();
-        self.loader
-            .cache
-            .loaded_paths
-            .extend(files.iter().map(|path| (*path).to_owned()));
-        let read = |path: &str| {
-            self.loader.read(head, path, false).map_err(|reason| {
-                CliError::operation(RenderError::Unavailable(path.to_owned(), reason))
-            })
-        };
-        files.into_iter().map(read).collect()
+        let mut context = LandscapeManifests::default();
+        for (tree, inputs) in loader
+            .trees()
+            .into_iter()
+            .zip([&mut context.new, &mut context.old])
+        {
+            let mut files: Vec<&str> = found
+                .iter()
+                .flat_map(|path| tree.manifests_in(path))
+                .collect();
+            files.sort_unstable();
+            files.dedup();
+            files.retain(|file| !loader.ignored.iter().any(|ignored| ignored == file));
+            for path in files {
+                loader.cache.loaded_paths.insert(path.to_owned());
+                inputs.push(loader.read(tree, path, false).map_err(|reason| {
+                    CliError::operation(RenderError::Unavailable(path.to_owned(), reason))
+                })?);
+            }
+        }
+        Ok(context)
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
-use crate::base::config::baseline::{Baseline, is_baseline};
+use crate::base::config::baseline::Baseline;
 use crate::base::config::{Gates, ProviderRules, Settings};
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Source, Sources};
@@ -15,9 +15,9 @@ use crate::cli::inputs::{self, absolute_name};
 use crate::cli::lsp::args::LspArgs;
 use crate::cli::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
 use crate::cli::paths::normalize_path;
-use crate::cli::reader::InputReader;
+use crate::cli::runner::{InputRequest, LoadedInputs, Loader, StoredRole};
 use crate::cli::settings::LoadedConfig;
-use crate::cli::{Io, baseline, settings};
+use crate::cli::{Io, settings};
 use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
 
 /// The server's arguments and process environment.
@@ -74,12 +74,17 @@ impl LoadedFolder {
         let mut without = environment.args.input.clone();
         without.file.no_config = true;
         without.file.config = None;
+        let paths: &[PathBuf] = if searched { &[".".into()] } else { &[] };
+        let request = |options| InputRequest {
+            stored: StoredRole::Apply,
+            ..InputRequest::new(options, paths).with_rules(&environment.args.settings)
+        };
         let mut faulty = false;
-        let reader = InputReader::new(&environment.args.input, &mut io).or_else(|error| {
+        let loader = Loader::new(&request(&environment.args.input), &mut io).or_else(|error| {
             faulty = true;
             error.report(&mut io);
             io.complain("ignoring the configuration file until it is fixed");
-            InputReader::new(&without, &mut io)
+            Loader::new(&request(&without), &mut io)
         });
         let mut folder = Self {
             root: root.to_owned(),
@@ -96,62 +101,34 @@ impl LoadedFolder {
             baseline: None,
             settings: Settings::at(io.now),
         };
-        if let Ok(reader) = reader {
-            folder.load_files(reader, environment.args, &mut io);
+        if let Ok(loader) = loader {
+            folder.adopt(loader.load_folder(&mut io), environment.args, &mut io);
         }
         folder.update_settings(environment);
         (folder, String::from_utf8_lossy(&warnings).into_owned())
     }
 
-    fn load_files(&mut self, reader: InputReader<'_>, args: &LspArgs, io: &mut Io<'_>) {
-        let chosen = &args.settings;
-        let paths: &[PathBuf] = if self.searched { &[".".into()] } else { &[] };
-        let (mut inputs, mut context_inputs, failures) =
-            reader.read_with_context(paths, &chosen.context.with, &mut self.sources, io);
-        inputs.retain(|input| !is_baseline(self.sources.get(input.file).text()));
+    fn adopt(&mut self, loaded: LoadedInputs<'_>, args: &LspArgs, io: &mut Io<'_>) {
         // A folder without manifests is not an error.
-        for failure in failures.iter().filter(|failure| failure.path != ".") {
+        for failure in loaded.failures.iter().filter(|failure| failure.path != ".") {
             io.complain(&format!("cannot read {}: {}", failure.path, failure.reason));
         }
-        let found = reader.config();
-        // A folder has one release, so the settings of a landscape apply only if it is unambiguous.
-        let landscape = match reader.landscapes() {
-            [only] => Some(only.name.as_str()),
-            _ => args.input.landscapes.landscape.as_deref(),
-        };
-        let all = [&inputs[..], &context_inputs[..]].concat();
-        match reader.for_landscape(landscape).server_settings(
-            &chosen.gates,
-            &chosen.provider,
-            io.now,
-            (&all, &mut self.sources),
-            io,
-        ) {
-            Ok(server) => self.gates = server.gates,
-            Err(error) => {
-                error.report(io);
-            }
-        }
-        let with = reader.configured_context_paths(&io.cwd).into_iter();
-        let with = with.chain(chosen.context.with.iter().cloned());
+        let with = loaded.reader.configured_context_paths(&io.cwd).into_iter();
         self.with = with
+            .chain(args.settings.context.with.iter().cloned())
+            .chain(loaded.reader.exports().paths().iter().cloned())
             .map(|path| normalize_path(&io.cwd.join(path)))
             .filter(|path| !path.starts_with(&self.root))
             .collect();
-
-        self.baseline = baseline::configured_path(chosen, found, &io.cwd).and_then(|path| {
-            let limit = args.input.max_file_size;
-            baseline::load(&path, &all, limit, &mut self.sources, io)
-                .inspect_err(|error| error.report(io))
-                .ok()
-        });
+        self.found = loaded.reader.config().cloned();
+        (self.gates, self.baseline) = (loaded.settings.gates, loaded.settings.baseline);
+        (self.sources, self.inputs, self.context_inputs) =
+            (loaded.sources, loaded.primary, loaded.context);
         // Embedded manifests have no URI of their own, so they only resolve references.
-        context_inputs.extend(
-            inputs.extract_if(.., |input| self.sources.get(input.file).embedding.is_some()),
-        );
-        self.on_disk = inputs.iter().map(|input| input.file).collect();
-        (self.inputs, self.context_inputs) = (inputs, context_inputs);
-        self.found = reader.into_config();
+        let is_embedded = |input: &mut InputFile| self.sources.get(input.file).embedding.is_some();
+        self.context_inputs
+            .extend(self.inputs.extract_if(.., is_embedded));
+        self.on_disk = self.inputs.iter().map(|input| input.file).collect();
     }
 
     /// Recomputes the settings after files were added or removed.

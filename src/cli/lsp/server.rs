@@ -116,6 +116,8 @@ impl DocumentUris for ClientDocuments<'_> {
     fn uri(&self, file: FileId) -> Option<Uri> {
         match self.open.get(&file) {
             Some((uri, _)) => Some((*uri).clone()),
+            // The text of a stored object is cut from its export, so it has no place in a file.
+            None if self.sources.get(file).is_stored() => None,
             None => uris::from_path(self.sources.get(file).path().as_ref()),
         }
     }

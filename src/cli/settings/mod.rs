@@ -263,6 +263,32 @@ pub(super) fn exclude_patterns(config: Option<&LoadedConfig>) -> Gitignore {
     })
 }
 
+/// Records which of `inputs` match `check.create-only`.
+pub(super) fn mark_create_only(
+    config: Option<&LoadedConfig>,
+    inputs: &[InputFile],
+    sources: &mut Sources,
+) {
+    let Some(config) = config else { return };
+    let patterns = compile_patterns(&config.dir, &config.file.policy.create_only);
+    let matches = |file: FileId| {
+        // A rendered or embedded manifest has the path `FILE#OBJECT`.
+        let path = sources.get(file).path();
+        let container = path
+            .rsplit_once('#')
+            .map_or(path, |(container, _)| container);
+        [path, container]
+            .iter()
+            .any(|path| matches_patterns(&patterns, Path::new(path)))
+    };
+    let files = inputs
+        .iter()
+        .map(|input| input.file)
+        .filter(|file| matches(*file));
+    let files = files.map(|file| file.0).collect();
+    sources.deployment_mut().create_only_files = files;
+}
+
 /// Builds the lint settings: feature gates, rule selection, level and provider validation.
 pub(super) fn build_lint_settings(
     args: &SettingsArgs,

@@ -9,6 +9,7 @@ use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
+use crate::check::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::check::lint::{lint_parsed, lint_with_context, take_upgrade_findings};
 use crate::ops::diff::{Comparison, Revisions, compare};
 
@@ -64,14 +65,15 @@ pub fn check_change<T>(
         .collect();
     let old = parse_files(sources, &old);
 
-    let exports = &sources.deployment().stored_files;
+    // Lint rules consult the users of a profile only to tell what a Gardener upgrade breaks.
+    let is_upgrade = sources.deployment().previous_release.is_some();
     let lint = |files: Vec<&ParsedFile<'_>>, others: Vec<&ParsedFile<'_>>, settings: &Settings| {
         let others: Vec<&ParsedFile<'_>> = others
             .into_iter()
             .chain(
                 context
                     .iter()
-                    .filter(|file| !exports.contains(&file.file.0)),
+                    .filter(|file| is_upgrade || !file.source.has_stored_shoots()),
             )
             .collect();
         lint_parsed(sources, [&files, &others, &[]], settings, &mut |_, _| {})
@@ -134,12 +136,17 @@ fn take_release_findings(request: CheckRequest<'_>, findings: &mut Vec<Finding>)
     };
     let mut sources = request.sources.clone();
     sources.set_release(previous);
-    let mut context = request.context.to_vec();
-    context.retain(|input| !deployment.stored_files.contains(&input.file.0));
     let settings = Settings {
         gates: request.base_gates,
         ..request.settings.clone()
     };
-    let before = lint_with_context(&sources, request.new, &context, &[], &settings);
-    take_upgrade_findings(&before.findings, findings, deployment.release)
+    let before = lint_with_context(&sources, request.new, request.context, &[], &settings);
+    let mut caused = take_upgrade_findings(&before.findings, findings, deployment.release);
+    let (files, after) = (
+        [request.new, request.context].concat(),
+        (request.sources, request.settings),
+    );
+    let stored = find_stored_release_findings((&sources, &settings), after, &files);
+    add_stored_findings(&mut caused, stored);
+    caused
 }

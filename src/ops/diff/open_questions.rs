@@ -147,6 +147,7 @@ pub(super) fn find_open_questions<'a>(
         .map(|item| (item.standing(), item))
         .collect_ordered();
     open.extend(unnamed_versions(all, (items, index), landscapes));
+    open.extend(duplicate_objects(&changed, landscapes));
     for tie in &after.ties().all {
         let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.standing());
         let namesakes = tie.users.first().map(|user| index.namesakes(user));
@@ -172,6 +173,46 @@ pub(super) fn find_open_questions<'a>(
         });
     }
     open
+}
+
+/// Finds the added or changed Shoots that an unchanged file of their landscape defines differently.
+/// Applying both would update one Shoot twice. Duplicate profiles make references ambiguous instead.
+fn duplicate_objects<'a>(
+    changed: &BTreeMap<ObjectId<'a>, &'a DecodedObject<'a>>,
+    landscapes: &ComparedRevisions<'a>,
+) -> Vec<OpenQuestion> {
+    let is_one_landscape = landscapes.sources.deployment().is_one_landscape;
+    let shoots = changed
+        .values()
+        .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)));
+    let by_key: BTreeMap<_, _> = shoots.map(|item| (item.key(), *item)).collect();
+    let others = landscapes.context.items.iter();
+    let others = others.chain(landscapes.new.items.iter().filter(|_| is_one_landscape));
+    let mut reported = BTreeSet::new();
+    let duplicates = others.filter_map(|other| {
+        let item = *by_key.get(&other.key())?;
+        let is_beside = item.source.is_beside(other.source);
+        // Pairing already reports the copies that share a directory and are both compared.
+        let is_paired = is_beside
+            && landscapes
+                .new
+                .files()
+                .iter()
+                .any(|file| file.file == other.file);
+        let is_duplicate = (is_one_landscape || is_beside && other.source.was_searched())
+            && item.file != other.file
+            && !is_paired
+            && !item.hides_key()
+            && !item.says_the_same(other);
+        (is_duplicate && reported.insert(item.key())).then(|| AmbiguousGroup {
+            old: Vec::new(),
+            new: vec![item],
+            beside: Some(other),
+        })
+    });
+    duplicates
+        .map(|group| OpenQuestion::pairing(&group))
+        .collect()
 }
 
 /// The qualified name of a Shoot's NamespacedCloudProfile, such as `garden-a/own`.

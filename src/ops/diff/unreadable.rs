@@ -225,5 +225,12 @@ fn is_partial(file: &ParsedFile<'_>, document: &YamlDocument<'_>) -> bool {
             && file.patch_of.is_none()
             && object::classify_document(&document.tree, file.text)
                 .iter()
-                .any(DocumentContent::may_be_ours)
+                .any(|unit| match unit {
+                    DocumentContent::Unknown(unknown)
+                        if unknown.may_be_newer_kind(file.source.release()) =>
+                    {
+                        false
+                    }
+                    unit => unit.may_be_ours(),
+                })
 }

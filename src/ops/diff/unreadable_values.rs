@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
@@ -98,6 +99,21 @@ pub(super) fn find_unreadable_values<'a>(
     found
 }
 
+/// Whether all unreadable values stand for what the controller of a ManagedCloudProfile adds.
+fn has_only_synchronized_values(item: &DecodedObject<'_>) -> bool {
+    let is_synchronized = |path: &FieldPath| {
+        let text = item
+            .source
+            .slice(required_fields::field_location(item, path).span);
+        [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS]
+            .iter()
+            .any(|marker| text.contains(marker))
+    };
+    item.source.embedding.is_some()
+        && !item.unread.is_incomplete()
+        && item.unread.values().all(is_synchronized)
+}
+
 /// The relevant unreadable values in a changed object. `asked` lists the fields that its change
 /// depends on.
 fn own_unreadable_values<'a>(
@@ -111,6 +127,10 @@ fn own_unreadable_values<'a>(
             required_fields::changed_unreadable_field(item, other)?,
         ))
     };
+    // Nothing can use a new profile yet, so what its controller adds cannot do harm.
+    if pair.old.is_none() && pair.new.is_some_and(has_only_synchronized_values) {
+        return Vec::new();
+    }
     // The content of a removed object is irrelevant. Only references to it matter.
     let before = pair.old.filter(|_| pair.new.is_some());
     let mut values: Vec<UnreadableValue<'a>> = value(pair.new, pair.old).into_iter().collect();

@@ -42,7 +42,7 @@ fn single(
     look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let field = finding.lead();
+    let field = finding.named_lead(sources);
     line(
         finding,
         &format!("{field}{}", finding.says()),

@@ -65,7 +65,7 @@ fn annotation(
     if end.line == start.line {
         write!(out, ",endLine={},endColumn={}", end.line, end.column)?;
     }
-    writeln!(out, "::{}", escape_message(&full_message(finding)))
+    writeln!(out, "::{}", escape_message(&full_message(finding, sources)))
 }
 
 /// Escapes a message. A newline would end the command, and `%` starts an escape.

@@ -57,7 +57,7 @@ fn issue<'a>(
     let source = sources.get(finding.place.file);
     let line = |offset| source.position(offset).line;
     CodeQualityIssue {
-        description: full_message(finding),
+        description: full_message(finding, sources),
         check_name: finding.rule,
         fingerprint,
         severity: match finding.severity {

@@ -93,7 +93,7 @@ fn test_case(
         escape_line(&place),
         finding.severity,
         finding.rule,
-        full_message(finding)
+        full_message(finding, sources)
     ));
     writeln!(out, "    <testcase name=\"{title}\" classname=\"{file}\">")?;
     if fails {

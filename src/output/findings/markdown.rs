@@ -93,13 +93,13 @@ fn entry(finding: &Finding, sources: &Sources, look: FindingDisplayOptions<'_>) 
     let rule = finding.rule;
     let rule = crate::docs_url(rule)
         .map_or_else(|| format!("`{rule}`"), |url| format!("[`{rule}`](<{url}>)"));
-    self::finding(finding, &place(finding.place), &rule) + &details(finding, place)
-}
-
-/// Formats the first line of a finding.
-pub(crate) fn finding(finding: &Finding, place: &str, rule: &str) -> String {
-    let message = escape(&format!("{}{}", finding.lead(), finding.says()));
-    format!("- {message} ({}, {rule})\n", escape(place))
+    let message = escape(&format!(
+        "{}{}",
+        finding.named_lead(sources),
+        finding.says()
+    ));
+    let first = format!("- {message} ({}, {rule})\n", escape(&place(finding.place)));
+    first + &details(finding, place)
 }
 
 /// Formats the related locations and help as nested list items.

@@ -285,8 +285,8 @@ pub fn write_details(
 }
 
 /// Combines the field, message and help, for formats with a single message field.
-fn full_message(finding: &Finding) -> String {
-    let field = finding.lead();
+fn full_message(finding: &Finding, sources: &Sources) -> String {
+    let field = finding.named_lead(sources);
     let help = finding
         .help
         .as_ref()

@@ -384,7 +384,7 @@ fn result<'a>(
         rule_index: index.get(finding.rule).copied(),
         level: finding.severity,
         message: SarifMessage {
-            text: full_message(finding),
+            text: full_message(finding, texts.sources),
         },
         locations: [SarifLocation {
             id: None,

@@ -8,9 +8,10 @@ use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
 use crate::base::yaml::{NodeId, NodeValue};
 
-const LANDSCAPE_KEYS: [&str; 5] = [
+const LANDSCAPE_KEYS: [&str; 6] = [
     "name",
     "sources",
+    "stored",
     "variables",
     "gardener-version",
     "feature-gates",
@@ -39,6 +40,8 @@ pub struct LandscapeConfig {
     pub gardener_release: Option<Spanned<GardenerRelease>>,
     /// Applied after the top-level `feature-gates`.
     pub feature_gates: Vec<Spanned<(String, bool)>>,
+    /// Exports of this landscape's garden cluster.
+    pub(crate) stored: Vec<Spanned<String>>,
 }
 
 /// A source of manifests. Paths are relative to the configuration file.
@@ -103,6 +106,7 @@ impl ConfigParser<'_, '_> {
                         landscape.sources.extend(self.manifest_source(item, &path));
                     }
                 }
+                "stored" => landscape.stored = self.texts(node, &path, "paths"),
                 "variables" => landscape.variables = Some(self.variables(node, &path)),
                 "gardener-version" => landscape.gardener_release = self.version(node, &path),
                 _ => landscape.feature_gates = self.gates(node, &path),

@@ -37,6 +37,8 @@ pub struct Configuration {
     pub gardener_release: Option<GardenerRelease>,
     /// `apply-mode`: how manifests are sent to the API server.
     pub apply_mode: Option<Spanned<ApplyMode>>,
+    /// `stored`: exports of the garden cluster that apply to every landscape.
+    pub(crate) stored: Vec<Spanned<String>>,
 }
 
 impl std::ops::Deref for Configuration {

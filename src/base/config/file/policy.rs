@@ -2,14 +2,17 @@
 
 use crate::base::config::file::read::{ConfigEntry, ConfigParser};
 use crate::base::config::risk::{RISK_NAMES, RiskKind};
+use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
 use crate::base::yaml::{NodeId, NodeValue};
 
-const POLICY_KEYS: [&str; 4] = [
+const POLICY_KEYS: [&str; 6] = [
     "fail-on",
     "forced-upgrade-days",
     "deny-node-replacement",
     "accept",
+    "allow-missing",
+    "create-only",
 ];
 const ACCEPTANCE_KEYS: [&str; 5] = ["risk", "reason", "landscape", "shoots", "until"];
 
@@ -25,6 +28,17 @@ pub struct CheckPolicy {
     pub(crate) deny_node_replacement: Vec<glob::Pattern>,
     /// Intended risks.
     pub accept: Vec<AcceptedRisk>,
+    /// The halves of a landscape whose absence does not fail the check.
+    pub(crate) allow_missing: AllowMissing,
+    /// Patterns of the files whose Shoots are created anew, and never updated.
+    pub(crate) create_only: Vec<Spanned<String>>,
+}
+
+/// The value of `check.allow-missing`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct AllowMissing {
+    pub profiles: bool,
+    pub shoots: bool,
 }
 
 impl Default for CheckPolicy {
@@ -37,6 +51,8 @@ impl Default for CheckPolicy {
             deny_node_replacement: Vec::new(),
             forced_upgrade_days: 14,
             accept: Vec::new(),
+            allow_missing: AllowMissing::default(),
+            create_only: Vec::new(),
         }
     }
 }
@@ -81,6 +97,8 @@ impl ConfigParser<'_, '_> {
                         }
                     };
                 }
+                "allow-missing" => policy.allow_missing = self.allow_missing(node, &path),
+                "create-only" => policy.create_only = self.patterns(node, &path),
                 "forced-upgrade-days" => {
                     let days =
                         self.parsed(node, &path, "a number of days", |text| text.parse().ok());
@@ -95,6 +113,21 @@ impl ConfigParser<'_, '_> {
             }
         }
         policy
+    }
+
+    fn allow_missing(&mut self, node: NodeId, field: &str) -> AllowMissing {
+        let mut allowed = AllowMissing::default();
+        for half in self.texts(node, field, "`profiles` or `shoots`") {
+            match half.as_str() {
+                "profiles" => allowed.profiles = true,
+                "shoots" => allowed.shoots = true,
+                other => {
+                    let message = format!("expected `profiles` or `shoots`, found `{other}`");
+                    self.problem(half.span, field, message);
+                }
+            }
+        }
+        allowed
     }
 
     fn accepted_risk(&mut self, item: NodeId, field: &str) -> AcceptedRisk {

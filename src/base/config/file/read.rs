@@ -28,7 +28,7 @@ pub const KEYS: [&str; 12] = [
     "overrides",
 ];
 /// The top-level keys that [`Configuration`] has in addition to [`KEYS`].
-pub(super) const EXTRA_KEYS: &[&str] = &["apply-mode", "landscapes", "check"];
+pub(super) const EXTRA_KEYS: &[&str] = &["apply-mode", "landscapes", "check", "stored"];
 /// The keys of an override.
 pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
 const NO_KEYS: [&str; 0] = [];
@@ -165,6 +165,7 @@ impl<'t> ConfigParser<'t, '_> {
                 }
                 "apply-mode" => configuration.apply_mode = self.apply_mode(node, key),
                 "landscapes" => configuration.landscapes = self.landscapes(node, key),
+                "stored" => configuration.stored = self.texts(node, key, "paths"),
                 "check" => configuration.policy = self.policy(node, key),
                 _ => file.overrides = self.overrides(node, key),
             }
@@ -352,7 +353,7 @@ impl<'t> ConfigParser<'t, '_> {
         self.checked(node, field, "rules or groups", self.words.selector)
     }
 
-    fn patterns(&mut self, node: NodeId, field: &str) -> Vec<Spanned<String>> {
+    pub(super) fn patterns(&mut self, node: NodeId, field: &str) -> Vec<Spanned<String>> {
         self.checked(node, field, "patterns", self.words.pattern)
     }
 

@@ -28,6 +28,9 @@ pub struct Schema {
     provider_rules: Option<Rules>,
     /// Manifests that are only used to resolve references. Paths are relative to this file.
     with: Option<Texts>,
+    /// Exports of the garden cluster (`kubectl get -o yaml`), relative to this file. They may be
+    /// git-ignored.
+    stored: Option<Texts>,
     /// Paths to skip when searching directories, in `.gitignore` syntax, relative to this file.
     exclude: Option<Texts>,
     /// A file of accepted findings, relative to this file; written by `cpcap lint
@@ -62,6 +65,8 @@ struct LandscapeSchema {
     name: String,
     /// Where the manifests come from. Paths are relative to this file.
     sources: Vec<SourceSchema>,
+    /// Exports of this landscape's garden cluster, in addition to the top-level `stored`.
+    stored: Option<Texts>,
     /// Values for `${NAME}` and `${NAME:=default}`.
     variables: Option<serde_json::Map<String, serde_json::Value>>,
     /// Overrides the top-level `gardener-version`.
@@ -111,6 +116,18 @@ struct PolicySchema {
     deny_node_replacement: Option<ShootSelectionSchema>,
     /// Intended risks.
     accept: Option<Vec<AcceptedRiskSchema>>,
+    /// Passes a change although these objects are not in the input, and lists what was not checked.
+    allow_missing: Option<Vec<MissingHalfSchema>>,
+    /// Files whose Shoots are created anew and never updated, in `.gitignore` syntax.
+    create_only: Option<Texts>,
+}
+
+/// A half of a landscape that a repository may lack.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "MissingHalf", rename_all = "kebab-case")]
+enum MissingHalfSchema {
+    Profiles,
+    Shoots,
 }
 
 /// All Shoots, none, or those whose `namespace/name` matches a glob.

@@ -3,10 +3,12 @@
 
 mod dispatch;
 
+use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
 use crate::base::model::object::dispatch::{EnclosingList, dispatch};
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::model::spelling::near;
+use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 
@@ -112,6 +114,14 @@ pub fn qualified_name(namespace: &str, name: &str) -> String {
 }
 
 impl<'t> RecognizedObject<'t> {
+    pub(crate) fn owned_key(&self) -> OwnedObjectKey {
+        OwnedObjectKey {
+            kind: self.kind.as_str(),
+            namespace: self.namespace().to_owned(),
+            name: (*self.meta.name).to_owned(),
+        }
+    }
+
     /// The namespace. Always empty for a CloudProfile.
     #[must_use]
     pub fn namespace(&self) -> &'t str {
@@ -194,6 +204,15 @@ pub fn is_of_group(version: &str) -> bool {
 }
 
 impl UnrecognizedObject<'_> {
+    /// Whether `release` is newer than cpcap and may have this kind, which is no misspelling.
+    pub(crate) fn may_be_newer_kind(&self, release: GardenerRelease) -> bool {
+        release.is_newer_than_known()
+            && self.known_version
+            && !self.kind.is_empty()
+            && self.kind.bytes().all(|byte| byte.is_ascii_alphanumeric())
+            && near(*self.kind, ObjectKind::ALL.map(ObjectKind::as_str)).is_none()
+    }
+
     /// Whether it could be a supported kind, rather than another known Gardener kind.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {

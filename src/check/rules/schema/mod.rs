@@ -141,14 +141,6 @@ fn consequence(view: &ObjectView<'_>, problem: &ShapeProblem, server_outcome: &s
         .filter(|_| problem.field.after(["spec", "providerConfig"]).is_some())
     {
         Some(part) => format!("the {} extension cannot decode it", part.provider.title),
-        None if view.item.release().is_newer_than_known()
-            && matches!(problem.kind, ShapeKind::UnknownField { .. }) =>
-        {
-            format!(
-                "the field may be new in Gardener {}. If not, the API server {server_outcome}",
-                view.item.release()
-            )
-        }
         None => format!("the API server {server_outcome}"),
     }
 }

@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::finding::Severity;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
@@ -31,6 +32,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;
     // Fields that an object already has are never suggested.
     let mut present: BTreeMap<NodeId, BTreeSet<&str>> = BTreeMap::new();
+    for problem in view.item.possibly_newer_fields(view.settings.preview) {
+        reporter.report(report_newer_field(view, &problem));
+    }
     for problem in problems(view, &RULE) {
         let ShapeKind::UnknownField { name, crowd, .. } = &problem.kind else {
             continue;
@@ -82,6 +86,24 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             reporter.report(report(view, problem, name, step, present));
         }
     }
+}
+
+fn report_newer_field(view: &ObjectView<'_>, problem: &ShapeProblem) -> FindingBuilder {
+    let name = problem.field.last_name();
+    let message = format!(
+        "cpcap does not know the field `{name}` and did not check it; it may be new in Gardener {}",
+        view.item.release()
+    );
+    let steps = enclosing_objects(view, &problem.field).0;
+    let fields = steps.last().into_iter().flat_map(|step| step.of.fields);
+    let help = near(name, fields.map(|field| field.name)).map_or_else(
+        || "check the spelling, or upgrade cpcap".to_owned(),
+        |meant| format!("did you mean `{meant}`?"),
+    );
+    FindingBuilder::new(problem.span, &problem.field, message)
+        .severity(Severity::Warning)
+        .value(name)
+        .help(help)
 }
 
 fn report(

@@ -1,4 +1,5 @@
 use crate::analysis::landscape::{OtherDocument, OtherKind};
+use crate::base::finding::Severity;
 use crate::base::model::object::{API_VERSION, OTHER_KINDS, ObjectKind};
 use crate::base::model::spelling::near;
 use crate::base::yaml;
@@ -41,6 +42,17 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
             .help(format!("add `kind`; cpcap checks {names}")),
         );
         return;
+    }
+    // Such a document is unrelated only if the release is newer than cpcap, or if it is a patch.
+    if other.is_stranger && near(kind, ours()).is_none() {
+        let message =
+            format!("cpcap does not know the kind `{kind}`; a newer Gardener may have it");
+        let report = FindingBuilder::new(unknown.kind.span, "kind", message).value(kind);
+        return reporter.report(
+            report
+                .severity(Severity::Warning)
+                .help(format!("cpcap checks {names}")),
+        );
     }
     let message = format!(
         "{API_VERSION} has no kind `{kind}`: the API server rejects the object, and cpcap did \

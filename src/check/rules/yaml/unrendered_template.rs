@@ -1,4 +1,4 @@
-use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, WITHHELD};
+use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD};
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Severity;
 use crate::base::yaml::TemplateEngine;
@@ -89,6 +89,12 @@ fn explain_generated_value(marker: &str) -> Option<(&'static str, &'static str)>
     if marker == SYNCHRONIZED_IMAGES {
         return Some((
             "the images from `machineImageUpdates` are unknown, so checks that need them were skipped",
+            "to check them, lint the CloudProfile from the cluster",
+        ));
+    }
+    if marker == SYNCHRONIZED_VERSIONS {
+        return Some((
+            "the versions from `kubernetesVersionUpdateConfig` are unknown, so checks that need them were skipped",
             "to check them, lint the CloudProfile from the cluster",
         ));
     }

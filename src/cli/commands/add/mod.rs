@@ -34,6 +34,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         apply: args.apply,
         provider: Some(&args.provider),
         now: args.clock.now,
+        reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &paths)
     };
     runner::run(&request, io, |loaded, io| execute(args, entry, loaded, io))

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::destination::{Destination, DestinationParser};
-use crate::cli::flags::{ApplyArgs, ClockArgs, DisplayArgs, InputArgs};
+use crate::cli::flags::{ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs};
 use crate::cli::settings::args::SettingsArgs;
 
 /// Check a branch before it is merged.
@@ -53,7 +53,7 @@ pub(in crate::cli) struct CheckArgs {
     #[command(flatten)]
     pub clock: ClockArgs,
     #[command(flatten)]
-    pub apply: ApplyArgs,
+    pub apply: ApplyModeArgs,
 }
 
 const EXAMPLES: &str = "\

@@ -3,20 +3,19 @@
 pub(in crate::cli) mod args;
 mod output;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::file::NAME;
-use crate::base::config::{Gates, Settings};
+use crate::base::config::Gates;
+use crate::base::config::file::{Configuration, NAME};
 use crate::base::source::Sources;
 use crate::cli::destination::resolve_destinations;
-use crate::cli::landscapes::{LandscapeManifests, Workspace, require_one_landscape};
+use crate::cli::landscapes::Workspace;
 use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::{Confinement, FileTree, Repository, find_base};
-use crate::cli::settings::server::configure_server;
-use crate::cli::values::TimeArg;
-use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, settings};
+use crate::cli::runner::{InputRequest, LoadedInputs, Loader, RevisionManifests, StoredRole};
+use crate::cli::settings::server::{configure_server, selected_release};
+use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, memory, settings};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::check::policy::describe_config_changes;
 use crate::ops::check::{CheckRequest, check_change};
@@ -26,100 +25,93 @@ use args::{CheckArgs, CheckFormat};
 
 pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let destinations = resolve_destinations(&args.format, args.output.clone(), io)?;
-    let (reader, cwd) = (InputReader::new(&args.input, io)?, io.cwd.clone());
+    let request = InputRequest {
+        apply: args.apply,
+        stored: StoredRole::Apply,
+        now: args.clock.now,
+        memory_factor: memory::LINT_FACTOR,
+        ..InputRequest::new(&args.input, &[]).with_rules(&args.settings)
+    };
+    let loader = Loader::new(&request, io)?;
+    let (reader, cwd) = (&loader.reader, io.cwd.clone());
     let repository = Repository::discover(&cwd)?;
-    reject_external_paths(&reader, &repository.root)?;
+    reject_external_paths(reader, &repository.root)?;
     let revision = find_base(&repository, args.base.as_deref(), io)?;
     let base = revision.commit;
     let old = FileTree::from_commit(&repository, &base, args.input.max_file_size)?;
     let new = FileTree::from_work_tree(&repository, args.input.max_file_size)?;
+    loader.ensure_memory_for(&new)?;
 
-    let mut sources = Sources::default();
-    let mut with = reader.configured_context_paths(&cwd);
-    let mut workspace = Workspace::new((Some(&old), &new), &cwd, &reader, &mut sources, io);
-    let mut context = workspace.take_context(&mut with, &cwd)?;
+    let mut revisions = RevisionManifests {
+        context_paths: reader.configured_context_paths(&cwd),
+        are_complete: true,
+        ..RevisionManifests::default()
+    };
+    let trees = (Some(&old), &new);
+    let mut workspace = Workspace::new(trees, &cwd, reader, &mut revisions.sources, io);
+    revisions.context = workspace.take_context(&mut revisions.context_paths, &cwd)?;
     let outputs = destinations.iter().flat_map(|output| &output.file);
-    let named = args.apply.stored.iter().chain(&args.settings.context.with);
-    workspace.ignore_files(named.chain(outputs), &cwd);
+    workspace.ignore_files(args.settings.context.with.iter().chain(outputs), &cwd);
     workspace.note_newer_commits(revision.newer_commits);
-    let landscapes = workspace.load_rendered(&[String::new()])?;
+    revisions.landscapes = workspace.load_rendered(&[String::new()])?;
     let base_config = workspace.base_config.take();
-    if !args.apply.stored.is_empty() {
-        require_one_landscape(landscapes.iter().map(LandscapeManifests::name), "--stored")?;
-    }
     output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
-    context.extend(read_context(args, with, &reader, &mut sources, io)?);
-    let manifests: Vec<InputFile> = landscapes
-        .iter()
-        .flat_map(|landscape| &landscape.new)
-        .copied()
-        .collect();
-    let rules = rule_settings(args, &reader, &manifests, &mut sources, io)?;
+    let mut landscapes = loader.load_revisions(revisions, io)?;
+    if let Some(failure) = landscapes[0].failures.first() {
+        return Err(CliError::input(input_errors::of_failure(failure)));
+    }
+    let now = landscapes[0].settings.now;
 
     let has_json = destinations
         .iter()
         .any(|destination| matches!(destination.format, CheckFormat::Json | CheckFormat::Html));
     let mut report = CheckReport::new(&base.label, args.expand, has_json);
-    let policy = reader
-        .config()
-        .map(|config| config.file.policy.clone())
-        .unwrap_or_default();
+    let policy = reader.config().map(|config| &config.file.policy);
     let deny = settings::failing_severity(&args.settings, reader.config());
-    for landscape in &landscapes {
-        let context = landscape.additional_context(&context, &sources);
-        let base_reader = base_config
-            .as_ref()
-            .filter(|(_, text)| !text.is_empty())
-            .map(|(config, _)| reader.with_config(config));
-        let readers = [base_reader.as_ref().unwrap_or(&reader), &reader];
-        let (base_gates, settings) = configure_landscape(
-            args,
-            readers,
-            (landscape, &context),
-            &rules,
-            &mut sources,
-            io,
-        )?;
-        sources.gaps.clone_from(&landscape.gaps);
+    let base_settings = base_config.as_ref().filter(|(_, text)| !text.is_empty());
+    for loaded in &mut landscapes {
+        let base_settings = base_settings.map(|(config, _)| config);
+        let base_gates = configure_base(args, reader, base_settings, loaded);
+        let sources = &loaded.sources;
         let request = CheckRequest {
-            sources: &sources,
-            old: &landscape.old,
-            new: &landscape.new,
-            context: &context,
+            sources,
+            old: &loaded.old,
+            new: &loaded.primary,
+            context: &loaded.context,
             base_gates,
-            settings: &settings,
+            settings: &loaded.settings,
             deny,
         };
-        let policy = LandscapePolicy {
-            policy: &policy,
-            landscape: landscape.name(),
-            now: rules.now,
-        };
+        let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
         check_change(request, |comparison, lint| {
             let diff = &comparison.diff;
             let is_empty =
                 !diff.has_objects && diff.unchecked.is_empty() && diff.unreadable.is_empty();
             if lint.objects == 0 && is_empty {
-                return Err(nothing_to_check(landscape.name()));
+                return Err(nothing_to_check(loaded.landscape()));
             }
-            Ok(report.add_landscape(&lint.assess(comparison, policy), &sources)?)
+            Ok(report.add_landscape(&lint.assess(comparison, policy), sources)?)
         })?;
     }
+    let mut sources = landscapes.swap_remove(0).sources;
     if let Some((_, old_text)) = &base_config {
-        report_config_changes(old_text, &reader, &mut report, &mut sources);
+        report_config_changes(old_text, reader, &mut report, &mut sources);
     }
+    let in_tree = |path: &Path| new.relative_path(&normalize_path(&cwd.join(path)));
     if let Some(path) = baseline::configured_path(&args.settings, reader.config(), &cwd)
-        && new
-            .relative_path(&normalize_path(&cwd.join(&path)))
-            .is_some_and(|path| !old.is_unchanged(&new, &path))
+        && in_tree(&path).is_some_and(|path| !old.is_unchanged(&new, &path))
     {
-        report.add_policy_change(
-            &path.to_string_lossy(),
-            "the baseline of accepted findings changed".to_owned(),
-            &mut sources,
-        );
+        let message = "the baseline of accepted findings changed".to_owned();
+        report.add_policy_change(&path.to_string_lossy(), message, &mut sources);
     }
-    output::write_report(args, &destinations, (&report, &sources), rules.now, io)?;
+    for path in reader.exports().paths() {
+        if in_tree(path).is_some_and(|path| old.contains(&path) && !old.is_unchanged(&new, &path)) {
+            let name = settings::relative_path(&cwd, path);
+            let message = "the committed export of the live objects changed".to_owned();
+            report.add_policy_change(&name.to_string_lossy(), message, &mut sources);
+        }
+    }
+    output::write_report(args, &destinations, (&report, &sources), now, io)?;
     Ok(if report.summary.exit_code() == 0 {
         Exit::Success
     } else {
@@ -127,57 +119,24 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     })
 }
 
-/// Selects a landscape's release in `sources`. Returns the gates of the base and the new settings.
-fn configure_landscape(
+/// Returns the feature gates of the base revision, and records its release if that differs.
+fn configure_base(
     args: &CheckArgs,
-    readers: [&InputReader<'_>; 2],
-    (landscape, context): (&LandscapeManifests, &[InputFile]),
-    rules: &Settings,
-    sources: &mut Sources,
-    io: &mut Io<'_>,
-) -> CliResult<(Gates, Settings)> {
-    let [old, new] = readers.map(|reader| reader.for_landscape(landscape.name()));
-    let flags = &args.settings.gates;
-    let base = configure_server(
-        flags,
-        old.config(),
-        &[&landscape.old[..], context].concat(),
-        sources,
-    )
-    .ok();
-    let base_release = settings::server::selected_release(flags, old.config());
-    let server = new.server_settings(
-        flags,
-        &args.settings.provider,
-        rules.now,
-        (&[&landscape.new[..], context].concat(), &mut *sources),
-        io,
-    )?;
-    let deployment = sources.deployment_mut();
-    deployment.previous_release = (base_release != deployment.release).then_some(base_release);
-    let settings = Settings {
-        gates: server.gates,
-        provider_rules: server.provider_rules,
-        ..rules.clone()
-    };
-    Ok((base.map_or(settings.gates, |(gates, _)| gates), settings))
-}
-
-/// Reads the files of `with`, `--with` and `--stored`.
-fn read_context(
-    args: &CheckArgs,
-    mut with: Vec<PathBuf>,
     reader: &InputReader<'_>,
-    sources: &mut Sources,
-    io: &mut Io<'_>,
-) -> CliResult<Vec<InputFile>> {
-    with.extend_from_slice(&args.settings.context.with);
-    let (mut context, failures) = reader.read_context(&with, sources, io);
-    if let Some(failure) = failures.first() {
-        return Err(CliError::input(input_errors::of_failure(failure)));
-    }
-    context.extend(reader.configure_apply(args.apply.mode, &args.apply.stored, sources, io)?);
-    Ok(context)
+    base_config: Option<&Configuration>,
+    loaded: &mut LoadedInputs<'_>,
+) -> Gates {
+    let reader = base_config.map_or_else(|| reader.clone(), |config| reader.with_config(config));
+    let (reader, flags) = (
+        reader.for_landscape(loaded.landscape()),
+        &args.settings.gates,
+    );
+    let inputs = [&loaded.old[..], &loaded.context].concat();
+    let base = configure_server(flags, reader.config(), &inputs, &mut loaded.sources.clone());
+    let release = selected_release(flags, reader.config());
+    let deployment = loaded.sources.deployment_mut();
+    deployment.previous_release = (release != deployment.release).then_some(release);
+    base.map_or(loaded.settings.gates, |(gates, _)| gates)
 }
 
 fn nothing_to_check(landscape: Option<&str>) -> CliError {
@@ -217,7 +176,18 @@ fn reject_external_paths(reader: &InputReader<'_>, root: &Path) -> CliResult<()>
     else {
         return Ok(());
     };
-    for path in config.file.with.iter().chain(&config.file.baseline) {
+    let file = &config.file;
+    let exports = file
+        .landscapes
+        .iter()
+        .flat_map(|landscape| &landscape.stored);
+    for path in file
+        .with
+        .iter()
+        .chain(&file.baseline)
+        .chain(&file.stored)
+        .chain(exports)
+    {
         Confinement::at(root)
             .require_inside(&config.dir.join(&path.value))
             .map_err(|error| {
@@ -229,25 +199,4 @@ fn reject_external_paths(reader: &InputReader<'_>, root: &Path) -> CliResult<()>
             })?;
     }
     Ok(())
-}
-
-/// Returns the settings that all landscapes share: the time, rule selection and the baseline.
-fn rule_settings(
-    args: &CheckArgs,
-    reader: &InputReader<'_>,
-    manifests: &[InputFile],
-    sources: &mut Sources,
-    io: &mut Io<'_>,
-) -> CliResult<Settings> {
-    let (rules, config) = (&args.settings, reader.config());
-    let path = baseline::configured_path(rules, config, &io.cwd);
-    Ok(Settings {
-        choice: settings::build_rule_selection(rules, config, manifests, sources, &io.cwd),
-        level: settings::minimum_severity(rules, config),
-        silences: true,
-        baseline: path
-            .map(|path| baseline::load(&path, manifests, args.input.max_file_size, sources, io))
-            .transpose()?,
-        ..Settings::at(TimeArg::or_now(args.clock.now, io.now))
-    })
 }

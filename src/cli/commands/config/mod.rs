@@ -269,7 +269,7 @@ impl EffectiveSettings<'_> {
         self.record_origin(vec![key(name)], origin);
     }
 
-    /// Adds the `landscapes` and `check` sections, which no flag overrides.
+    /// Adds `stored`, `landscapes` and `check` as they are written.
     fn add_landscapes_and_policy(&mut self) {
         let Some(config) = self.config else { return };
         for document in config
@@ -278,7 +278,7 @@ impl EffectiveSettings<'_> {
             .flat_map(|(_, source)| yaml::read(source.text()))
         {
             let tree = &document.tree;
-            for name in ["landscapes", "check"] {
+            for name in ["stored", "landscapes", "check"] {
                 if let Some(entry) = tree.root().and_then(|root| tree.get(root, name)) {
                     self.add_value(
                         name,

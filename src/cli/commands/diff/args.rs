@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use clap::{Args, ValueEnum};
 
 use crate::base::model::time::Time;
-use crate::cli::flags::{ApplyArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
+use crate::cli::flags::{ApplyModeArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::values::{self, TimeArg};
 use crate::ops::assessment::DeniedKind;
@@ -47,7 +47,7 @@ pub(in crate::cli) struct DiffArgs {
     #[command(flatten)]
     pub input: InputArgs,
     #[command(flatten)]
-    pub apply: ApplyArgs,
+    pub apply: ApplyModeArgs,
 
     /// Output format.
     #[arg(

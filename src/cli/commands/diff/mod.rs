@@ -9,9 +9,8 @@ use crate::analysis::landscape::parse_files;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::landscapes::{LandscapeManifests, for_each_landscape, require_one_landscape};
-use crate::cli::reader::InputReader;
-use crate::cli::values::TimeArg;
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
+use crate::cli::runner::{InputRequest, LoadedInputs, Loader, StoredRole};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors, memory};
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{ChangeState, Revisions, compare};
 use crate::ops::maintain;
@@ -22,58 +21,56 @@ use args::{DiffArgs, DiffFormat};
 use revisions::DiffInputs;
 
 pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
-    let reader = InputReader::new(&args.input, io)?;
-    let now = TimeArg::or_now(args.against_now, io.now);
-    let mut inputs = DiffInputs::load(args, &reader, io)?;
-    let names = inputs.landscapes.iter().map(LandscapeManifests::name);
+    let request = InputRequest {
+        with: &args.context.with,
+        apply: args.apply,
+        stored: StoredRole::Apply,
+        gates: Some(&args.gates),
+        provider: Some(&args.provider),
+        now: args.against_now,
+        memory_factor: memory::LINT_FACTOR,
+        ..InputRequest::new(&args.input, &[])
+    };
+    let loader = Loader::new(&request, io)?;
+    let DiffInputs {
+        revisions,
+        selected,
+    } = DiffInputs::load(args, &loader, io)?;
     if matches!(args.format, DiffFormat::Json | DiffFormat::Html) {
+        let names = revisions.landscapes.iter().map(LandscapeManifests::name);
         require_one_landscape(names, "this output format")?;
-    } else if !args.apply.stored.is_empty() {
-        require_one_landscape(names, "--stored")?;
     }
-    input_errors::of_failures(&inputs.failures, io);
-    let exports =
-        reader.configure_apply(args.apply.mode, &args.apply.stored, &mut inputs.sources, io)?;
-    inputs.context.extend(exports);
+    let landscapes = loader.load_revisions(revisions, io)?;
+    if let Some(loaded) = landscapes.first() {
+        input_errors::of_failures(&loaded.failures, io);
+    }
     for_each_landscape(
-        &inputs.landscapes,
-        LandscapeManifests::name,
+        &landscapes,
+        LoadedInputs::landscape,
         io,
-        &mut |landscape, io| {
-            let mut sources = inputs.sources.clone();
-            sources.gaps.clone_from(&landscape.gaps);
-            let context = match reader.renders() {
-                true => landscape.additional_context(&inputs.context, &sources),
-                false => inputs.context.clone(),
-            };
-            let settings = reader.for_landscape(landscape.name()).server_settings(
-                &args.gates,
-                &args.provider,
-                now,
-                (&[&landscape.new[..], &context[..]].concat(), &mut sources),
-                io,
-            )?;
+        &mut |loaded, io| {
+            let (sources, settings) = (&loaded.sources, &loaded.settings);
             let revisions = Revisions {
-                sources: &sources,
-                old: parse_files(&sources, &landscape.old),
-                new: parse_files(&sources, &landscape.new),
-                context: parse_files(&sources, &context),
+                sources,
+                old: parse_files(sources, &loaded.old),
+                new: parse_files(sources, &loaded.primary),
+                context: parse_files(sources, &loaded.context),
                 are_files: args.compares_files(&io.cwd),
-                asked: inputs.selected.clone(),
+                asked: selected.clone(),
             };
             let lacks_separator =
-                input_errors::print_syntax_problems(&revisions.texts(), &sources, io);
-            let is_complete = inputs.failures.is_empty() && !lacks_separator;
-            let policy = reader.config().map(|config| &config.file.policy);
-            let policy = LandscapePolicy::new(policy, landscape.name(), now);
+                input_errors::print_syntax_problems(&revisions.texts(), sources, io);
+            let is_complete = loaded.failures.is_empty() && !lacks_separator;
+            let policy = loaded.reader.config().map(|config| &config.file.policy);
+            let policy = LandscapePolicy::new(policy, loaded.landscape(), settings.now);
             let exit = ExitPolicy::Report {
                 denied: &args.deny_impact,
                 deny_unknown: args.deny_unchecked,
                 is_complete,
             };
-            compare(revisions, &settings, |comparison| {
+            compare(revisions, settings, |comparison| {
                 let assessment = Assessment::new(comparison, policy, exit);
-                report(args, &assessment, &sources, io)
+                report(args, &assessment, sources, io)
             })
         },
     )

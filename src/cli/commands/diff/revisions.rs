@@ -4,49 +4,43 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use crate::analysis::landscape::InputFile;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::FileId;
 use crate::cli::commands::diff::args::DiffArgs;
-use crate::cli::inputs::UnreadablePath;
 use crate::cli::landscapes::{LandscapeManifests, Workspace};
 use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::{Commit, FileTree, Repository};
+use crate::cli::runner::{Loader, RevisionManifests};
 use crate::cli::{CliError, CliResult, Io, input_errors};
 
 #[derive(Default)]
 pub(super) struct DiffInputs {
-    pub sources: Sources,
-    pub landscapes: Vec<LandscapeManifests>,
-    pub context: Vec<InputFile>,
+    pub revisions: RevisionManifests,
     /// The files to compare. `None` means all.
     pub selected: Option<BTreeSet<FileId>>,
-    /// The context paths that could not be read.
-    pub failures: Vec<UnreadablePath>,
 }
 
 impl DiffInputs {
-    pub fn load(args: &DiffArgs, reader: &InputReader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
-        let mut inputs = Self::default();
+    pub fn load(args: &DiffArgs, loader: &Loader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
+        let (mut inputs, reader) = (Self::default(), &loader.reader);
         // Configured context is read from the revision if it exists there; `--with` always from disk.
-        let mut with = reader.configured_context_paths(&io.cwd);
+        inputs.revisions.context_paths = reader.configured_context_paths(&io.cwd);
+        inputs.revisions.are_complete = reader.renders();
         match &args.git {
-            Some(range) => inputs.load_git(range, &args.paths, &mut with, reader, io)?,
+            Some(range) => inputs.load_git(range, &args.paths, loader, io)?,
             None => inputs.load_paths(&args.paths, reader, io)?,
         }
-        with.extend_from_slice(&args.context.with);
-        let (context, failures) = reader.read_context(&with, &mut inputs.sources, io);
-        inputs.context.extend(context);
-        Ok(Self { failures, ..inputs })
+        Ok(inputs)
     }
 
     fn load_git(
         &mut self,
         range: &str,
         paths: &[PathBuf],
-        with: &mut Vec<PathBuf>,
-        reader: &InputReader<'_>,
+        loader: &Loader<'_>,
         io: &Io<'_>,
     ) -> CliResult<()> {
+        let reader = &loader.reader;
         let repository = Repository::discover(&io.cwd)?;
         let (base, head) = resolve_range(&repository, range)?;
         let limit = reader.options().max_file_size;
@@ -55,6 +49,7 @@ impl DiffInputs {
             Some(head) => FileTree::from_commit(&repository, head, limit)?,
             None => FileTree::from_work_tree(&repository, limit)?,
         };
+        loader.ensure_memory_for(&new)?;
         let revisions = format!(
             "{} or {}",
             base.label,
@@ -85,27 +80,30 @@ impl DiffInputs {
             (Some(&old), &new),
             &repository.root,
             reader,
-            &mut self.sources,
+            &mut self.revisions.sources,
             io,
         );
-        self.context = workspace.take_context(with, &io.cwd)?;
+        let mut context = workspace.take_context(&mut self.revisions.context_paths, &io.cwd)?;
         if reader.renders() {
-            self.landscapes = workspace.load_rendered(&[String::new()])?;
+            self.revisions.landscapes = workspace.load_rendered(&[String::new()])?;
         } else {
             let manifests = workspace.load_plain(&selected)?;
-            self.context = manifests.additional_context(&self.context, &self.sources);
-            self.landscapes = vec![manifests];
+            for inputs in [&mut context.old, &mut context.new] {
+                *inputs = manifests.additional_context(inputs, &self.revisions.sources);
+            }
+            self.revisions.landscapes = vec![manifests];
         }
+        self.revisions.context = context;
         for path in &selected {
-            for landscape in &self.landscapes {
+            for landscape in &self.revisions.landscapes {
                 self.selected
                     .get_or_insert_default()
-                    .extend(landscape.files_in(&new.root.join(path), &self.sources));
+                    .extend(landscape.files_in(&new.root.join(path), &self.revisions.sources));
             }
         }
         if let Some(files) = self.selected.as_ref().filter(|files| !files.is_empty()) {
             let is_selected = |input: &InputFile| files.contains(&input.file);
-            self.landscapes.retain(|landscape| {
+            self.revisions.landscapes.retain(|landscape| {
                 !landscape.gaps.is_empty()
                     || landscape.old.iter().chain(&landscape.new).any(is_selected)
             });
@@ -132,10 +130,15 @@ impl DiffInputs {
             .then(|| roots.map(|root| FileTree::from_directory(&root, options.max_file_size)));
         let mut manifests = LandscapeManifests::default();
         if let Some([old, new]) = &trees {
-            let mut workspace =
-                Workspace::new((Some(old), new), &cwd, reader, &mut self.sources, io);
+            let mut workspace = Workspace::new(
+                (Some(old), new),
+                &cwd,
+                reader,
+                &mut self.revisions.sources,
+                io,
+            );
             if options.landscapes.is_requested() {
-                self.landscapes = workspace.load_rendered(&[String::new()])?;
+                self.revisions.landscapes = workspace.load_rendered(&[String::new()])?;
                 return Ok(());
             }
             manifests.gaps = workspace.unrendered_files(&[]);
@@ -146,12 +149,13 @@ impl DiffInputs {
         }
         for (path, inputs) in [(old, &mut manifests.old), (new, &mut manifests.new)] {
             let failures;
-            (*inputs, failures) = reader.read(std::slice::from_ref(path), &mut self.sources, io);
+            (*inputs, failures) =
+                reader.read(std::slice::from_ref(path), &mut self.revisions.sources, io);
             if let Some(failure) = failures.first() {
                 return Err(CliError::input(input_errors::of_failure(failure)));
             }
         }
-        self.landscapes = vec![manifests];
+        self.revisions.landscapes = vec![manifests];
         Ok(())
     }
 }

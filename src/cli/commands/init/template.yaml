@@ -29,6 +29,10 @@
 # Manifests that are only used to resolve references, such as parent CloudProfiles.
 #with: [landscape/]
 
+# An export of the garden cluster, which may be git-ignored. Create it with
+# kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml
+#stored: live.yaml
+
 # Paths to skip when searching directories, in .gitignore syntax.
 #exclude: [generated/, "*.tmpl.yaml"]
 

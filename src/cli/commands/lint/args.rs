@@ -7,7 +7,7 @@ use clap::{ArgGroup, Args};
 use crate::base::release::GardenerRelease;
 use crate::cli::destination::{Destination, DestinationParser};
 use crate::cli::flags::{
-    ApplyArgs, ClockArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
+    ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
 };
 use crate::cli::settings::args::SettingsArgs;
 
@@ -127,7 +127,7 @@ pub(in crate::cli) struct LintArgs {
     #[command(flatten)]
     pub input: InputArgs,
     #[command(flatten)]
-    pub apply: ApplyArgs,
+    pub apply: ApplyModeArgs,
 }
 
 const EXAMPLES: &str = "\

@@ -20,7 +20,7 @@ use crate::cli::flags::OperationArg;
 
 use crate::cli::landscapes::require_one_landscape;
 use crate::cli::progress;
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{
     CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, memory, settings,
 };
@@ -35,8 +35,9 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
         profiles: &args.profile.profiles,
         old: &args.old,
         target_kubernetes: args.target_kubernetes,
-        apply: args.apply.mode,
-        stored: &args.apply.stored,
+        apply: args.apply,
+        stored: StoredRole::Apply,
+        reports_coverage: !args.display.quiet,
         objects_exist: args.operation == Some(OperationArg::Update),
         now: args.clock.now,
         skip_baseline: args.write_baseline,
@@ -188,7 +189,7 @@ fn lint_landscapes(
             &settings,
             &mut progress::set_count,
         );
-        upgrade::add_upgrade_findings(outcome, args, loaded, settings, io)
+        upgrade::add_upgrade_findings(outcome, args, loaded, &settings, io)
     });
     let mut merged = outcomes.next().transpose()?.unwrap_or_default();
     for outcome in outcomes {
@@ -272,6 +273,7 @@ fn reject_overwriting_inputs(
         .chain(&args.profile.profiles)
         .chain(&rule_args.context.with)
         .chain(&config)
+        .chain(loaded.reader.exports().paths())
         .collect();
     let baseline_output = baseline
         .iter()

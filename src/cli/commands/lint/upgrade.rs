@@ -1,8 +1,13 @@
-//! Implements `--target-gardener`.
+//! Implements `--target-gardener`, and `--target-kubernetes` for stored Shoots.
 
 use super::args::LintArgs;
 use crate::base::config::Settings;
+use crate::base::release::GardenerRelease;
+use crate::base::source::Sources;
 use crate::check::apply::lint_applied;
+use crate::check::lint::stored::{
+    add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
+};
 use crate::check::lint::{LintOutcome, sort_findings, take_upgrade_findings};
 use crate::cli::runner::LoadedInputs;
 use crate::cli::{CliError, CliResult, Io, progress};
@@ -12,12 +17,48 @@ pub(super) fn add_upgrade_findings(
     mut outcome: LintOutcome,
     args: &LintArgs,
     loaded: &LoadedInputs<'_>,
-    mut settings: Settings,
+    settings: &Settings,
     io: &mut Io<'_>,
 ) -> CliResult<LintOutcome> {
-    let Some(target) = args.target_gardener else {
+    let inputs = [&loaded.primary[..], &loaded.context[..]].concat();
+    let mut stored = find_stored_upgrade_blockers(&loaded.sources, &inputs, settings);
+    if let Some(target) = args.target_gardener {
+        let (sources, upgraded) = configure_target(target, args, loaded, settings, io)?;
+        let mut findings = lint_applied(
+            &sources,
+            &loaded.primary,
+            &loaded.context,
+            &loaded.old,
+            &upgraded,
+            &mut progress::set_count,
+        )
+        .findings;
+        let caused = take_upgrade_findings(&outcome.findings, &mut findings, target);
+        outcome.findings.extend(caused);
+        let before = (&loaded.sources, settings);
+        stored.extend(find_stored_release_findings(
+            before,
+            (&sources, &upgraded),
+            &inputs,
+        ));
+    } else if stored.is_empty() {
         return Ok(outcome);
-    };
+    }
+    add_stored_findings(&mut outcome.findings, stored);
+    outcome.name_stored_objects(&loaded.sources);
+    sort_findings(&mut outcome.findings, &loaded.sources);
+    outcome.recount();
+    Ok(outcome)
+}
+
+/// Returns the sources and settings of a landscape after its upgrade to `target`.
+fn configure_target(
+    target: GardenerRelease,
+    args: &LintArgs,
+    loaded: &LoadedInputs<'_>,
+    settings: &Settings,
+    io: &mut Io<'_>,
+) -> CliResult<(Sources, Settings)> {
     let current = loaded.sources.deployment().release;
     if target.minor() < current.minor() {
         return Err(CliError::usage(format!(
@@ -28,7 +69,7 @@ pub(super) fn add_upgrade_findings(
     flags.release.gardener_version = Some(target);
     sources.deployment_mut().previous_release = Some(current);
     let inputs = [&loaded.primary[..], &loaded.context[..]].concat();
-    settings.gates = loaded
+    let gates = loaded
         .reader
         .server_settings(
             &flags,
@@ -38,17 +79,11 @@ pub(super) fn add_upgrade_findings(
             io,
         )?
         .gates;
-    let mut upgraded = lint_applied(
-        &sources,
-        &loaded.primary,
-        &loaded.context,
-        &loaded.old,
-        &settings,
-        &mut progress::set_count,
-    );
-    let caused = take_upgrade_findings(&outcome.findings, &mut upgraded.findings, target);
-    outcome.findings.extend(caused);
-    sort_findings(&mut outcome.findings, &sources);
-    outcome.recount();
-    Ok(outcome)
+    Ok((
+        sources,
+        Settings {
+            gates,
+            ..settings.clone()
+        },
+    ))
 }

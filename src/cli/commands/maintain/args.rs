@@ -134,7 +134,11 @@ pub(in crate::cli) enum MaintainFormat {
 impl MaintainArgs {
     /// Whether only profiles were specified.
     pub fn has_only_profiles(&self) -> bool {
-        self.paths.is_empty() && !self.profile.profiles.is_empty()
+        let stored = &self.input.stored;
+        self.paths.is_empty()
+            && !self.profile.profiles.is_empty()
+            && stored.stored.is_empty()
+            && !stored.live
     }
 
     /// Whether a timeline was requested.

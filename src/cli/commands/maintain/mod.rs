@@ -13,7 +13,7 @@ use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
 use crate::ops::maintain::{
@@ -50,6 +50,11 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         provider: Some(&args.provider),
         profiles_are_context: !args.has_only_profiles(),
         per_landscape: args.format == Default::default(),
+        stored: match args.has_only_profiles() {
+            true => StoredRole::Profiles,
+            false => StoredRole::Forecast,
+        },
+        reports_coverage: !args.display.quiet && !args.has_only_profiles(),
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

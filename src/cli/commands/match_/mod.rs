@@ -19,7 +19,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::capability::WorkerRequirements;
@@ -49,6 +49,7 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         provider: Some(&args.provider),
         now: args.clock.now,
         per_landscape: args.format == Default::default(),
+        stored: StoredRole::Profiles,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

@@ -24,6 +24,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         apply: args.apply,
         provider: Some(&args.provider),
         now: args.clock.now,
+        reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| execute(args, loaded, io))

@@ -20,7 +20,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::{LintOutcome, describe_uncertainty, lint_parsed};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::merge::DroppedVersions;
 use crate::output::findings::rendered::{self as report, RenderOutput};
@@ -41,6 +41,7 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> CliResult {
         gates: Some(&args.gates),
         provider: Some(&args.provider),
         now: args.clock.now,
+        stored: StoredRole::Profiles,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

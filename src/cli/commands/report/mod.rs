@@ -16,7 +16,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::check::lint::{describe_uncertainty, lint_snapshot};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, progress, settings};
 use crate::ops::maintain::build_calendar;
 use crate::ops::table::{self, TableFilters, TableKind, TableSubject};
@@ -35,6 +35,8 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> CliResult {
     let request = InputRequest {
         profiles: &args.profile.profiles,
         now: args.clock.now,
+        stored: StoredRole::Report,
+        reports_coverage: !args.quiet,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
     runner::run(&request, io, |loaded, io| {

@@ -9,7 +9,7 @@ use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliError, CliResult, Exit, Io, shoots};
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_snapshot};
 use crate::output::views::resolve as table;
@@ -25,6 +25,8 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         profiles_are_context: true,
         per_landscape: args.format == Default::default(),
+        stored: StoredRole::Shoots,
+        reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

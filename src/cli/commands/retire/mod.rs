@@ -46,6 +46,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         apply: args.apply,
         provider: Some(&args.provider),
         now: args.clock.now,
+        reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &paths)
     };
     runner::run(&request, io, |loaded, io| {

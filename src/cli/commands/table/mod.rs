@@ -9,7 +9,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
 use crate::ops::table::{self, ProfileTable, TableFilters, TableSubject};
 use crate::output::pages::{self, PageFrame, ProfilePage};
@@ -55,6 +55,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         provider: Some(&args.provider),
         now: args.clock.now,
         per_landscape: args.format == Default::default(),
+        stored: StoredRole::Profiles,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

@@ -13,7 +13,7 @@ use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliResult, Exit, Io, memory};
 use crate::output::views::uses::{self, UsesView};
 
@@ -28,6 +28,8 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         per_landscape: args.format == Default::default(),
         memory_factor: memory::INDEX_FACTOR,
+        stored: StoredRole::Usage,
+        reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

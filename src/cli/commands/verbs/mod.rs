@@ -8,7 +8,7 @@ use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliResult, Exit, Io, input_errors, memory};
 use crate::gardener::merge;
 use crate::output::json;
@@ -24,6 +24,7 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
         old: &args.old,
         per_landscape: args.format == Default::default(),
         memory_factor: memory::INDEX_FACTOR,
+        stored: StoredRole::Profiles,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

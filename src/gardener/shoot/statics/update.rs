@@ -27,7 +27,7 @@ pub(super) fn validate<'a>(
         &spec.field("region"),
         faults,
     );
-    if context.filled {
+    if context.filled || is_step_known(*old.kubernetes_version, *shoot.kubernetes_version) {
         let path = spec.field("kubernetes");
         let step = KubernetesVersionChange {
             new: shoot.kubernetes_version,
@@ -59,9 +59,7 @@ pub(super) fn validate<'a>(
         let path = list.index(index);
         let stored = stored.worker(*worker.name);
         validate_pool_update(worker, stored, context, &path, faults);
-        if context.filled {
-            validate_pool_version_change((shoot, worker), (old, stored), &path, faults);
-        }
+        validate_pool_version_change((shoot, worker), (old, stored), context, &path, faults);
     }
     faults.worker = None;
 }
@@ -116,7 +114,7 @@ fn validate_pool_update<'a>(
         }
     }
     if worker.is_in_place()
-        && context.filled
+        && (context.filled || has_complete_image_versions([worker, stored.unwrap_or(worker)]))
         && context.release.has(Behavior::NoInPlaceImageDowngrade)
     {
         reject_image_downgrade(worker, stored.unwrap_or(worker), path, faults);
@@ -230,6 +228,7 @@ fn reject_image_downgrade<'a>(
 fn validate_pool_version_change<'a>(
     (shoot, worker): (&Shoot<'a>, &Worker<'a>),
     (old_shoot, stored): (&Shoot<'a>, Option<&Worker<'a>>),
+    context: StaticContext<'_, 'a>,
     path: &Path<'_>,
     faults: &mut ShootErrors<'a>,
 ) {
@@ -247,7 +246,35 @@ fn validate_pool_version_change<'a>(
         skip: !worker.is_in_place(),
         follows: own.is_none(),
     };
-    step.validate(&path.field("kubernetes").field("version"), faults);
+    if context.filled || is_step_known(old, *new) {
+        step.validate(&path.field("kubernetes").field("version"), faults);
+    }
+}
+
+fn is_complete(version: &str) -> bool {
+    version.split('.').count() == 3 && Version::parse(version).is_some()
+}
+
+fn has_complete_image_versions(workers: [&Worker<'_>; 2]) -> bool {
+    let version = |worker: &Worker<'_>| {
+        worker
+            .image
+            .and_then(|image| *image.version)
+            .is_some_and(is_complete)
+    };
+    workers.into_iter().all(version)
+}
+
+/// Whether two Kubernetes versions compare the same way, however a profile completes them.
+fn is_step_known(old: &str, new: &str) -> bool {
+    let minor = |text: &str| {
+        let version = Version::parse(text).filter(|_| text.contains('.'))?;
+        Some((version.major, version.minor))
+    };
+    is_complete(old) && is_complete(new)
+        || minor(old)
+            .zip(minor(new))
+            .is_some_and(|(old, new)| old != new)
 }
 
 /// A change of Kubernetes version.

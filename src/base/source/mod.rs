@@ -1,11 +1,16 @@
 //! Source files, byte spans, and lazily computed lines and columns.
 
+mod line_origins;
+
 use std::cmp::Reverse;
+use std::collections::HashSet;
 use std::sync::{Arc, OnceLock};
 
-use crate::base::deployment::Deployment;
+use crate::base::deployment::{Deployment, OwnedObjectKey};
 use crate::base::encoding::FileEncoding;
 use crate::base::release::GardenerRelease;
+
+pub(crate) use line_origins::LineOrigins;
 
 /// A half-open byte range in a source file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -131,9 +136,19 @@ pub struct Source {
     pub(crate) embedding: Option<Embedding>,
     /// The file may hold secrets, so excerpts show only the values that they point to.
     pub(crate) is_confidential: bool,
+    stored: Option<Arc<StoredText>>,
+    /// The objects in this file for which another file stands in, so that each counts once.
+    superseded: Option<Arc<HashSet<OwnedObjectKey>>>,
     lines: OnceLock<Vec<u32>>,
     /// The character count before each block of bytes, for fast column lookup in very long lines.
     characters: OnceLock<Vec<u32>>,
+}
+
+/// Describes a text that holds objects from an export.
+#[derive(Debug)]
+struct StoredText {
+    origins: LineOrigins,
+    has_shoots: bool,
 }
 
 /// Returns `path` relative to `root`.
@@ -241,6 +256,33 @@ impl Source {
         }
     }
 
+    /// Marks the text as cut from an export. It has either all Shoots or all other objects.
+    pub(crate) fn stored(self, origins: LineOrigins, has_shoots: bool) -> Self {
+        Self {
+            stored: Some(Arc::new(StoredText {
+                origins,
+                has_shoots,
+            })),
+            ..self
+        }
+    }
+
+    /// Whether the objects in the text are facts about a cluster, rather than manifests.
+    pub(crate) fn is_stored(&self) -> bool {
+        self.stored.is_some()
+    }
+
+    pub(crate) fn has_stored_shoots(&self) -> bool {
+        self.stored.as_ref().is_some_and(|stored| stored.has_shoots) && !self.text.is_empty()
+    }
+
+    /// Whether another file stands in for an object of this one.
+    pub(crate) fn is_superseded(&self, key: impl FnOnce() -> OwnedObjectKey) -> bool {
+        self.superseded
+            .as_ref()
+            .is_some_and(|keys| keys.contains(&key()))
+    }
+
     /// Records the encoding of the file.
     pub(crate) fn with_encoding(self, encoding: FileEncoding) -> Self {
         Self { encoding, ..self }
@@ -283,6 +325,8 @@ impl Source {
             embedding: self.embedding,
             is_confidential: self.is_confidential,
             release: self.release,
+            stored: self.stored.clone(),
+            superseded: self.superseded.clone(),
             ..Self::default()
         }
     }
@@ -347,6 +391,11 @@ impl Source {
         )
     }
 
+    /// Whether the directory of `other` contains this file, at any depth.
+    pub(crate) fn is_below_directory_of(&self, other: &Self) -> bool {
+        common_directories(self.path(), other.path()) == directories(other.path()).count()
+    }
+
     /// Whether `other` is in the same directory.
     #[must_use]
     pub fn is_beside(&self, other: &Self) -> bool {
@@ -405,6 +454,9 @@ impl Source {
     /// Line and column of a byte offset.
     #[must_use]
     pub fn position(&self, offset: u32) -> LineColumn {
+        if let Some(stored) = &self.stored {
+            return stored.origins.position(&self.text, offset as usize);
+        }
         let line = self.line_index(offset);
         let start = self.line_starts()[line] as usize;
         let mut end = (offset as usize).clamp(start, self.text.len());
@@ -554,6 +606,13 @@ impl Sources {
     pub fn replace(&mut self, id: FileId, text: impl Into<String>) {
         if let Some(source) = self.files.get_mut(id.0 as usize) {
             *source = Arc::new(source.with_text(text));
+        }
+    }
+
+    /// Leaves objects of a file out of every landscape that is decoded from it.
+    pub(crate) fn supersede(&mut self, id: FileId, keys: HashSet<OwnedObjectKey>) {
+        if let Some(source) = self.files.get_mut(id.0 as usize) {
+            Arc::make_mut(source).superseded = Some(Arc::new(keys));
         }
     }
 

@@ -1,23 +1,28 @@
 //! Runs a command that reads manifests: loads the configuration and the input files, calls the
 //! command, and reports the files that could not be read.
 
+mod loader;
+mod stored;
+
 use std::collections::HashSet;
 use std::path::PathBuf;
 
 use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::coverage::Coverage;
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
 use crate::base::source::{FileId, Sources};
 use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
 use crate::cli::inputs::UnreadablePath;
-use crate::cli::landscapes::{
-    LandscapeManifests, for_each_landscape, require_one_landscape, select_landscapes,
-};
-use crate::cli::profile_selection::{ProfileSelection, is_path};
+use crate::cli::landscapes::{LandscapeManifests, for_each_landscape, require_one_landscape};
+use crate::cli::profile_selection::ProfileSelection;
 use crate::cli::reader::InputReader;
 use crate::cli::settings::args::{GateArgs, SettingsArgs};
 use crate::cli::values::TimeArg;
-use crate::cli::{CliError, CliResult, Exit, Io, baseline, fixes, input_errors, memory, settings};
+use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, memory, settings};
+
+pub(super) use loader::{Loader, RevisionManifests};
+pub(super) use stored::StoredRole;
 
 /// The files and settings that a command needs.
 #[derive(Clone, Copy)]
@@ -32,7 +37,10 @@ pub(super) struct InputRequest<'a> {
     pub with: &'a [PathBuf],
     pub old: &'a [PathBuf],
     pub apply: ApplyModeArgs,
-    pub stored: &'a [PathBuf],
+    /// What the command does with stored objects.
+    pub stored: StoredRole,
+    /// Whether to print how many Shoots were read, and from where.
+    pub reports_coverage: bool,
     /// Set by an explicit `--operation update`.
     pub objects_exist: bool,
     pub target_kubernetes: Option<u64>,
@@ -58,7 +66,8 @@ impl<'a> InputRequest<'a> {
             with: &[],
             old: &[],
             apply: ApplyModeArgs::default(),
-            stored: &[],
+            stored: StoredRole::Edit,
+            reports_coverage: false,
             objects_exist: false,
             target_kubernetes: None,
             gates: None,
@@ -94,7 +103,7 @@ pub(super) struct LoadedInputs<'a> {
     pub primary: Vec<InputFile>,
     /// The files that are only used to resolve references.
     pub context: Vec<InputFile>,
-    /// The currently deployed objects, from `--old`.
+    /// The currently deployed objects, from `--old` or the base revision.
     pub old: Vec<InputFile>,
     /// The primary file that was read from stdin, if any.
     pub stdin: Option<FileId>,
@@ -102,6 +111,8 @@ pub(super) struct LoadedInputs<'a> {
     pub selection: ProfileSelection,
     /// The paths that could not be read. [`run`] reports them.
     pub failures: Vec<UnreadablePath>,
+    /// The number of Shoots and their origin, if there are exports.
+    coverage: Option<Coverage>,
     pub settings: Settings,
 }
 
@@ -111,9 +122,14 @@ impl LoadedInputs<'_> {
         self.landscape.as_deref()
     }
 
+    fn select_landscape(&mut self, name: Option<&str>) {
+        self.landscape = name.map(str::to_owned);
+        self.reader = self.reader.for_landscape(name);
+        self.sources.deployment_mut().is_one_landscape = name.is_some();
+    }
+
     fn add_landscape(&mut self, manifests: &LandscapeManifests, selected: &HashSet<FileId>) {
-        self.landscape = manifests.name().map(str::to_owned);
-        self.reader = self.reader.for_landscape(manifests.name());
+        self.select_landscape(manifests.name());
         self.context = manifests.additional_context(&self.context, &self.sources);
         for input in &manifests.new {
             match selected.contains(&input.file) {
@@ -137,6 +153,14 @@ impl LoadedInputs<'_> {
         self.configure_rules(request, io)
     }
 
+    fn report_coverage(&self, io: &mut Io<'_>) {
+        let Some(coverage) = &self.coverage else {
+            return;
+        };
+        let landscape = self.landscape().map(|name| format!("[{name}] "));
+        io.complain(&format!("{}read {coverage}", landscape.unwrap_or_default()));
+    }
+
     /// Returns the primary, context and old files, in that order.
     pub fn all(&self) -> Vec<InputFile> {
         [&self.primary[..], &self.context[..], &self.old[..]].concat()
@@ -151,7 +175,12 @@ impl LoadedInputs<'_> {
         self.primary.retain(|input| {
             Some(input.file) == self.stdin || !is_baseline(self.sources.get(input.file).text())
         });
-        let (all, config) = (self.all(), self.reader.config());
+        // The base revision of a file has the same path, but settings refer to the current one.
+        let all = match request.old.is_empty() {
+            true => [&self.primary[..], &self.context[..]].concat(),
+            false => self.all(),
+        };
+        let config = self.reader.config();
         self.settings.choice =
             settings::build_rule_selection(rules, config, &all, &self.sources, &io.cwd);
         self.settings.level = settings::minimum_severity(rules, config);
@@ -196,8 +225,15 @@ pub(super) fn run_all(
     io: &mut Io<'_>,
     command: impl FnOnce(&[LoadedInputs<'_>], &mut Io<'_>) -> CliResult,
 ) -> CliResult {
-    let landscapes = load(request, io)?;
+    let landscapes = Loader::new(request, io)?.load(io)?;
     let result = command(&landscapes, io);
+    if request.reports_coverage && result.is_ok() {
+        // If the flush fails, the final flush fails too and reports it.
+        drop(io.stdout.flush());
+        landscapes
+            .iter()
+            .for_each(|loaded| loaded.report_coverage(io));
+    }
     let inputs = &landscapes[0];
     if inputs.failures.is_empty() {
         return result;
@@ -213,128 +249,4 @@ pub(super) fn run_all(
         }
         result => result.map(|_| Exit::Failure),
     }
-}
-
-/// Reads the configuration file and the requested files of each landscape.
-fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
-    let reader = InputReader::new(request.options, io)?;
-    let mut landscapes = match load_landscapes(request, &reader, io)? {
-        Some(landscapes) => landscapes,
-        None => {
-            let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
-            let mut selection =
-                ProfileSelection::new(request.profiles, request.profiles_are_context);
-            selection.add_paths(&mut paths, &mut with, &reader, io)?;
-            if paths.is_empty() {
-                paths.push(PathBuf::from("."));
-            }
-            vec![load_files(
-                request,
-                reader,
-                (&paths, &with),
-                selection,
-                Sources::default(),
-                io,
-            )?]
-        }
-    };
-    for loaded in &landscapes {
-        let sizes = loaded
-            .all()
-            .into_iter()
-            .map(|input| loaded.sources.get(input.file).text().len() as u64);
-        memory::ensure_available(sizes.sum(), request.memory_factor)
-            .map_err(CliError::operation)?;
-    }
-    // A profile name only has to exist in one of the landscapes.
-    let mut error = None;
-    landscapes.retain_mut(|loaded| {
-        error = loaded
-            .selection
-            .narrow(&mut loaded.primary, &mut loaded.context, &loaded.sources)
-            .err();
-        error.is_none()
-    });
-    if let Some(error) = error.filter(|_| landscapes.is_empty()) {
-        return Err(error);
-    }
-    if !request.old.is_empty() || !request.stored.is_empty() {
-        require_one_landscape(
-            landscapes.iter().map(LoadedInputs::landscape),
-            "--old or --stored",
-        )?;
-    }
-    for loaded in &mut landscapes {
-        loaded.configure(request, io)?;
-    }
-    Ok(landscapes)
-}
-
-/// Renders the landscapes that the request refers to, if any.
-fn load_landscapes<'a>(
-    request: &InputRequest<'a>,
-    reader: &InputReader<'a>,
-    io: &mut Io<'_>,
-) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
-    let (files, names): (Vec<PathBuf>, Vec<PathBuf>) = request
-        .profiles
-        .iter()
-        .cloned()
-        .partition(|value| is_path(value, &io.cwd));
-    let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
-    let selection = if request.profiles_are_context {
-        with.extend(files);
-        ProfileSelection::by_name(&[])
-    } else {
-        paths.extend(files);
-        ProfileSelection::by_name(&names)
-    };
-    let Some(rendered) = select_landscapes(reader, &paths, io)? else {
-        return Ok(None);
-    };
-    let shared = load_files(
-        request,
-        reader.clone(),
-        (&rendered.other_paths, &with),
-        selection,
-        rendered.sources,
-        io,
-    )?;
-    let landscapes = rendered.landscapes.iter().map(|manifests| {
-        let mut loaded = shared.clone();
-        loaded.add_landscape(manifests, &rendered.selected);
-        loaded
-    });
-    Ok(Some(landscapes.collect()))
-}
-
-/// Reads plain files into `sources`.
-fn load_files<'a>(
-    request: &InputRequest<'a>,
-    reader: InputReader<'a>,
-    (paths, with): (&[PathBuf], &[PathBuf]),
-    selection: ProfileSelection,
-    mut sources: Sources,
-    io: &mut Io<'_>,
-) -> CliResult<LoadedInputs<'a>> {
-    let (primary, mut context, mut failures) =
-        reader.read_with_context(paths, with, &mut sources, io);
-    let stdin = fixes::stdin_file(paths, &primary, &failures);
-    let (old, old_failures) = reader.read(request.old, &mut sources, io);
-    failures.extend(old_failures);
-    context.extend(reader.configure_apply(request.apply, request.stored, &mut sources, io)?);
-    sources.deployment_mut().objects_exist = request.objects_exist;
-    sources.deployment_mut().target_kubernetes = request.target_kubernetes;
-    Ok(LoadedInputs {
-        landscape: None,
-        reader,
-        sources,
-        primary,
-        context,
-        old,
-        stdin,
-        selection,
-        failures,
-        settings: Settings::at(io.now),
-    })
 }

@@ -1,0 +1,171 @@
+//! Finds the exports that the flags and the configuration file name.
+
+use std::fs::File;
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
+
+use crate::analysis::landscape::export::{HEAD_BYTES, is_export};
+use crate::base::model::cursor::Spanned;
+use crate::cli::flags::StoredArgs;
+use crate::cli::inputs::find_files;
+use crate::cli::paths::normalize_path;
+use crate::cli::repository::Confinement;
+use crate::cli::settings::{LoadedConfig, relative_path};
+
+/// Where stored objects are read from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum ExportOrigin {
+    /// A file, a directory or a glob, relative to the working directory.
+    Path(PathBuf),
+    Stdin,
+    Cluster,
+}
+
+/// How an export was named. If several have an object, the first kind in this order supplies it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Precedence {
+    Live,
+    StoredFlag,
+    /// `--with`, or a positional argument.
+    OtherArgument,
+    LandscapeSetting,
+    TopLevelSetting,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct ExportRequest {
+    pub origin: ExportOrigin,
+    /// `None` if the export applies to every landscape.
+    pub landscape: Option<String>,
+    pub precedence: Precedence,
+    /// The location of the setting that names the export.
+    pub setting: Option<String>,
+}
+
+/// The exports of a run, in order of precedence.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ExportPlan {
+    pub requests: Vec<ExportRequest>,
+    /// The absolute paths of the exports, which are never read as manifests.
+    paths: Vec<PathBuf>,
+}
+
+impl ExportPlan {
+    pub fn new(args: &StoredArgs, config: Option<&LoadedConfig>, cwd: &Path) -> Self {
+        let mut plan = Self::default();
+        if args.live {
+            plan.add_argument(ExportOrigin::Cluster, None, Precedence::Live, cwd);
+        }
+        for value in &args.stored {
+            let binding = value.to_str().and_then(|value| value.split_once('='));
+            let binding = binding
+                .filter(|(name, _)| !name.contains(['/', '\\']) && !cwd.join(value).exists());
+            let (landscape, path) = match binding {
+                Some((name, path)) => (Some(name.to_owned()), Path::new(path)),
+                None => (None, value.as_path()),
+            };
+            let origin = match path.as_os_str() == "-" {
+                true => ExportOrigin::Stdin,
+                false => ExportOrigin::Path(path.to_owned()),
+            };
+            plan.add_argument(origin, landscape, Precedence::StoredFlag, cwd);
+        }
+        let Some(config) = config else { return plan };
+        for landscape in &config.file.landscapes {
+            for path in &landscape.stored {
+                plan.add_setting(config, path, Some(&landscape.name), cwd);
+            }
+        }
+        let with = config.file.with.iter();
+        let with = with.filter(|path| is_export_file(&config.dir.join(&path.value), 0, cwd));
+        for path in config.file.stored.iter().chain(with) {
+            plan.add_setting(config, path, None, cwd);
+        }
+        plan
+    }
+
+    fn add_setting(
+        &mut self,
+        config: &LoadedConfig,
+        path: &Spanned<String>,
+        landscape: Option<&str>,
+        cwd: &Path,
+    ) {
+        let at = config.position(path.span);
+        let request = ExportRequest {
+            origin: ExportOrigin::Path(relative_path(cwd, &config.dir.join(&path.value))),
+            landscape: landscape.map(str::to_owned),
+            precedence: landscape.map_or(Precedence::TopLevelSetting, |_| {
+                Precedence::LandscapeSetting
+            }),
+            setting: Some(format!("{}:{}:{}", config.name(), at.line, at.column)),
+        };
+        self.add(request, cwd);
+    }
+
+    fn add_argument(
+        &mut self,
+        origin: ExportOrigin,
+        landscape: Option<String>,
+        precedence: Precedence,
+        cwd: &Path,
+    ) {
+        let request = ExportRequest {
+            origin,
+            landscape,
+            precedence,
+            setting: None,
+        };
+        self.add(request, cwd);
+    }
+
+    fn add(&mut self, request: ExportRequest, cwd: &Path) {
+        if let ExportOrigin::Path(path) = &request.origin {
+            let files = find_files(path, cwd).unwrap_or_default();
+            let files = files.into_iter().map(|(_, file)| file);
+            let paths = files.chain([cwd.join(path)]).filter(|path| !path.is_dir());
+            self.paths.extend(paths.map(|path| normalize_path(&path)));
+        }
+        self.requests.push(request);
+        self.requests.sort_by_key(|request| request.precedence);
+    }
+
+    /// Moves the exports above `min_size` from the `arguments` to the plan.
+    pub fn take_exports(&mut self, arguments: &mut Vec<PathBuf>, min_size: u64, cwd: &Path) {
+        for path in arguments.extract_if(.., |path| is_export_file(&cwd.join(path), min_size, cwd))
+        {
+            self.add_argument(
+                ExportOrigin::Path(path),
+                None,
+                Precedence::OtherArgument,
+                cwd,
+            );
+        }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.requests.is_empty()
+    }
+
+    pub fn reads_stdin(&self) -> bool {
+        let mut origins = self.requests.iter().map(|request| &request.origin);
+        origins.any(|origin| *origin == ExportOrigin::Stdin)
+    }
+
+    /// The absolute paths of the files.
+    pub fn paths(&self) -> &[PathBuf] {
+        &self.paths
+    }
+}
+
+/// Whether a regular file is larger than `min_size` and starts like an export.
+fn is_export_file(path: &Path, min_size: u64, cwd: &Path) -> bool {
+    let mut head = Vec::new();
+    path.metadata()
+        .is_ok_and(|metadata| metadata.is_file() && metadata.len() > min_size)
+        && Confinement::new(cwd).check(path).is_ok()
+        && File::open(path)
+            .and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head))
+            .is_ok()
+        && is_export(&head)
+}
