@@ -3,7 +3,8 @@
 use std::fmt;
 use std::ops::{Deref, DerefMut};
 
-use super::{Impact, ImpactCause, ImpactDetail, Risk};
+use super::{Impact, ImpactCause, ImpactDetail};
+use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 
@@ -16,6 +17,25 @@ pub(crate) struct Change<'a> {
     pub after: Option<ChangeValue>,
     /// The harm to the Shoots in `pools`.
     pub risk: Option<Risk>,
+}
+
+/// The harm that an impact does to the Shoots in [`Impact::pools`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Risk {
+    /// The kind of harm.
+    pub kind: RiskKind,
+    /// The expiration date after which it occurs. `None` means immediately, or in the next
+    /// maintenance window.
+    pub date: Option<Time>,
+}
+
+impl Risk {
+    /// Returns whether the harm occurs at or before `deadline`.
+    #[must_use]
+    pub fn occurs_by(self, deadline: Time) -> bool {
+        self.date.is_none_or(|date| date <= deadline)
+    }
 }
 
 /// The old or the new value of a [`Change`]. Displays in the notation of the JSON format.

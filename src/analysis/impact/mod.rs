@@ -25,12 +25,12 @@ use std::fmt;
 
 use crate::base::source::Place;
 
+pub use change::Risk;
 pub(crate) use change::{Change, ChangeValue, Lifecycle};
 pub(crate) use entries::format_lifecycle;
 pub(crate) use merging::ChangeMerger;
 pub use released::{ImpactMerger, compare_profiles, compare_shoots};
 pub use revision::ProfileRevision;
-pub use risk::Risk;
 pub(crate) use risk::ShootRisk;
 pub use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;

@@ -2,12 +2,35 @@
 
 use std::collections::BTreeMap;
 
-use super::RiskEffect;
 use crate::analysis::impact::{
-    Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind,
+    AffectedPool, Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, Risk,
+    ShootRisk,
 };
 use crate::base::config::risk::RiskKind;
 use crate::ops::diff::ComparedObject;
+
+/// What happens to some of the affected Shoots.
+#[derive(Clone, Copy)]
+pub(crate) enum RiskEffect<'a> {
+    Change(&'a Change<'a>, Risk),
+    Shoots(&'a ShootRisk<'a>),
+}
+
+impl<'a> RiskEffect<'a> {
+    pub fn risk(self) -> Risk {
+        match self {
+            Self::Change(_, risk) => risk,
+            Self::Shoots(&ShootRisk { kind, date, .. }) => Risk { kind, date },
+        }
+    }
+
+    pub fn pools(self) -> &'a [AffectedPool<'a>] {
+        match self {
+            Self::Change(change, _) => &change.pools,
+            Self::Shoots(risk) => &risk.pools,
+        }
+    }
+}
 
 /// Identifies a cause within one comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,8 +54,16 @@ pub(super) struct CauseFinder<'a> {
     edits: BTreeMap<&'a ImpactEntry<'a>, usize>,
     /// The edit of `machineCapabilities`.
     capabilities: Option<usize>,
-    /// The causes that are not among the changes, by the entry that they concern.
-    unlisted: BTreeMap<(Option<ImpactEntry<'a>>, &'a str), usize>,
+    unlisted: BTreeMap<UnlistedEdit<'a>, usize>,
+}
+
+/// A cause that is not among the changes.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum UnlistedEdit<'a> {
+    /// The provider images in `providerConfig` are removed or replaced.
+    ImageMapping { is_removal: bool },
+    /// Some edit that concerns an entry of a profile, or a worker pool of a Shoot.
+    Entry(Option<ImpactEntry<'a>>, &'a str),
 }
 
 impl<'a> CauseFinder<'a> {
@@ -55,21 +86,32 @@ impl<'a> CauseFinder<'a> {
     }
 
     pub fn find(&mut self, effect: RiskEffect<'a>) -> CauseId {
-        let entries = involved_entries(effect);
+        let (entries, kind) = (involved_entries(effect), effect.risk().kind);
+        let cause = match effect {
+            RiskEffect::Change(change, _) => change.causes.first().copied(),
+            RiskEffect::Shoots(_) => self.matching_cause(kind, &entries),
+        };
         let pool = (effect.pools().first())
             .filter(|_| self.object.is_shoot())
             .map_or("", |pool| pool.pool);
-        let edit = if self.object.is_shoot() {
-            self.only_edit(|edit| {
+        let edit = match effect {
+            _ if self.object.is_shoot() => self.only_edit(|edit| {
                 let edited = edit.pools.first().map_or("", |pool| pool.pool);
                 edited.is_empty() || pool.is_empty() || edited == pool
-            })
-        } else {
-            self.profile_edit(effect, &entries)
+            }),
+            RiskEffect::Change(change, _) if is_edit(change) => {
+                (change.entry.as_ref()).and_then(|entry| self.edits.get(entry).copied())
+            }
+            _ => self.profile_edit(cause, &entries),
         };
         let number = edit.unwrap_or_else(|| {
             let next = self.object.details.changes.len() + self.unlisted.len();
-            let key = (entries.into_iter().next(), pool);
+            let key = match cause {
+                Some(ImpactCause::ChangedProviderPart) => UnlistedEdit::ImageMapping {
+                    is_removal: matches!(kind, RiskKind::UpdatesBlocked | RiskKind::NoArtifact),
+                },
+                _ => UnlistedEdit::Entry(entries.into_iter().next(), pool),
+            };
             *self.unlisted.entry(key).or_insert(next)
         });
         CauseId {
@@ -78,14 +120,11 @@ impl<'a> CauseFinder<'a> {
         }
     }
 
-    fn profile_edit(&self, effect: RiskEffect<'a>, entries: &[ImpactEntry<'a>]) -> Option<usize> {
-        let cause = match effect {
-            RiskEffect::Change(change, _) if is_edit(change) => {
-                return self.edits.get(change.entry.as_ref()?).copied();
-            }
-            RiskEffect::Change(change, _) => change.causes.first().copied(),
-            RiskEffect::Shoots(risk) => self.matching_change(risk.kind, entries),
-        };
+    fn profile_edit(
+        &self,
+        cause: Option<ImpactCause>,
+        entries: &[ImpactEntry<'a>],
+    ) -> Option<usize> {
         match cause {
             Some(
                 ImpactCause::FirstMigration
@@ -117,7 +156,7 @@ impl<'a> CauseFinder<'a> {
     }
 
     /// Returns the cause of a change with the same kind of risk for one of `entries`.
-    fn matching_change(&self, kind: RiskKind, entries: &[ImpactEntry<'a>]) -> Option<ImpactCause> {
+    fn matching_cause(&self, kind: RiskKind, entries: &[ImpactEntry<'a>]) -> Option<ImpactCause> {
         self.object.details.changes.iter().find_map(|change| {
             let risk = change.risk.filter(|risk| risk.kind == kind)?;
             let involved = involved_entries(RiskEffect::Change(change, risk));

@@ -9,22 +9,24 @@ mod policy;
 mod risks;
 mod summary;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::impact::{Change, Risk};
 use crate::base::finding::Finding;
+use crate::base::source::Place;
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
     ChangeState, ChangeVerdict, ComparedObject, Comparison, NO_SHOOTS, NodeStep, OpenQuestion,
     UnanalyzedField,
 };
 
+pub(crate) use causes::{CauseId, RiskEffect};
 pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
-pub(crate) use risks::{AssessedRisk, RiskEffect, unite_pools};
+pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use summary::{SideEffect, Summary, Verdict};
 
 /// What a finding means for the change.
@@ -72,6 +74,8 @@ pub(crate) struct Assessment<'a> {
     pub summary: Summary,
     pub policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
+    /// The removals that the API server rejects, by the old location of their entry.
+    rejected_removals: HashMap<Place, &'a Change<'a>>,
 }
 
 /// One thing to report.
@@ -108,6 +112,7 @@ impl<'a> Assessment<'a> {
             summary: Summary::new(diff, exit),
             policy,
             exit,
+            rejected_removals: HashMap::new(),
         };
         assessment.add_findings(Category::Error, diff.refused.iter().cloned());
         let unknown = diff.unreadable.iter().chain(&diff.unchecked);
@@ -141,6 +146,13 @@ impl<'a> Assessment<'a> {
         }
     }
 
+    /// Returns the removal of an entry in use that an error rejects.
+    pub fn rejected_removal(&self, error: &Finding) -> Option<&'a Change<'a>> {
+        self.rejected_removals
+            .get(&error.related.first()?.place)
+            .copied()
+    }
+
     fn add(&mut self, category: Category, content: ItemContent<'a>) {
         let fails = match &content {
             ItemContent::Risk(risk) => {
@@ -168,6 +180,7 @@ impl<'a> Assessment<'a> {
             let assessed = finder.assess(index, object);
             denied.extend(assessed.denied);
             risks.extend(assessed.risks);
+            self.rejected_removals.extend(assessed.rejected_removals);
             changes.extend(assessed.changes.into_iter().map(|change| (object, change)));
             for field in &object.details.unanalyzed {
                 self.add(Category::Unanalyzed, ItemContent::Field(object, field));

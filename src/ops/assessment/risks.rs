@@ -2,18 +2,18 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use super::causes::{CauseFinder, CauseId};
+use super::causes::{CauseFinder, CauseId, RiskEffect};
 use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 use crate::analysis::impact::harm::potential_risk;
 use crate::analysis::impact::{
-    AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, Risk, ShootRisk,
+    AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind, RejectionScope, Risk,
 };
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::natural::natural_all;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
-use crate::ops::diff::{ComparedObject, Comparison};
+use crate::ops::diff::{ComparedObject, Comparison, OpenReason};
 
 /// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
 pub(crate) struct AssessedRisk<'a> {
@@ -30,41 +30,19 @@ pub(crate) struct AssessedRisk<'a> {
     pub pools: Vec<AffectedPool<'a>>,
 }
 
-/// What happens to some of the affected Shoots.
-#[derive(Clone, Copy)]
-pub(crate) enum RiskEffect<'a> {
-    Change(&'a Change<'a>, Risk),
-    Shoots(&'a ShootRisk<'a>),
-}
-
-impl<'a> RiskEffect<'a> {
-    pub fn risk(self) -> Risk {
-        match self {
-            Self::Change(_, risk) => risk,
-            Self::Shoots(&ShootRisk { kind, date, .. }) => Risk { kind, date },
-        }
-    }
-
-    pub fn pools(self) -> &'a [AffectedPool<'a>] {
-        match self {
-            Self::Change(change, _) => &change.pools,
-            Self::Shoots(risk) => &risk.pools,
-        }
-    }
-}
-
 /// The risks and the other changes of one object.
 #[derive(Default)]
 pub(super) struct AssessedObject<'a> {
     pub risks: Vec<AssessedRisk<'a>>,
     pub changes: Vec<(Category, &'a Change<'a>)>,
     pub denied: Vec<DeniedKind>,
+    pub rejected_removals: Vec<(Place, &'a Change<'a>)>,
 }
 
 pub(super) struct RiskFinder<'a> {
     policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
-    /// The old locations of the entries whose removal the API server rejects.
+    /// The old locations of the entries whose removal the API server rejects, or may reject.
     rejected_removals: HashSet<Place>,
     rejected_shoots: HashSet<(FileId, String)>,
     without_shoots: HashSet<String>,
@@ -77,11 +55,16 @@ impl<'a> RiskFinder<'a> {
         exit: ExitPolicy<'a>,
     ) -> Self {
         let rejections = || comparison.diff.refused.iter();
+        // The Shoots either run such a version, so its removal is rejected, or are not affected.
+        let doubtful = (comparison.diff.open.iter())
+            .filter(|open| matches!(open.why, OpenReason::UnnamedVersions { .. }))
+            .flat_map(|open| open.places.iter().copied());
         Self {
             policy,
             exit,
             rejected_removals: rejections()
                 .filter_map(|finding| Some(finding.related.first()?.place))
+                .chain(doubtful)
                 .collect(),
             rejected_shoots: rejections()
                 .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
@@ -121,13 +104,22 @@ impl<'a> RiskFinder<'a> {
             let risk = (change.risk).or_else(|| potential_risk(change).filter(|_| lacks_shoots));
             let category = match risk {
                 _ if object.is_removed_in_use() => Category::Error,
-                // Maintenance never sees a rejected change.
-                _ if change.kind() == ImpactKind::Maintenance
-                    && (is_among(change, &kept) || is_rejected && risk.is_none()) =>
+                // A rejected change never takes effect, and its error describes it.
+                _ if is_among(change, &kept) => {
+                    if is_removal(change) {
+                        assessed
+                            .rejected_removals
+                            .extend(change.old.zip(Some(change)));
+                    }
+                    continue;
+                }
+                None if is_rejected
+                    && (change.kind() == ImpactKind::Maintenance
+                        || change.refusal() == Some(RejectionScope::Change)) =>
                 {
                     continue;
                 }
-                Some(risk) if !is_among(change, &kept) => {
+                Some(risk) => {
                     let is_forecast =
                         |pool: &AffectedPool<'_>| forecast.contains(&(risk.kind, pool.at));
                     if change.pools.is_empty() || !change.pools.iter().all(is_forecast) {
@@ -148,6 +140,7 @@ impl<'a> RiskFinder<'a> {
         let denied = effects.iter().filter_map(|(_, denied)| *denied);
         assessed.denied.extend(denied);
         assessed.risks = self.group(index, object, effects);
+        drop_impossible_upgrades(&mut assessed.risks);
         assessed
     }
 
@@ -157,7 +150,7 @@ impl<'a> RiskFinder<'a> {
             matches!(
                 change.list(),
                 Some(ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion)
-            ) && (change.kind() == ImpactKind::Removed || change.is_gone())
+            ) && is_removal(change)
                 && (change.old).is_some_and(|place| self.rejected_removals.contains(&place))
         };
         let changes = object.details.changes.iter().filter(is_rejected);
@@ -197,6 +190,29 @@ impl<'a> RiskFinder<'a> {
             })
             .collect()
     }
+}
+
+/// Drops an upgrade with enough notice if the same edit makes it fail for all of its Shoots.
+fn drop_impossible_upgrades(risks: &mut Vec<AssessedRisk<'_>>) {
+    let mut failing: BTreeMap<CauseId, HashSet<Place>> = BTreeMap::new();
+    for risk in &*risks {
+        if matches!(
+            risk.kind,
+            RiskKind::NoUpgradePath | RiskKind::MaintenanceFails
+        ) {
+            let shoots = risk.pools.iter().map(|pool| pool.at);
+            failing.entry(risk.cause).or_default().extend(shoots);
+        }
+    }
+    risks.retain(|risk| {
+        let fails =
+            |shoots: &HashSet<Place>| risk.pools.iter().all(|pool| shoots.contains(&pool.at));
+        risk.decision != RiskDecision::HasNotice || !failing.get(&risk.cause).is_some_and(fails)
+    });
+}
+
+fn is_removal(change: &Change<'_>) -> bool {
+    change.kind() == ImpactKind::Removed || change.is_gone()
 }
 
 fn is_among(change: &Change<'_>, entries: &[&ImpactEntry<'_>]) -> bool {

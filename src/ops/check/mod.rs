@@ -1,6 +1,7 @@
 //! The computation behind `cpcap check`: lints a revision and compares it with its base.
 
 mod new_findings;
+mod operations;
 pub mod policy;
 
 use std::collections::HashSet;
@@ -123,6 +124,7 @@ pub fn check_change<T>(
         ..settings.clone()
     };
     compare(revisions, &unsuppressed, |compared| {
+        comparison.account_for_operations(request, &compared.diff);
         comparison.reconcile(compared, sources);
         report(compared, comparison)
     })

@@ -11,6 +11,7 @@ pub mod migrate;
 pub mod render;
 pub mod resolve;
 pub mod retire;
+pub(crate) mod risks;
 pub mod rules;
 pub mod table;
 pub mod uses;

@@ -11,7 +11,7 @@ use clap_complete::engine::{
     possible_value_candidates,
 };
 
-use crate::analysis::impact::ImpactKind;
+use crate::base::config::risk::RiskKind;
 use crate::base::config::{GATES, NEWEST_MINOR};
 use crate::base::finding::Severity;
 use crate::base::model::lifecycle::Classification;
@@ -21,6 +21,7 @@ use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::profile_names;
 use crate::cli::repository::ref_names;
 use crate::gardener::provider;
+use crate::ops::assessment::DeniedKind;
 use crate::output::findings::FindingFormat;
 
 /// Attaches candidates to the arguments of `cli`. An option means the same in every subcommand.
@@ -67,7 +68,7 @@ pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_
                 arg.add(ArgValueCompleter::new(revision_completer(io.cwd.clone())))
             }
             Some("deny-impact") => arg.add(fixed_candidates(without_help(
-                ["any"].iter().chain(ImpactKind::CODES).copied(),
+                DeniedKind::all().map(DeniedKind::code),
             ))),
             Some("gardener-version" | "target-gardener") => {
                 arg.add(ArgValueCandidates::new(complete_gardener_versions))
@@ -75,9 +76,8 @@ pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_
             Some("feature-gate") => arg.add(ArgValueCandidates::new(complete_feature_gates)),
             None if arg.get_id() == "names" => arg.add(from_line(profile_names::complete_entry)),
             None if arg.get_id() == "command" => arg.add(fixed_candidates(commands.clone())),
-            None if matches!(arg.get_id().as_str(), "rule" | "rules") => {
-                arg.add(ArgValueCandidates::new(complete_selectors))
-            }
+            None if arg.get_id() == "rules" => arg.add(ArgValueCandidates::new(complete_selectors)),
+            None if arg.get_id() == "rule" => arg.add(ArgValueCandidates::new(complete_topics)),
             _ => arg,
         })
     });
@@ -88,6 +88,14 @@ pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_
 fn candidate(name: impl Into<OsString>, help: &str) -> CompletionCandidate {
     CompletionCandidate::new(name)
         .help((!help.is_empty()).then(|| StyledStr::from(help.to_owned())))
+}
+
+/// Completes the argument of `explain`.
+fn complete_topics() -> Vec<CompletionCandidate> {
+    let mut topics = complete_selectors();
+    topics.push(candidate("risks", "All risks"));
+    topics.extend((RiskKind::ALL.iter()).map(|kind| candidate(kind.code(), kind.summary())));
+    topics
 }
 
 fn complete_selectors() -> Vec<CompletionCandidate> {

@@ -4,18 +4,18 @@ use clap::Args;
 
 use crate::cli::flags::DisplayArgs;
 
-/// Show the documentation of a lint rule.
+/// Show the documentation of a lint rule or a risk.
 ///
 /// Explains what the rule reports and why, with an incorrect and a correct example. For a group,
-/// lists its rules.
+/// lists its rules. For a risk that `cpcap check` reports, explains how to avoid or accept it.
 #[derive(Debug, Args)]
 #[command(
     after_help = "Examples:\n  cpcap explain lifecycle/dropped-on-create\n  cpcap explain \
-        yaml/duplicate-key | less"
+        yaml/duplicate-key | less\n  cpcap explain forcedUpgrade"
 )]
 #[command(mut_arg("quiet", |arg| arg.help("Print only the summary, or the rule names of a group")))]
 pub(in crate::cli) struct ExplainArgs {
-    /// A rule (lifecycle/dropped-on-create) or a group (lifecycle).
+    /// A rule (yaml/duplicate-key), a group (yaml), a risk (forcedUpgrade) or `risks`.
     #[arg(value_name = "RULE")]
     pub rule: String,
     #[command(flatten)]

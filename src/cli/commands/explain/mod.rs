@@ -1,12 +1,14 @@
-//! `cpcap explain`: prints a rule's documentation, formatted on a terminal and as Markdown
-//! otherwise.
+//! `cpcap explain`: prints the documentation of a rule or risk, formatted on a terminal and as
+//! Markdown otherwise.
 
 pub(in crate::cli) mod args;
 
+use crate::base::config::risk::{RISK_NAMES, RiskKind};
 use crate::check::rules;
 use crate::check::rules::suggestions::did_you_mean;
 use crate::cli::commands::rules::args::{RulesArgs, RulesFormat};
 use crate::cli::{CliError, CliResult, Exit, Io};
+use crate::output::views::risks::{risk_index, risk_page};
 use crate::output::wrap::{LongWordPolicy, wrap};
 use crate::output::{Color, Document, StyledText, TerminalOptions, TextStyle};
 
@@ -16,8 +18,14 @@ use args::ExplainArgs;
 const MAX_WIDTH: usize = 100;
 
 pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
-    let Some(rule) = rules::find(&args.rule) else {
-        let name = args.rule.as_str();
+    let name = args.rule.as_str();
+    if let Some(kind) = RiskKind::from_code(name) {
+        return print_page(args, kind.summary(), &risk_page(kind), io);
+    }
+    if matches!(name, "risks" | "check/risk") {
+        return print_page(args, &RISK_NAMES.join(", "), &risk_index(), io);
+    }
+    let Some(rule) = rules::find(name) else {
         if rules::all().any(|rule| rule.group() == name) {
             // Groups have no documentation, so list their rules instead.
             let group = RulesArgs {
@@ -28,24 +36,32 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
             return super::rules::run(&group, io);
         }
         let names = rules::all().flat_map(|rule| [rule.name, rule.group()]);
-        let hint = did_you_mean(name, names);
-        let hint = hint.unwrap_or_else(|| "run `cpcap rules` for a list".to_owned());
+        let hint = did_you_mean(
+            name,
+            names.chain(RISK_NAMES.iter().copied()).chain(["risks"]),
+        );
+        let hint = hint
+            .unwrap_or_else(|| "run `cpcap rules` or `cpcap explain risks` for a list".to_owned());
         return Err(CliError::usage(format!(
-            "unknown rule or group `{name}`; {hint}"
+            "unknown rule, group or risk `{name}`; {hint}"
         )));
     };
+    print_page(args, rule.summary, rule.docs, io)
+}
+
+fn print_page(args: &ExplainArgs, summary: &str, page: &str, io: &mut Io<'_>) -> CliResult {
     let color = io.color(io.stdout_terminal, args.display.color);
     if args.display.quiet {
-        let summary = Document::from_line([rule.summary]).text(io.render_options(color));
+        let summary = Document::from_line([summary]).text(io.render_options(color));
         io.stdout.write_all(summary.as_bytes())?;
         return Ok(Exit::Success);
     }
     if !color && io.width.is_none() {
-        io.stdout.write_all(rule.docs.as_bytes())?;
+        io.stdout.write_all(page.as_bytes())?;
         return Ok(Exit::Success);
     }
     let width = io.render_options(color).width.min(MAX_WIDTH);
-    for block in parse_blocks(rule.docs) {
+    for block in parse_blocks(page) {
         match block {
             MarkdownBlock::Code(lines) => io.stdout.write_all(lines.as_bytes())?,
             MarkdownBlock::Fence(line) if !color => io.stdout.write_all(line.as_bytes())?,

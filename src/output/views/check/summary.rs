@@ -70,9 +70,10 @@ impl CheckReport {
 
 fn describe_failure(summary: &Summary) -> String {
     let count = |category| summary.failing(category);
+    let shoots = format!(" to {}", pluralize(summary.shoots_at_risk, "running Shoot"));
     let failures = describe_counts(&[
         (count(Category::Error), "error", ""),
-        (count(Category::Risk), "risk", " to running Shoots"),
+        (count(Category::Risk), "risk", &shoots),
         (
             count(Category::Unknown),
             "item",

@@ -2,9 +2,10 @@
 
 use std::collections::HashMap;
 
-use super::messages::{MAX_NAMES, abbreviate, count_pools, pool_names};
+use super::messages::{MAX_NAMES, list_shoots};
+use super::siblings::MAX_UNGROUPED;
 use crate::analysis::impact::AffectedPool;
-use crate::base::finding::Finding;
+use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::source::Sources;
 use crate::ops::assessment::{Category, Verdict};
 
@@ -91,7 +92,7 @@ pub(crate) struct ReportEntry {
     pub location: String,
     /// Additional lines, such as `help: …`.
     pub details: Vec<String>,
-    /// Every affected pool and Shoot, if the details name only some of them.
+    /// Every affected Shoot with its pools, if the details name only some of them.
     pub affected: Vec<String>,
     /// Further occurrences of the same thing, which only HTML lists.
     pub similar: Vec<Self>,
@@ -114,36 +115,9 @@ impl ReportEntry {
         }
     }
 
-    pub fn from_finding(section: Category, finding: &Finding, sources: &Sources) -> Self {
-        let object = format!("{} {}", finding.subject.kind(), finding.subject.qualified());
-        let related = finding.related.iter();
-        let mut details: Vec<String> = related
-            .map(|label| format!("{}: {}", sources.place_of(label.place), label.text))
-            .collect();
-        details.extend(finding.help.iter().map(|help| format!("help: {help}")));
-        // A file that was not read has no position, and its message already names it.
-        if finding.rule.starts_with("input/") {
-            return Self {
-                details,
-                is_about_file: true,
-                ..Self::new(section, "", &finding.message)
-            };
-        }
-        details.push(format!("rule: {}", finding.rule));
-        Self {
-            location: sources.place_of(finding.place),
-            details,
-            ..Self::new(
-                section,
-                object.trim(),
-                format!("{}{}", finding.lead(), finding.says()),
-            )
-        }
-    }
-
-    /// Lists more than `limit` similar entries as one, unless they are to be expanded.
-    pub fn fold(mut entries: Vec<Self>, limit: usize, expand: bool) -> Vec<Self> {
-        if !expand && entries.len() > limit.max(1) {
+    /// Lists many similar entries as one, unless they are to be expanded.
+    pub fn fold(mut entries: Vec<Self>, expand: bool) -> Vec<Self> {
+        if !expand && entries.len() > MAX_UNGROUPED {
             entries[0].similar = entries.split_off(1);
         }
         entries
@@ -155,12 +129,30 @@ impl ReportEntry {
     }
 
     pub fn add_affected(&mut self, pools: &[AffectedPool<'_>], sources: &Sources, expand: bool) {
-        let names = pool_names(pools, sources);
-        let list = abbreviate(names.iter().cloned(), &count_pools(pools), expand);
-        self.add_detail("affects", (!names.is_empty()).then_some(list));
-        if !expand && names.len() > MAX_NAMES {
-            self.affected = names;
+        let shoots = list_shoots(pools, sources);
+        let shown = if expand { pools.len() } else { MAX_NAMES - 1 };
+        let described = shoots.iter().map(|(name, pools)| match pools.as_slice() {
+            [] => name.clone(),
+            [pool] => format!("{name} (pool {pool})"),
+            pools => format!("{name} (pools {})", join_truncated(pools, shown, shown + 1)),
+        });
+        if expand || shoots.len() <= MAX_NAMES {
+            let list = described.collect::<Vec<_>>().join(", ");
+            return self.add_detail("affects", (!list.is_empty()).then_some(list));
         }
+        self.affected = described.collect();
+        let mut total = pluralize(shoots.len(), "Shoot");
+        let count = shoots.iter().map(|(_, pools)| pools.len()).sum();
+        if count > shoots.len() && shoots.iter().all(|(_, pools)| !pools.is_empty()) {
+            total = format!("{} in {total}", pluralize(count, "worker pool"));
+        }
+        let first: Vec<_> = (shoots.into_iter().take(MAX_NAMES - 1))
+            .map(|(name, _)| name)
+            .collect();
+        self.add_detail(
+            "affects",
+            Some(format!("{total} ({}, …)", first.join(", "))),
+        );
     }
 
     /// Returns the main line with its location.

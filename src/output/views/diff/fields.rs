@@ -3,14 +3,12 @@
 use serde_json::Value;
 
 use super::ReportEntry;
+use super::context::ReportContext;
 use super::messages::object_title;
-use super::report::ReportContext;
 use crate::analysis::messages::group_by_key;
 use crate::ops::assessment::{Category, ItemContent};
 use crate::ops::diff::UnanalyzedField;
 
-/// More values of one field are listed as one entry.
-const MAX_UNGROUPED: usize = 3;
 /// Longer values, such as certificates, are shortened.
 const MAX_VALUE_CHARS: usize = 60;
 /// The characters shown before the first difference of two long values.
@@ -33,7 +31,7 @@ pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     });
     let groups = group_by_key(fields).into_iter();
     groups
-        .flat_map(|(_, entries)| ReportEntry::fold(entries, MAX_UNGROUPED, context.expand))
+        .flat_map(|(_, entries)| ReportEntry::fold(entries, context.expand))
         .collect()
 }
 

@@ -4,6 +4,7 @@ use super::messages::{
     MAX_NAMES, abbreviate, artifact_transition, name_list, remaining_references, transition,
     value_transition,
 };
+use super::siblings::CombinedChange;
 use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
     Lifecycle, MissingUpgradePath, RejectionScope, Risk,
@@ -18,15 +19,32 @@ use crate::ops::diff::{ChangeState, ComparedObject};
 
 /// A change with the context that is needed to describe it.
 pub(super) struct ChangeDescription<'a> {
-    pub object: ComparedObject<'a>,
-    pub change: &'a Change<'a>,
+    object: ComparedObject<'a>,
+    change: &'a Change<'a>,
+    /// The number of entries that the change stands for.
+    entries: usize,
     /// The risk as which the change is reported.
-    pub risk: Option<Risk>,
+    risk: Option<Risk>,
     /// Print lists of names in full.
-    pub expand: bool,
+    expand: bool,
 }
 
-impl ChangeDescription<'_> {
+impl<'a> ChangeDescription<'a> {
+    pub fn new(
+        object: ComparedObject<'a>,
+        combined: &'a CombinedChange<'a>,
+        risk: Option<Risk>,
+        expand: bool,
+    ) -> Self {
+        Self {
+            object,
+            change: &combined.change,
+            entries: combined.entries,
+            risk,
+            expand,
+        }
+    }
+
     /// Returns the main line of the entry.
     pub fn text(&self) -> String {
         let change = self.change;
@@ -68,7 +86,8 @@ impl ChangeDescription<'_> {
             }
             ImpactDetail::Removed if change.pools.is_empty() => format!("removed {entry}"),
             ImpactDetail::Removed | ImpactDetail::Impossible { gone: true, .. } => {
-                format!("{entry} is removed but still in use")
+                let verb = if self.entries > 1 { "are" } else { "is" };
+                format!("{entry} {verb} removed but still in use")
             }
             ImpactDetail::Impossible { .. } => self.restriction(),
             ImpactDetail::Incompatible => format!("no longer compatible: {machines} with {images}"),
@@ -414,7 +433,7 @@ impl ChangeDescription<'_> {
         self.change
             .entry
             .as_ref()
-            .map(describe_entry)
+            .map(|entry| describe_entry(entry, self.entries))
             .unwrap_or_default()
     }
 
@@ -547,8 +566,8 @@ fn describe_lifecycle(value: &ChangeValue) -> String {
     }
 }
 
-fn describe_entry(entry: &ImpactEntry<'_>) -> String {
-    let noun = entry_noun(entry.list);
+fn describe_entry(entry: &ImpactEntry<'_>, count: usize) -> String {
+    let noun = entry_noun(entry.list).to_owned() + if count > 1 { "s" } else { "" };
     match (entry.list, entry.of, &*entry.name) {
         (_, "", "") => format!("{noun} without a readable name"),
         (_, parent, "") => format!("{noun} of {parent} without a readable name"),

@@ -188,37 +188,23 @@ pub(super) fn value_transition(change: &Change<'_>) -> String {
     transition(before.as_deref(), after.as_deref())
 }
 
-/// Returns `garden-shop/web (pool main)` for each pool, with the file if the name is ambiguous.
-pub(super) fn pool_names(pools: &[AffectedPool<'_>], sources: &Sources) -> Vec<String> {
+/// Returns each Shoot with its pools. An ambiguous name is followed by its file.
+pub(super) fn list_shoots<'a>(
+    pools: &[AffectedPool<'a>],
+    sources: &Sources,
+) -> Vec<(String, Vec<&'a str>)> {
     let duplicates = messages::names_in_several_files(
         (pools.iter()).map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
     );
-    let names = pools.iter().map(|pool| {
-        let name = qualified_name(pool.namespace, pool.shoot);
-        let file = sources.get(pool.at.file).name();
-        match (
-            duplicates.contains(&(pool.namespace, pool.shoot)),
-            pool.pool,
-        ) {
-            (false, "") => name,
-            (true, "") => format!("{name} ({file})"),
-            (false, pool) => format!("{name} (pool {pool})"),
-            (true, pool) => format!("{name} ({file}, pool {pool})"),
+    let shoots = messages::group_by_key(pools.iter().map(|pool| (pool.at, pool)));
+    let shoots = shoots.into_iter().map(|(place, pools)| {
+        let key = (pools[0].namespace, pools[0].shoot);
+        let mut name = qualified_name(key.0, key.1);
+        if duplicates.contains(&key) {
+            name += &format!(" in {}", sources.get(place.file).name());
         }
+        let names = pools.iter().map(|pool| pool.pool);
+        (name, names.filter(|name| !name.is_empty()).collect())
     });
-    names.collect()
-}
-
-/// Returns `3 worker pools and 2 Shoots`. A use without a pool name refers to the whole Shoot.
-pub(super) fn count_pools(pools: &[AffectedPool<'_>]) -> String {
-    let shoots = pools.iter().filter(|pool| pool.pool.is_empty()).count();
-    match (pools.len() - shoots, shoots) {
-        (0, shoots) => pluralize(shoots, "Shoot"),
-        (pools, 0) => pluralize(pools, "worker pool"),
-        (pools, shoots) => format!(
-            "{} and {}",
-            pluralize(pools, "worker pool"),
-            pluralize(shoots, "Shoot")
-        ),
-    }
+    shoots.collect()
 }

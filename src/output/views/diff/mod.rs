@@ -3,6 +3,7 @@
 //! For people it is turned into a `ChangeReport`, which the text, Markdown and HTML formats share.
 
 mod changes;
+mod context;
 mod entry;
 mod fields;
 mod findings;
@@ -15,6 +16,8 @@ mod nodes;
 mod released;
 mod report;
 mod risks;
+mod routine;
+mod siblings;
 mod summary;
 mod text;
 

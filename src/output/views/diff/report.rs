@@ -2,13 +2,15 @@
 
 use std::sync::Arc;
 
-use super::impacts::ChangeDescription;
+use super::context::{ReportContext, object_finding};
 use super::matrix::ChangeMatrix;
-use super::{ReportEntry, ReportFinding, ReportStatus, fields, messages, nodes, risks, summary};
-use crate::analysis::impact::{Change, ImpactKind};
+use super::{
+    ReportEntry, ReportFinding, ReportStatus, fields, messages, nodes, risks, routine, summary,
+};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::{Place, Sources};
+use crate::base::source::Sources;
+use crate::check::rules;
 use crate::ops::assessment::{AssessedItem, Assessment, Category, ItemContent};
 use crate::ops::diff::{ChangeState, ComparedObject};
 use crate::output::findings::group_similar;
@@ -33,15 +35,6 @@ pub(crate) struct ChangeReport {
     pub matrices: Vec<ChangeMatrix>,
 }
 
-/// What is needed to describe an item.
-#[derive(Clone, Copy)]
-pub(super) struct ReportContext<'a> {
-    pub assessment: &'a Assessment<'a>,
-    pub sources: &'a Sources,
-    /// Print lists in full.
-    pub expand: bool,
-}
-
 impl ChangeReport {
     /// Builds the report. With `expand`, lists are not abbreviated.
     pub fn from_assessment(assessment: &Assessment<'_>, sources: &Sources, expand: bool) -> Self {
@@ -59,6 +52,7 @@ impl ChangeReport {
                 .iter()
                 .filter_map(|item| context.entry(item)),
         );
+        entries.extend(routine::entries(context));
         let matrices = assessment.comparison.objects().filter_map(|object| {
             let title = messages::object_title(&object, sources);
             ChangeMatrix::new(title, &object.details.changes)
@@ -67,7 +61,7 @@ impl ChangeReport {
             command: "cpcap diff",
             status: assessment.summary.verdict().into(),
             headline: summary::headline(assessment),
-            entries,
+            entries: fold_across_objects(entries, expand),
             summary: summary::totals(assessment),
             hint: String::new(),
             title: summary::page_title(&assessment.comparison.diff.objects, sources),
@@ -86,6 +80,23 @@ impl ChangeReport {
     }
 }
 
+/// Lists an entry once if many objects have it, as when all Shoots get the same edit.
+fn fold_across_objects(entries: Vec<ReportEntry>, expand: bool) -> Vec<ReportEntry> {
+    let keyed = entries.into_iter().map(|entry| {
+        (
+            (entry.section, entry.text.clone(), entry.details.clone()),
+            entry,
+        )
+    });
+    let groups = group_by_key(keyed).into_iter();
+    groups
+        .flat_map(|(_, entries)| {
+            let is_folded = entries.iter().any(|entry| !entry.similar.is_empty());
+            ReportEntry::fold(entries, expand || is_folded)
+        })
+        .collect()
+}
+
 /// Returns one finding for each item, except for the routine and unanalyzed changes.
 pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> Vec<ReportFinding> {
     let context = ReportContext {
@@ -100,18 +111,11 @@ pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> V
         .collect()
 }
 
-/// Creates a finding that the assessment itself reports about an object.
-pub(super) fn object_finding(
-    code: &'static str,
-    object: ComparedObject<'_>,
-    place: Option<Place>,
-    message: String,
-) -> Finding {
-    let place = place.unwrap_or_else(|| object.item.name_at());
-    Finding {
-        subject: Arc::clone(object.item.subject()),
-        ..Finding::without_rule(code, Severity::Error, Origin::Change, place, message)
-    }
+/// Whether a finding concerns a whole file or the repository. It then has no position and no
+/// landscape, and its message names its subject.
+fn is_about_repository(finding: &Finding) -> bool {
+    finding.rule.starts_with("input/")
+        || finding.subject.kind.is_none() && rules::find(finding.rule).is_none()
 }
 
 impl<'a> ReportContext<'a> {
@@ -123,7 +127,7 @@ impl<'a> ReportContext<'a> {
         });
         let mut entries = Vec::new();
         for (category, findings) in group_by_key(findings) {
-            let describe = |finding| ReportEntry::from_finding(category, finding, self.sources);
+            let describe = |finding| self.finding_entry(category, finding);
             for group in group_similar(&findings, |_| self.expand) {
                 entries.push(ReportEntry {
                     similar: group.others.into_iter().map(describe).collect(),
@@ -134,6 +138,37 @@ impl<'a> ReportContext<'a> {
         entries
     }
 
+    fn finding_entry(self, category: Category, finding: &Finding) -> ReportEntry {
+        let mut entry = ReportEntry::new(category, "", &finding.message);
+        let removal = self.assessment.rejected_removal(finding);
+        let users = removal.map_or(&[][..], |change| &change.pools);
+        let shown = match finding.related.len() {
+            // The list of affected Shoots takes the place of their locations.
+            _ if users.len() > 1 && !self.expand => 1,
+            count => count,
+        };
+        for label in finding.related.iter().take(shown) {
+            entry.add_detail(
+                &self.sources.place_of(label.place),
+                Some(label.text.clone()),
+            );
+        }
+        if users.len() > 1 {
+            entry.add_affected(users, self.sources, self.expand);
+        }
+        entry.add_detail("help", finding.help.clone());
+        entry.is_about_file = is_about_repository(finding);
+        if !entry.is_about_file {
+            let subject = &finding.subject;
+            let object = format!("{} {}", subject.kind(), subject.qualified());
+            object.trim().clone_into(&mut entry.object);
+            entry.text = format!("{}{}", finding.lead(), finding.says());
+            entry.location = self.sources.place_of(finding.place);
+            entry.add_detail("rule", Some(finding.rule.to_owned()));
+        }
+        entry
+    }
+
     /// Describes an item that needs no grouping.
     fn entry(self, item: &AssessedItem<'a>) -> Option<ReportEntry> {
         Some(match item.content {
@@ -141,11 +176,13 @@ impl<'a> ReportContext<'a> {
                 let text = messages::uncertainty(question, self.sources);
                 ReportEntry::new(item.category, "", text)
             }
-            ItemContent::Change(object, change) => self.change_entry(item.category, object, change),
             ItemContent::Object(object) => self.object_entry(item.category, object),
             ItemContent::NodeStep(ref step) => nodes::step_entry(self, step),
             ItemContent::NodeRisk(ref risk) => nodes::risk_entry(self, item.category, risk),
-            ItemContent::Finding(_) | ItemContent::Risk(_) | ItemContent::Field(..) => return None,
+            ItemContent::Finding(_)
+            | ItemContent::Risk(_)
+            | ItemContent::Change(..)
+            | ItemContent::Field(..) => return None,
         })
     }
 
@@ -178,7 +215,7 @@ impl<'a> ReportContext<'a> {
                 ))
             }
             ItemContent::Change(object, change) => {
-                let message = self.entry(item)?.text;
+                let message = routine::describe(self, item.category, *object, &[change]).text;
                 wrap(object_finding("check/denied", *object, change.new, message))
             }
             ItemContent::Object(object) => {
@@ -187,8 +224,7 @@ impl<'a> ReportContext<'a> {
             }
             ItemContent::Field(..) => return None,
         };
-        // A file that was not read may be in no landscape.
-        if !finding.finding.rule.starts_with("input/") {
+        if !is_about_repository(&finding.finding) {
             finding.landscape = self.assessment.policy.landscape.map(str::to_owned);
         }
         Some(finding)
@@ -215,42 +251,5 @@ impl<'a> ReportContext<'a> {
             location: self.sources.place_of(object.item.name_at()),
             ..ReportEntry::new(category, "", text)
         }
-    }
-
-    fn change_entry(
-        self,
-        category: Category,
-        object: ComparedObject<'a>,
-        change: &'a Change<'a>,
-    ) -> ReportEntry {
-        let description = ChangeDescription {
-            object,
-            change,
-            risk: None,
-            expand: self.expand,
-        };
-        let title = messages::object_title(&object, self.sources);
-        let mut entry = ReportEntry {
-            location: self.location(change.new.or(change.old)),
-            ..ReportEntry::new(category, title, description.text())
-        };
-        if category == Category::Routine {
-            entry.symbol = match change.kind() {
-                ImpactKind::Added | ImpactKind::Compatible => "+",
-                ImpactKind::Removed | ImpactKind::Incompatible | ImpactKind::NoArtifact => "-",
-                _ => "~",
-            };
-        }
-        entry.add_detail("effect", description.effect());
-        entry.add_detail("cause", description.cause());
-        if !object.is_shoot() && !object.is_removed_in_use() {
-            entry.add_affected(&change.pools, self.sources, self.expand);
-        }
-        entry
-    }
-
-    /// Returns `file:line:column`, or an empty string.
-    pub fn location(self, place: Option<Place>) -> String {
-        (place.map(|place| self.sources.place_of(place))).unwrap_or_default()
     }
 }

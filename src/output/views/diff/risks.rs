@@ -1,21 +1,45 @@
 //! Describes risks: what happens, the edit that causes it, and the affected Shoots.
 
+use super::context::{ReportContext, object_finding};
 use super::impacts::ChangeDescription;
 use super::messages::{name_list, object_title};
-use super::report::{ReportContext, object_finding};
+use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, distinct};
 use super::{ReportEntry, ReportFinding};
-use crate::analysis::impact::Change;
+use crate::analysis::impact::ImpactCause;
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::object::qualified_name;
 use crate::base::source::Place;
 use crate::ops::assessment::{
-    AssessedItem, AssessedRisk, Category, ItemContent, RiskDecision, RiskEffect, unite_pools,
+    AssessedItem, AssessedRisk, Category, CauseId, ItemContent, RiskDecision, RiskEffect,
+    unite_pools,
 };
 
 /// The number of further effects that an entry lists.
 const MAX_EFFECTS: usize = 2;
+
+/// Equal for the risks that share an entry.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum GroupKey<'a> {
+    Cause(CauseId),
+    /// The same edit to many entries of an object.
+    Siblings(Place, SiblingKey<'a>),
+}
+
+/// What one or more effects look like in an entry.
+struct EffectText {
+    text: String,
+    place: Option<Place>,
+    /// The labelled lines that follow the text.
+    details: Vec<(&'static str, Option<String>)>,
+    /// Why it happens.
+    reason: Option<String>,
+    /// Whether the reason adds something to the description of the edit.
+    explains_edit: bool,
+    /// Whether the text describes the edit itself.
+    is_edit: bool,
+}
 
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
 pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
@@ -23,10 +47,30 @@ pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         ItemContent::Risk(risk) => Some(((item.category, risk.cause), risk)),
         _ => None,
     });
-    let groups = group_by_key(risks).into_iter();
-    groups
-        .map(|((category, _), risks)| describe(context, category, &risks))
-        .collect()
+    let causes = group_by_key(risks)
+        .into_iter()
+        .map(|((category, cause), risks)| {
+            let AssessedRisk { object, edit, .. } = *risks[0];
+            let key = match edit.and_then(SiblingKey::new) {
+                Some(key) if !context.expand && !object.is_shoot() => {
+                    GroupKey::Siblings(object.item.name_at(), key)
+                }
+                _ => GroupKey::Cause(cause),
+            };
+            ((category, key), risks)
+        });
+    let mut entries = Vec::new();
+    for ((category, _), mut causes) in group_by_key(causes) {
+        if causes.len() > MAX_UNGROUPED {
+            causes = vec![causes.concat()];
+        }
+        entries.extend(
+            causes
+                .iter()
+                .map(|risks| describe(context, category, risks)),
+        );
+    }
+    entries
 }
 
 pub(super) fn finding<'a>(
@@ -57,31 +101,25 @@ pub(super) fn finding<'a>(
     }
 }
 
-/// Describes `risks`, which have the same cause. There is at least one.
+/// Describes `risks`, whose causes are the same or siblings. There is at least one.
 fn describe<'a>(
     context: ReportContext<'a>,
     category: Category,
     risks: &[&AssessedRisk<'a>],
 ) -> ReportEntry {
-    let AssessedRisk { object, edit, .. } = *risks[0];
-    let describe_change = |change, risk| ChangeDescription {
-        object,
-        change,
-        risk,
-        expand: context.expand,
-    };
-    let mut effects: Vec<_> = risks.iter().flat_map(|risk| risk.effects.clone()).collect();
-    let is_edit = |effect: &RiskEffect<'_>| matches!(effect, RiskEffect::Change(change, _) if edit.is_some_and(|edit| is_same_edit(change, edit)));
-    effects.sort_by_key(|effect| !is_edit(effect));
-    let texts = effects.iter().map(|effect| match *effect {
-        RiskEffect::Change(change, risk) => describe_change(change, Some(risk)).text(),
-        RiskEffect::Shoots(risk) => risk.effect.clone(),
-    });
-    let mut texts = group_by_key(texts.map(|text| (text, ())))
-        .into_iter()
-        .map(|(text, _)| text);
+    let object = risks[0].object;
+    let mut effects = describe_effects(context, risks).into_iter();
     let title = object_title(&object, context.sources);
-    let mut entry = ReportEntry::new(category, title, texts.next().unwrap_or_default());
+    let mut entry = ReportEntry::new(category, title, "");
+    let Some(first) = effects.next() else {
+        return entry;
+    };
+    let further = distinct(
+        effects
+            .map(|effect| effect.text)
+            .filter(|text| *text != first.text),
+    );
+    (entry.text, entry.location) = (first.text, context.location(first.place));
     if category == Category::Risk
         && risks
             .iter()
@@ -89,65 +127,124 @@ fn describe<'a>(
     {
         entry.symbol = "✗";
     }
-    let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
-    let (place, reason): (Option<Place>, _) = match effects[0] {
-        RiskEffect::Change(change, risk) => {
-            let description = describe_change(change, Some(risk));
-            entry.add_detail("effect", description.effect());
-            (change.new.or(change.old), description.cause())
-        }
-        RiskEffect::Shoots(risk) => {
-            entry.add_detail(
-                "when",
-                risk.date.map(|date| format!("after {}", format_date(date))),
-            );
-            entry.add_detail("regions", regions(risks[0], context.expand));
-            (risk.place, risk.reason.clone())
-        }
-    };
-    entry.location = context.location(place);
-    add_further_effects(&mut entry, texts.collect(), context.expand);
-    match edit.filter(|_| !is_edit(&effects[0])) {
-        None => entry.add_detail("cause", reason),
-        Some(edit) => {
-            let explains = |effect| match effect {
-                RiskEffect::Change(change, _) => {
-                    change.missing().is_some() || change.stuck().is_some()
-                }
-                RiskEffect::Shoots(_) => true,
-            };
-            entry.add_detail("reason", reason.filter(|_| explains(effects[0])));
-            let mut cause = describe_change(edit, None).text();
-            match context.location(edit.new.or(edit.old)) {
-                location if location.is_empty() || location == entry.location => {}
-                location => cause += &format!(" ({location})"),
-            }
-            entry.add_detail("cause", Some(cause));
-        }
+    for (label, text) in first.details {
+        entry.add_detail(label, text);
     }
+    let edits: Vec<_> = risks.iter().filter_map(|risk| risk.edit).collect();
+    if first.is_edit || edits.is_empty() {
+        entry.add_detail("cause", first.reason);
+    } else {
+        entry.add_detail("reason", first.reason.filter(|_| first.explains_edit));
+        let edit = CombinedChange::new(&edits);
+        let mut cause = ChangeDescription::new(object, &edit, None, context.expand).text();
+        match context.location(edit.change.new.or(edit.change.old)) {
+            location if location.is_empty() || location == entry.location => {}
+            location if entry.location.is_empty() => entry.location = location,
+            location => cause += &format!(" ({location})"),
+        }
+        entry.add_detail("cause", Some(cause));
+    }
+    add_further_effects(&mut entry, further, context.expand);
+    let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
         let unknown = "unknown; the input has no Shoots for this profile (use --stored)";
         entry.add_detail("affects", Some(unknown.to_owned()));
-    } else if !object.is_shoot() || matches!(effects[0], RiskEffect::Shoots(_)) {
+    } else if !object.is_shoot() {
         entry.add_affected(&pools, context.sources, context.expand);
+    } else if matches!(risks[0].effects[0], RiskEffect::Shoots(_)) {
+        let names: Vec<_> = (pools.iter().map(|pool| pool.pool))
+            .filter(|name| !name.is_empty())
+            .collect();
+        let list = name_list(&names, "pool", context.expand);
+        entry.add_detail("worker pools", (!names.is_empty()).then_some(list));
     }
-    entry.add_detail(
-        "risk",
-        Some(join_distinct(risks, ", ", |risk| {
-            Some(risk.kind.code().to_owned())
-        })),
+    let kinds = group_by_key(risks.iter().map(|risk| (risk.kind, ()))).into_iter();
+    let kinds = kinds.map(|(kind, risks)| match risks.len() {
+        1 => kind.code().to_owned(),
+        count => format!("{} ({count})", kind.code()),
+    });
+    entry.add_detail("risk", Some(kinds.collect::<Vec<_>>().join(", ")));
+    let reasons = distinct(
+        risks
+            .iter()
+            .filter_map(|risk| describe_acceptance(context, risk.kind, &risk.decision)),
     );
-    if category == Category::Accepted {
-        let reasons = join_distinct(risks, "; ", |risk| {
-            describe_acceptance(context, risk.kind, &risk.decision)
-        });
-        entry.add_detail("accepted", Some(reasons));
-    }
+    entry.add_detail(
+        "accepted",
+        (!reasons.is_empty()).then(|| reasons.join("; ")),
+    );
     entry
 }
 
-fn is_same_edit(change: &Change<'_>, edit: &Change<'_>) -> bool {
-    (change.kind(), &change.entry) == (edit.kind(), &edit.entry)
+/// Describes the effects of `risks`. An edit that is harmful in itself comes first.
+fn describe_effects<'a>(
+    context: ReportContext<'a>,
+    risks: &[&AssessedRisk<'a>],
+) -> Vec<EffectText> {
+    let (object, expand) = (risks[0].object, context.expand);
+    let effects = risks
+        .iter()
+        .flat_map(|risk| risk.effects.iter().map(move |effect| (*risk, *effect)));
+    let keyed = effects.enumerate().map(|(index, (risk, effect))| {
+        let key = match effect {
+            RiskEffect::Change(change, _) if !expand && !object.is_shoot() => {
+                SiblingKey::new(change)
+            }
+            _ => None,
+        };
+        ((risk.kind, key.ok_or(index)), (risk, effect))
+    });
+    let groups = group_by_key(keyed).into_iter();
+    let texts = groups.map(|((kind, _), group)| match group[0] {
+        (_, RiskEffect::Shoots(risk)) => {
+            let same_kind = risks.iter().filter(|other| other.kind == kind);
+            let pools = same_kind.flat_map(|other| &other.pools);
+            let regions = distinct(
+                pools
+                    .map(|pool| pool.region)
+                    .filter(|_| depends_on_region(kind)),
+            );
+            EffectText {
+                text: risk.effect.clone(),
+                place: risk.place,
+                details: vec![
+                    (
+                        "when",
+                        risk.date.map(|date| format!("after {}", format_date(date))),
+                    ),
+                    (
+                        "regions",
+                        (!regions.is_empty()).then(|| name_list(&regions, "region", expand)),
+                    ),
+                ],
+                reason: risk.reason.clone(),
+                explains_edit: true,
+                is_edit: false,
+            }
+        }
+        (assessed, RiskEffect::Change(first, risk)) => {
+            let changes = group.iter().filter_map(|(_, effect)| match effect {
+                RiskEffect::Change(change, _) => Some(*change),
+                RiskEffect::Shoots(_) => None,
+            });
+            let combined = CombinedChange::new(&changes.collect::<Vec<_>>());
+            let description = ChangeDescription::new(object, &combined, Some(risk), expand);
+            EffectText {
+                text: description.text(),
+                place: first.new.or(first.old),
+                details: vec![("effect", description.effect())],
+                reason: description.cause(),
+                explains_edit: first.missing().is_some()
+                    || first.stuck().is_some()
+                    || first.causes.first() == Some(&ImpactCause::KubeletConstraint),
+                is_edit: (assessed.edit)
+                    .is_some_and(|edit| (edit.kind(), &edit.entry) == (first.kind(), &first.entry)),
+            }
+        }
+    });
+    let mut texts: Vec<_> = texts.collect();
+    texts.sort_by_key(|effect| !effect.is_edit);
+    texts
 }
 
 fn add_further_effects(entry: &mut ReportEntry, texts: Vec<String>, expand: bool) {
@@ -165,26 +262,11 @@ fn add_further_effects(entry: &mut ReportEntry, texts: Vec<String>, expand: bool
     }
 }
 
-/// Lists the regions of the affected pools, if the risk depends on the region.
-fn regions(risk: &AssessedRisk<'_>, expand: bool) -> Option<String> {
-    let mut regions: Vec<_> = risk.pools.iter().map(|pool| pool.region).collect();
-    regions.sort_unstable();
-    regions.dedup();
+fn depends_on_region(kind: RiskKind) -> bool {
     matches!(
-        risk.kind,
+        kind,
         RiskKind::NoArtifact | RiskKind::WrongArchitecture | RiskKind::ArtifactChanged
     )
-    .then(|| name_list(&regions, "region", expand))
-}
-
-fn join_distinct(
-    risks: &[&AssessedRisk<'_>],
-    separator: &str,
-    describe: impl Fn(&AssessedRisk<'_>) -> Option<String>,
-) -> String {
-    let mut parts: Vec<String> = risks.iter().filter_map(|risk| describe(risk)).collect();
-    parts.dedup();
-    parts.join(separator)
 }
 
 pub(super) fn describe_acceptance(

@@ -1,5 +1,6 @@
 //! `cpcap check`, landscapes and git. Transcripts that need no renderer are in `testdata/cases/check`.
 
+mod formats;
 #[cfg(unix)]
 mod git_trees;
 mod layouts;

@@ -331,7 +331,7 @@ fn markdown_stays_within_the_comment_size_limit() {
         "    - version: 1.32.5\n",
         &format!("    - version: 1.32.5\n{many}"),
     );
-    let ran = diff(PROFILE, &new, &[], &["-f", "markdown"]);
+    let ran = diff(PROFILE, &new, &[], &["-f", "markdown", "--expand"]);
     assert!(ran.stdout.len() < 60_000, "{}", ran.stdout.len());
     assert!(ran.stdout.contains("more not shown") && ran.stdout.contains("</details>"));
 }

@@ -92,7 +92,7 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
     let told = text(PROFILE, &gone, &with, &[]);
     assert!(
         told.contains(
-            "1877.2.0 is removed but still in use (old.yaml:20:16) affects: 22 worker pools ("
+            "old.yaml:20:16: defined here before the change affects: 22 worker pools in 11 Shoots ("
         ),
         "{told}"
     );
@@ -108,13 +108,14 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
         "{told}"
     );
     assert!(
-        told.contains("still used here, and in 17 more places"),
+        text(PROFILE, &gone, &with, &["--expand"])
+            .contains("still used here, and in 17 more places"),
         "{told}"
     );
     let end = "1 object changed; 1 error; 11 Shoots affected (22 worker pools)";
     assert!(told.ends_with(end), "{told}");
     assert!(
-        text(PROFILE, &gone, &with, &["--expand"]).contains("garden-shop/s11 (pool m5)"),
+        text(PROFILE, &gone, &with, &["--expand"]).contains("garden-shop/s11 (pools m4, m5)"),
         "everybody"
     );
 }
@@ -149,10 +150,7 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
     // A long list of pools is abbreviated.
     let told = text(PROFILE, &gone, &[("shoots.yaml", &all)], &[]);
     assert!(
-        told.contains(
-            "affects: 5 worker pools (garden-shop/s1 (pool m4), garden-shop/s2 (pool m4), \
-             garden-shop/s3 (pool m4), …)"
-        ),
+        told.contains("affects: 5 Shoots (garden-shop/s1, garden-shop/s2, garden-shop/s3, …)"),
         "{told}"
     );
 }
@@ -439,12 +437,12 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
         PROFILE,
         &new,
         &[("shoots.yaml", &with)],
-        &["-f", "markdown"],
+        &["-f", "markdown", "--expand"],
     );
     let told = ran.stdout;
     assert!(told.len() < 60_000, "{}", told.len());
     assert!(
-        told.contains("- image version gardenlinux 1592.9.0 is removed but still in use"),
+        told.contains("version `1592.9.0` of the image `gardenlinux` cannot be removed"),
         "{told}"
     );
     let last = told.lines().find(|line| line.starts_with('_')).unwrap();
@@ -476,7 +474,7 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
         lines[3] == "#### Errors" && lines[5].starts_with("- ❌ spec.machineImages"),
         "{told}"
     );
-    assert!(told.contains("<summary>Changes (3001)</summary>"), "{told}");
+    assert!(told.contains("<summary>Changes (3000)</summary>"), "{told}");
 }
 
 #[test]
@@ -589,7 +587,7 @@ fn pools_count_for_their_own_shoots_only() {
     // Whole Shoots are not counted as worker pools.
     let told = told(&format!("{here}{elsewhere}"));
     assert!(
-        told.contains("Kubernetes version 1.32.5 is removed but still in use (old.yaml:10:16) affects: 6 Shoots"),
+        told.contains("old.yaml:10:16: defined here before the change affects: 6 Shoots"),
         "{told}"
     );
 }

@@ -131,7 +131,7 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
     );
     let line = "machine type m5.large: usable → not usable (new.yaml:33:30) effect: existing worker \
                 pools are kept, but no other pool can use it affects: \
-                garden-shop/web (pool blue), garden-shop/web (pool green)";
+                garden-shop/web (pools blue, green)";
     assert!(told.contains(line), "{told}");
     // No pool has this one.
     let other = self::report("{name: io1,", "{name: io1, usable: false,");
@@ -469,7 +469,7 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     );
     assert!(
         told.contains("the provider-aws webhook rejects such Shoots")
-            && told.contains("affects: garden-shop/web (pool green)"),
+            && told.contains("affects: garden-shop/web (pools blue, green)"),
         "{told}"
     );
     // The Shoot cannot be updated any more.

@@ -7,7 +7,7 @@ mod json;
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use super::report::ReportContext;
+use super::context::ReportContext;
 use super::risks::describe_acceptance;
 use super::{ReportEntry, ReportFinding};
 use crate::analysis::landscape::DecodedObject;

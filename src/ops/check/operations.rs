@@ -1,0 +1,138 @@
+//! Corrects lint findings for what the change does to their object. `lint` cannot tell whether a
+//! Shoot is created, updated or left alone.
+
+use std::collections::HashSet;
+
+use super::{CheckRequest, LintComparison};
+use crate::analysis::landscape::InputFile;
+use crate::base::config::{Operation, Settings};
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::{FileId, Place};
+use crate::check::lint::lint_with_context;
+use crate::ops::diff::{ChangeState, Diff};
+
+/// The webhook reports this for a NamespacedCloudProfile only when it is applied again.
+const ALREADY_IN_PARENT: &str = "provider/already-in-parent";
+
+/// Identifies an object by its file and qualified name.
+type ObjectName = (FileId, String);
+
+impl LintComparison {
+    pub(super) fn account_for_operations(&mut self, request: CheckRequest<'_>, diff: &Diff<'_>) {
+        let (mut added, mut sent) = (HashSet::new(), HashSet::new());
+        for object in diff
+            .objects
+            .iter()
+            .filter(|object| object.state != ChangeState::Same)
+        {
+            let name = (object.item.file, object.item.object.qualified());
+            if object.state == ChangeState::Added && object.item.object.kind == ObjectKind::Shoot {
+                added.insert(name.clone());
+            }
+            sent.insert(name);
+        }
+        let mut warnings = self.take_errors_of_other_requests(request, &sent);
+        warnings.extend(find_creation_warnings(request, &added));
+        for warning in warnings {
+            if warning.severity >= request.deny {
+                self.errors.push(warning);
+            } else {
+                self.warnings.push(warning);
+            }
+        }
+    }
+
+    /// Turns errors into warnings if their object is unchanged, and only a request that the change
+    /// does not send would be rejected.
+    fn take_errors_of_other_requests(
+        &mut self,
+        request: CheckRequest<'_>,
+        sent: &HashSet<ObjectName>,
+    ) -> Vec<Finding> {
+        let is_unchanged = |error: &Finding| {
+            error.severity == Severity::Error
+                && matches!(error.origin, Origin::Admission | Origin::Provider)
+                && !sent.contains(&object_name(error))
+        };
+        let is_unchanged_shoot = |error: &Finding| is_shoot(error) && is_unchanged(error);
+        let files = (self.errors.iter().filter(|error| is_unchanged_shoot(error)))
+            .map(|error| error.place.file);
+        let (files, others) = split_files(request, &files.collect());
+        let mut on_update = HashSet::new();
+        if !files.is_empty() {
+            let outcome =
+                lint_with_context(request.sources, &files, &others, &files, request.settings);
+            let errors = outcome
+                .findings
+                .iter()
+                .filter(|error| error.severity == Severity::Error);
+            on_update.extend(errors.map(identify));
+        }
+        let taken = self.errors.extract_if(.., |error| {
+            is_unchanged_shoot(error) && !on_update.contains(&identify(error))
+                || is_unchanged(error) && error.rule == ALREADY_IN_PARENT
+        });
+        taken
+            .map(|error| Finding {
+                severity: Severity::Warning,
+                error_type: None,
+                message: match is_shoot(&error) {
+                    true => format!(
+                        "{}. This applies only if the Shoot is created again or changes the field",
+                        error.message
+                    ),
+                    false => format!(
+                        "{}. This takes effect when the object is next applied",
+                        error.message
+                    ),
+                },
+                ..error
+            })
+            .collect()
+    }
+}
+
+/// Returns the warnings that apply only to new Shoots.
+fn find_creation_warnings(request: CheckRequest<'_>, added: &HashSet<ObjectName>) -> Vec<Finding> {
+    let (files, _) = split_files(request, &added.iter().map(|(file, _)| *file).collect());
+    if files.is_empty() {
+        return Vec::new();
+    }
+    let [mut on_create, on_update] = [Operation::Create, Operation::Update].map(|operation| {
+        let settings = Settings {
+            operation,
+            ..request.settings.clone()
+        };
+        lint_with_context(request.sources, &files, &[], &[], &settings).findings
+    });
+    let known: HashSet<_> = on_update.iter().map(identify).collect();
+    on_create.retain(|finding| {
+        finding.severity == Severity::Warning
+            && is_shoot(finding)
+            && added.contains(&object_name(finding))
+            && !known.contains(&identify(finding))
+    });
+    on_create
+}
+
+/// Returns the `selected` files of the new revision, and all others.
+fn split_files(
+    request: CheckRequest<'_>,
+    selected: &HashSet<FileId>,
+) -> (Vec<InputFile>, Vec<InputFile>) {
+    let files = request.new.iter().chain(request.context);
+    files.partition(|input| selected.contains(&input.file))
+}
+
+fn is_shoot(finding: &Finding) -> bool {
+    finding.subject.kind() == ObjectKind::Shoot.as_str()
+}
+
+fn object_name(finding: &Finding) -> ObjectName {
+    (finding.place.file, finding.subject.qualified())
+}
+
+fn identify(finding: &Finding) -> (&'static str, Place) {
+    (finding.rule, finding.place)
+}

@@ -1,0 +1,38 @@
+//! What the parts of the report share.
+
+use std::sync::Arc;
+
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::source::{Place, Sources};
+use crate::ops::assessment::Assessment;
+use crate::ops::diff::ComparedObject;
+
+/// What is needed to describe an item.
+#[derive(Clone, Copy)]
+pub(super) struct ReportContext<'a> {
+    pub assessment: &'a Assessment<'a>,
+    pub sources: &'a Sources,
+    /// Print lists in full.
+    pub expand: bool,
+}
+
+impl ReportContext<'_> {
+    /// Returns `file:line:column`, or an empty string.
+    pub fn location(self, place: Option<Place>) -> String {
+        (place.map(|place| self.sources.place_of(place))).unwrap_or_default()
+    }
+}
+
+/// Creates a finding that the assessment itself reports about an object.
+pub(super) fn object_finding(
+    code: &'static str,
+    object: ComparedObject<'_>,
+    place: Option<Place>,
+    message: String,
+) -> Finding {
+    let place = place.unwrap_or_else(|| object.item.name_at());
+    Finding {
+        subject: Arc::clone(object.item.subject()),
+        ..Finding::without_rule(code, Severity::Error, Origin::Change, place, message)
+    }
+}

@@ -1,0 +1,96 @@
+//! Describes the changes that are not risks. Those that repeat each other share an entry.
+
+use super::context::ReportContext;
+use super::impacts::ChangeDescription;
+use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
+use super::{ReportEntry, messages};
+use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
+use crate::analysis::messages::group_by_key;
+use crate::ops::assessment::{Category, ItemContent};
+use crate::ops::diff::ComparedObject;
+
+/// Equal for the changes of an object that can share an entry.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum GroupKey<'a> {
+    Siblings(SiblingKey<'a>),
+    /// The same effect on different combinations of machine types and images.
+    Similar(ImpactKind, &'a [ImpactCause]),
+    Alone(usize),
+}
+
+pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
+    let items = context.assessment.items.iter().enumerate();
+    let changes = items.filter_map(|(index, item)| {
+        let ItemContent::Change(object, change) = item.content else {
+            return None;
+        };
+        let key = match (SiblingKey::new(change), change.kind()) {
+            _ if context.expand || object.is_shoot() => GroupKey::Alone(index),
+            (Some(key), _) => GroupKey::Siblings(key),
+            (None, ImpactKind::Default) if repeats_default_image(object, change) => return None,
+            (None, ImpactKind::Default | ImpactKind::Changed) => GroupKey::Alone(index),
+            (None, kind) => GroupKey::Similar(kind, &change.causes),
+        };
+        Some((
+            (item.category, object.item.name_at(), key),
+            (object, change),
+        ))
+    });
+    let mut entries = Vec::new();
+    for ((category, _, key), group) in group_by_key(changes) {
+        let object = group[0].0;
+        let changes: Vec<_> = group.into_iter().map(|(_, change)| change).collect();
+        let describe = |changes| describe(context, category, object, changes);
+        let is_update = changes[0].kind() == ImpactKind::Maintenance;
+        match key {
+            GroupKey::Siblings(_) if is_update || changes.len() > MAX_UNGROUPED => {
+                entries.push(describe(&changes));
+            }
+            _ => {
+                let similar = changes.chunks(1).map(describe).collect();
+                entries.extend(ReportEntry::fold(similar, context.expand));
+            }
+        }
+    }
+    entries
+}
+
+/// Whether the default version of an image changes exactly as the default image does.
+fn repeats_default_image(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
+    let is_same = |other: &Change<'_>| {
+        (other.kind(), other.images.is_empty()) == (ImpactKind::Default, true)
+            && (&other.before, &other.after) == (&change.before, &change.after)
+            && other.machine_types == change.machine_types
+    };
+    !change.images.is_empty() && object.details.changes.iter().any(is_same)
+}
+
+/// Describes one change, or several siblings.
+pub(super) fn describe<'a>(
+    context: ReportContext<'a>,
+    category: Category,
+    object: ComparedObject<'a>,
+    changes: &[&'a Change<'a>],
+) -> ReportEntry {
+    let combined = CombinedChange::new(changes);
+    let description = ChangeDescription::new(object, &combined, None, context.expand);
+    let change = &combined.change;
+    let title = messages::object_title(&object, context.sources);
+    let mut entry = ReportEntry {
+        location: context.location(change.new.or(change.old)),
+        ..ReportEntry::new(category, title, description.text())
+    };
+    if category == Category::Routine {
+        entry.symbol = match change.kind() {
+            ImpactKind::Added | ImpactKind::Compatible => "+",
+            ImpactKind::Removed | ImpactKind::Incompatible | ImpactKind::NoArtifact => "-",
+            _ => "~",
+        };
+    }
+    entry.add_detail("effect", description.effect());
+    entry.add_detail("cause", description.cause());
+    if !object.is_shoot() && !object.is_removed_in_use() {
+        entry.add_affected(&change.pools, context.sources, context.expand);
+    }
+    entry
+}

@@ -1,0 +1,87 @@
+//! Combines the changes that do the same thing to several entries of one list.
+
+use super::messages::MAX_NAMES;
+use crate::analysis::impact::{
+    Change, ChangeValue, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope,
+};
+use crate::analysis::messages::{group_by_key, join_truncated};
+use crate::ops::assessment::unite_pools;
+
+/// Up to this many edits of the same kind are listed individually.
+pub(super) const MAX_UNGROUPED: usize = 3;
+
+/// Equal for changes that differ only in the name of their entry.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct SiblingKey<'a> {
+    kind: ImpactKind,
+    list: (ImpactEntryKind, &'a str),
+    values: [Option<&'a ChangeValue>; 2],
+    cause: Option<ImpactCause>,
+    refusal: Option<RejectionScope>,
+    missing: Option<&'static str>,
+    is_used: bool,
+}
+
+impl<'a> SiblingKey<'a> {
+    /// Returns `None` if the description of a change to a profile cannot stand for several.
+    pub fn new(change: &'a Change<'a>) -> Option<Self> {
+        let before = match change.kind() {
+            // The new outcome of maintenance is what matters.
+            ImpactKind::Maintenance if change.after.is_some() => None,
+            ImpactKind::Maintenance
+            | ImpactKind::Added
+            | ImpactKind::Removed
+            | ImpactKind::Classification => change.before.as_ref(),
+            _ if change.is_gone() => None,
+            _ => return None,
+        };
+        let entry = change.entry.as_ref()?;
+        Some(Self {
+            kind: change.kind(),
+            list: (entry.list, entry.of),
+            values: [before, change.after.as_ref()],
+            cause: change.causes.first().copied(),
+            refusal: change.refusal(),
+            missing: change.missing().map(|missing| missing.why.code()),
+            is_used: !change.pools.is_empty(),
+        })
+    }
+}
+
+/// A change whose entry stands for one or more entries.
+pub(super) struct CombinedChange<'a> {
+    pub change: Change<'a>,
+    pub entries: usize,
+}
+
+impl<'a> CombinedChange<'a> {
+    /// `siblings` is not empty.
+    pub fn new(siblings: &[&Change<'a>]) -> Self {
+        let mut change = siblings[0].clone();
+        if siblings.len() == 1 {
+            return Self { change, entries: 1 };
+        }
+        let entries = siblings.iter().filter_map(|other| other.entry.as_ref());
+        let names = distinct(entries.map(|entry| &*entry.name));
+        if let Some(entry) = &mut change.entry {
+            entry.name = join_truncated(&names, MAX_NAMES - 1, MAX_NAMES).into();
+        }
+        if siblings.iter().any(|other| other.before != change.before) {
+            change.before = None;
+        }
+        let all = || siblings.iter();
+        change.images = distinct(all().flat_map(|other| other.images.iter().copied()));
+        change.regions = distinct(all().flat_map(|other| other.regions.iter().copied()));
+        change.pools = unite_pools(all().map(|other| other.pools.as_slice()));
+        Self {
+            change,
+            entries: names.len(),
+        }
+    }
+}
+
+/// Returns each value once, in order of first appearance.
+pub(super) fn distinct<T: Clone + Ord>(values: impl Iterator<Item = T>) -> Vec<T> {
+    let groups = group_by_key(values.map(|value| (value, ())));
+    groups.into_iter().map(|(value, _)| value).collect()
+}

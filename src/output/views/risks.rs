@@ -1,0 +1,44 @@
+//! The documentation of the risks, for `cpcap explain`.
+
+use crate::base::config::risk::RiskKind;
+
+/// Returns the Markdown page of one risk.
+pub(crate) fn risk_page(kind: RiskKind) -> String {
+    let (name, summary, advice) = (kind.code(), kind.summary(), kind.advice());
+    format!(
+        "# {name}
+
+{summary}
+
+## How to avoid it
+
+{advice}
+
+## If it is intended
+
+Accept it in `.cpcap.yaml`. `shoots` and `until` are optional.
+
+```yaml
+check:
+  accept:
+  - risk: {name}
+    shoots: [garden-shop/*]
+    until: 2030-01-31
+    reason: Agreed with the owners.
+```
+
+`cpcap diff --deny-impact {name}` fails on this risk, even if it is accepted.
+"
+    )
+}
+
+/// Returns a Markdown list of all risks.
+pub(crate) fn risk_index() -> String {
+    let mut page =
+        "# Risks\n\nThe ways in which a change can harm a running Shoot, most severe first.\n\n"
+            .to_owned();
+    for kind in RiskKind::ALL {
+        page += &format!("- `{}`: {}\n", kind.code(), kind.summary());
+    }
+    page
+}
