@@ -42,6 +42,11 @@ const AREAS: &[(&str, &str, Agrees)] = &[
         shoot_validation::agrees,
     ),
     ("provider-shoot", "provider-shoot", shoot_validation::agrees),
+    (
+        "provider-shoot",
+        "extension-configs",
+        shoot_validation::agrees,
+    ),
     ("references", "references", references::agrees),
     ("bastion", "bastion", bastion::agrees),
     ("documents", "real", documents),
@@ -97,9 +102,15 @@ fn added_by_hand(file: &str) -> bool {
 
 /// All areas of inputs that were written or generated.
 fn areas() -> Vec<Area> {
-    let core = AREAS
-        .iter()
-        .map(|(area, file, agrees)| ((*area).to_owned(), (*file).to_owned(), *area, *agrees));
+    let core = AREAS.iter().map(|(area, file, agrees)| {
+        // Two files hold cases of this area.
+        let name = if *area == "provider-shoot" {
+            file
+        } else {
+            area
+        };
+        ((*name).to_owned(), (*file).to_owned(), *area, *agrees)
+    });
     let of = |provider: &'static str| {
         let area = move |(area, agrees): &(&'static str, Agrees)| {
             let file = format!("provider-{provider}");

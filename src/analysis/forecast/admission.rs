@@ -142,6 +142,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
             },
             previous: PreviousShoot::Replaced(previous),
             is_create: false,
+            project: None,
             extension,
             gates: Gates::default(),
             deployment: &forecaster.deployment,

@@ -7,6 +7,7 @@ pub mod extension;
 pub mod image_locations;
 pub mod parents;
 pub mod prepared;
+pub(crate) mod projects;
 pub mod references;
 pub mod rendered;
 pub mod shoot_profiles;

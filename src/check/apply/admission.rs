@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::Landscape;
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
+use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
@@ -36,6 +37,7 @@ fn describes_change(finding: &Finding, operation: Operation) -> bool {
 pub(super) fn admit(
     requests: &[&MergedRequest<'_>],
     context: &Landscape<'_>,
+    projects: &ProjectNames<'_>,
     sources: &Sources,
     settings: &Settings,
 ) -> Vec<Vec<Finding>> {
@@ -66,7 +68,7 @@ pub(super) fn admit(
         .zip(0..)
         .collect();
     let mut findings = vec![Vec::new(); requests.len()];
-    for mut finding in lint::validate_objects(&snapshot, &stored, &pairs, settings) {
+    for mut finding in lint::validate_objects(&snapshot, &stored, &pairs, projects, settings) {
         if (is_rejection(&finding) || describes_change(&finding, settings.operation))
             && let Some(&position) = positions.get(&Arc::as_ptr(&finding.subject))
         {

@@ -1,10 +1,12 @@
 //! An in-memory model of the objects that the API server stores.
 
 use std::collections::HashSet;
+use std::sync::Arc;
 
 use serde_json::Value as Json;
 
-use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
@@ -53,6 +55,8 @@ pub struct Store<'a> {
     pub(super) is_incomplete: bool,
     /// Whether a Shoot counts as a user of the version that it is only assumed to run.
     pub(super) trusts_assumed_versions: bool,
+    /// The Projects in the input, which are read but not applied.
+    projects: Arc<ProjectNames<'a>>,
     objects: Vec<Option<StoredObject<'a>>>,
 }
 
@@ -67,8 +71,15 @@ impl<'a> Store<'a> {
             operation_if_absent: Operation::Create,
             is_incomplete: false,
             trusts_assumed_versions: true,
+            projects: Arc::default(),
             objects: Vec::new(),
         }
+    }
+
+    /// Lets admission see the Projects in `landscapes`.
+    pub(crate) fn with_projects(mut self, landscapes: &[&'a Landscape<'a>]) -> Self {
+        self.projects = Arc::new(ProjectNames::new(landscapes));
+        self
     }
 
     /// Merges, defaults, admits and stores manifests of one kind.
@@ -210,11 +221,13 @@ impl<'a> Store<'a> {
                 operation,
                 ..self.settings.clone()
             };
-            for (position, found) in
-                positions
-                    .into_iter()
-                    .zip(admit(&group, &context, self.sources, &settings))
-            {
+            for (position, found) in positions.into_iter().zip(admit(
+                &group,
+                &context,
+                &self.projects,
+                self.sources,
+                &settings,
+            )) {
                 findings[position] = found;
             }
         }

@@ -31,6 +31,7 @@ use crate::analysis::landscape::{
 };
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::analysis::resolution::parents::ParentIndex;
+use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
@@ -204,7 +205,8 @@ pub(crate) fn lint_revised<'a>(
         None => StoredObjects::new(&manifests.input, &stored),
     };
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let mut checked = check_snapshot(&snapshot, &stored, &pairs, settings, watch);
+    let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
+    let mut checked = check_snapshot(&snapshot, &stored, &pairs, &projects, settings, watch);
     let update = LintedUpdate {
         input: &manifests.input,
         context: &manifests.context,
@@ -224,7 +226,8 @@ pub(crate) fn lint_snapshot<'a>(
     settings: &Settings,
     watch: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    let mut checked = check_snapshot(snapshot, stored, pairs, settings, watch);
+    let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
+    let mut checked = check_snapshot(snapshot, stored, pairs, &projects, settings, watch);
     let is_stored = |finding: &Finding| snapshot.sources.get(finding.place.file).is_stored();
     checked.findings.retain(|finding| !is_stored(finding));
     summarize(checked, snapshot, stored, pairs, settings)
@@ -235,15 +238,17 @@ pub(crate) fn validate_objects<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
+    projects: &ProjectNames<'_>,
     settings: &Settings,
 ) -> Vec<Finding> {
-    check_snapshot(snapshot, stored, pairs, settings, &mut |_, _| {}).findings
+    check_snapshot(snapshot, stored, pairs, projects, settings, &mut |_, _| {}).findings
 }
 
 fn check_snapshot<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
+    projects: &ProjectNames<'_>,
     settings: &Settings,
     watch: &mut dyn FnMut(usize, usize),
 ) -> BatchResult {
@@ -280,6 +285,7 @@ fn check_snapshot<'a>(
             offers: &shoot::offers(&matchers, settings.now),
             maintenance: &shoot::maintenance(&matchers, settings.now),
             artifacts: &shoot::artifacts(&referred),
+            projects,
             hidden: hides.others,
         },
         patches: &ShootPatches::new(&landscape.patches),

@@ -12,6 +12,7 @@ use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, SHOOT_RELEVANT_FIELDS,
 };
+use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::config::{Deployment, Operation, Settings};
 use crate::base::finding::{Finding, Stage};
@@ -38,6 +39,7 @@ pub(super) struct ShootLintContext<'a> {
     pub(super) maintenance: &'a BTreeMap<usize, PlanCache<'a>>,
     pub(super) artifacts: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
     pub(super) ties: &'a ProfileAmbiguities<'a>,
+    pub(super) projects: &'a ProjectNames<'a>,
     /// Whether an unreadable document may contain a profile.
     pub(super) hidden: bool,
 }
@@ -204,6 +206,7 @@ pub(super) fn lint_shoot<'a>(
         },
         previous,
         is_create: create,
+        project: profiles.projects.find(*item.object.meta.namespace),
         extension,
         gates: settings.gates,
         deployment,

@@ -30,7 +30,7 @@ mod ironcore;
 mod ironcore_metal;
 mod kubevirt;
 mod local;
-mod metal;
+pub(super) mod metal;
 pub(super) mod openstack;
 mod regional;
 mod value_formats;

@@ -54,31 +54,12 @@ static AWS_CAPACITYRESERVATION: Type = Type {
     ],
 };
 
-static AWS_CLOUDCONTROLLERMANAGERCONFIG: Type = Type {
-    name: "v1alpha1.CloudControllerManagerConfig",
-    fields: &[
-        Field { name: "featureGates", shape: Shape::Map(&Shape::Bool), omit: Omit::Empty },
-        Field { name: "useCustomRouteController", shape: Shape::Bool, omit: Omit::Unset },
-    ],
-};
-
 pub static AWS_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
         Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
         Field { name: "machineImages", shape: Shape::List(&Shape::Object(&AWS_MACHINEIMAGES)), omit: Omit::Never },
-    ],
-};
-
-pub static AWS_CONTROLPLANECONFIG: Type = Type {
-    name: "v1alpha1.ControlPlaneConfig",
-    fields: &[
-        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "cloudControllerManager", shape: Shape::Object(&AWS_CLOUDCONTROLLERMANAGERCONFIG), omit: Omit::Unset },
-        Field { name: "loadBalancerController", shape: Shape::Object(&AWS_LOADBALANCERCONTROLLERCONFIG), omit: Omit::Unset },
-        Field { name: "storage", shape: Shape::Object(&AWS_STORAGE), omit: Omit::Unset },
     ],
 };
 
@@ -101,21 +82,6 @@ static AWS_DATAVOLUME: Type = Type {
     ],
 };
 
-static AWS_DUALSTACK: Type = Type {
-    name: "v1alpha1.DualStack",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-    ],
-};
-
-static AWS_ELASTICFILESYSTEMCONFIG: Type = Type {
-    name: "v1alpha1.ElasticFileSystemConfig",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-        Field { name: "id", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
 static AWS_IAMINSTANCEPROFILE: Type = Type {
     name: "v1alpha1.IAMInstanceProfile",
     fields: &[
@@ -124,42 +90,11 @@ static AWS_IAMINSTANCEPROFILE: Type = Type {
     ],
 };
 
-static AWS_IPAMPOOL: Type = Type {
-    name: "v1alpha1.IPAMPool",
-    fields: &[
-        Field { name: "id", shape: Shape::String, omit: Omit::Never },
-        Field { name: "cidrBlock", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
-static AWS_IGNORETAGS: Type = Type {
-    name: "v1alpha1.IgnoreTags",
-    fields: &[
-        Field { name: "keys", shape: Shape::List(&Shape::String), omit: Omit::Empty },
-        Field { name: "keyPrefixes", shape: Shape::List(&Shape::String), omit: Omit::Empty },
-    ],
-};
-
 static AWS_INDEXRANGE: Type = Type {
     name: "v1alpha1.IndexRange",
     fields: &[
         Field { name: "from", shape: Shape::Int64, omit: Omit::Never },
         Field { name: "to", shape: Shape::Int64, omit: Omit::Never },
-    ],
-};
-
-pub static AWS_INFRASTRUCTURECONFIG: Type = Type {
-    name: "v1alpha1.InfrastructureConfig",
-    fields: &[
-        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "enableECRAccess", shape: Shape::Bool, omit: Omit::Unset },
-        Field { name: "dualStack", shape: Shape::Object(&AWS_DUALSTACK), omit: Omit::Unset },
-        Field { name: "networks", shape: Shape::Object(&AWS_NETWORKS), omit: Omit::Never },
-        Field { name: "ignoreTags", shape: Shape::Object(&AWS_IGNORETAGS), omit: Omit::Unset },
-        Field { name: "enableDedicatedTenancyForVPC", shape: Shape::Bool, omit: Omit::Unset },
-        Field { name: "elasticFileSystem", shape: Shape::Object(&AWS_ELASTICFILESYSTEMCONFIG), omit: Omit::Unset },
-        Field { name: "enableMTUCustomizer", shape: Shape::Bool, omit: Omit::Unset },
     ],
 };
 
@@ -175,14 +110,6 @@ static AWS_INSTANCEMETADATAOPTIONS: Type = Type {
     fields: &[
         Field { name: "httpTokens", shape: Shape::String, omit: Omit::Unset },
         Field { name: "httpPutResponseHopLimit", shape: Shape::Int32, omit: Omit::Unset },
-    ],
-};
-
-static AWS_LOADBALANCERCONTROLLERCONFIG: Type = Type {
-    name: "v1alpha1.LoadBalancerControllerConfig",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-        Field { name: "ingressClassName", shape: Shape::String, omit: Omit::Unset },
     ],
 };
 
@@ -223,15 +150,6 @@ static AWS_NETWORKINTERFACE: Type = Type {
     ],
 };
 
-static AWS_NETWORKS: Type = Type {
-    name: "v1alpha1.Networks",
-    fields: &[
-        Field { name: "vpc", shape: Shape::Object(&AWS_VPC), omit: Omit::Never },
-        Field { name: "zones", shape: Shape::List(&Shape::Object(&AWS_ZONE)), omit: Omit::Never },
-        Field { name: "nodesSecurityGroupID", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
 static AWS_NODETEMPLATE: Type = Type {
     name: "v1alpha1.NodeTemplate",
     fields: &[
@@ -257,23 +175,6 @@ static AWS_REGIONAMIMAPPING: Type = Type {
         Field { name: "name", shape: Shape::String, omit: Omit::Never },
         Field { name: "ami", shape: Shape::String, omit: Omit::Never },
         Field { name: "architecture", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
-static AWS_STORAGE: Type = Type {
-    name: "v1alpha1.Storage",
-    fields: &[
-        Field { name: "managedDefaultClass", shape: Shape::Bool, omit: Omit::Unset },
-    ],
-};
-
-static AWS_VPC: Type = Type {
-    name: "v1alpha1.VPC",
-    fields: &[
-        Field { name: "id", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "cidr", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "gatewayEndpoints", shape: Shape::List(&Shape::String), omit: Omit::Empty },
-        Field { name: "ipv6IpamPool", shape: Shape::Object(&AWS_IPAMPOOL), omit: Omit::Unset },
     ],
 };
 
@@ -303,20 +204,6 @@ pub static AWS_WORKERCONFIG: Type = Type {
     ],
 };
 
-static AWS_ZONE: Type = Type {
-    name: "v1alpha1.Zone",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Never },
-        Field { name: "internal", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "public", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "workers", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "workersSubnetID", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "publicSubnetID", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "internalSubnetID", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "elasticIPAllocationID", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
 static AZURE_CAPACITYRESERVATION: Type = Type {
     name: "v1alpha1.CapacityReservation",
     fields: &[
@@ -331,13 +218,6 @@ static AZURE_CLOUDCONFIGURATION: Type = Type {
     ],
 };
 
-static AZURE_CLOUDCONTROLLERMANAGERCONFIG: Type = Type {
-    name: "v1alpha1.CloudControllerManagerConfig",
-    fields: &[
-        Field { name: "featureGates", shape: Shape::Map(&Shape::Bool), omit: Omit::Empty },
-    ],
-};
-
 pub static AZURE_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
@@ -348,16 +228,6 @@ pub static AZURE_CLOUDPROFILECONFIG: Type = Type {
         Field { name: "machineImages", shape: Shape::List(&Shape::Object(&AZURE_MACHINEIMAGES)), omit: Omit::Never },
         Field { name: "machineTypes", shape: Shape::List(&Shape::Object(&AZURE_MACHINETYPE)), omit: Omit::Empty },
         Field { name: "cloudConfiguration", shape: Shape::Object(&AZURE_CLOUDCONFIGURATION), omit: Omit::Unset },
-    ],
-};
-
-pub static AZURE_CONTROLPLANECONFIG: Type = Type {
-    name: "v1alpha1.ControlPlaneConfig",
-    fields: &[
-        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "cloudControllerManager", shape: Shape::Object(&AZURE_CLOUDCONTROLLERMANAGERCONFIG), omit: Omit::Unset },
-        Field { name: "storage", shape: Shape::Object(&AZURE_STORAGE), omit: Omit::Unset },
     ],
 };
 
@@ -385,15 +255,6 @@ static AZURE_DOMAINCOUNT: Type = Type {
     ],
 };
 
-static AZURE_IDENTITYCONFIG: Type = Type {
-    name: "v1alpha1.IdentityConfig",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Never },
-        Field { name: "resourceGroup", shape: Shape::String, omit: Omit::Never },
-        Field { name: "acrAccess", shape: Shape::Bool, omit: Omit::Unset },
-    ],
-};
-
 static AZURE_IMAGE: Type = Type {
     name: "v1alpha1.Image",
     fields: &[
@@ -401,18 +262,6 @@ static AZURE_IMAGE: Type = Type {
         Field { name: "id", shape: Shape::String, omit: Omit::Unset },
         Field { name: "communityGalleryImageID", shape: Shape::String, omit: Omit::Unset },
         Field { name: "sharedGalleryImageID", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
-pub static AZURE_INFRASTRUCTURECONFIG: Type = Type {
-    name: "v1alpha1.InfrastructureConfig",
-    fields: &[
-        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "resourceGroup", shape: Shape::Object(&AZURE_RESOURCEGROUP), omit: Omit::Unset },
-        Field { name: "networks", shape: Shape::Object(&AZURE_NETWORKCONFIG), omit: Omit::Never },
-        Field { name: "identity", shape: Shape::Object(&AZURE_IDENTITYCONFIG), omit: Omit::Unset },
-        Field { name: "zoned", shape: Shape::Bool, omit: Omit::Empty },
     ],
 };
 
@@ -459,67 +308,11 @@ static AZURE_MACHINETYPE: Type = Type {
     ],
 };
 
-static AZURE_NATGATEWAYCONFIG: Type = Type {
-    name: "v1alpha1.NatGatewayConfig",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-        Field { name: "idleConnectionTimeoutMinutes", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "zone", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "sku", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "ipAddresses", shape: Shape::List(&Shape::Object(&AZURE_PUBLICIPREFERENCE)), omit: Omit::Empty },
-    ],
-};
-
-static AZURE_NETWORKCONFIG: Type = Type {
-    name: "v1alpha1.NetworkConfig",
-    fields: &[
-        Field { name: "vnet", shape: Shape::Object(&AZURE_VNET), omit: Omit::Never },
-        Field { name: "workers", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "natGateway", shape: Shape::Object(&AZURE_NATGATEWAYCONFIG), omit: Omit::Unset },
-        Field { name: "serviceEndpoints", shape: Shape::List(&Shape::String), omit: Omit::Empty },
-        Field { name: "zones", shape: Shape::List(&Shape::Object(&AZURE_ZONE)), omit: Omit::Empty },
-    ],
-};
-
 static AZURE_NODETEMPLATE: Type = Type {
     name: "v1alpha1.NodeTemplate",
     fields: &[
         Field { name: "capacity", shape: Shape::Map(&Shape::Quantity), omit: Omit::Never },
         Field { name: "virtualCapacity", shape: Shape::Map(&Shape::Quantity), omit: Omit::Empty },
-    ],
-};
-
-static AZURE_PUBLICIPREFERENCE: Type = Type {
-    name: "v1alpha1.PublicIPReference",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Never },
-        Field { name: "resourceGroup", shape: Shape::String, omit: Omit::Never },
-        Field { name: "zone", shape: Shape::Int32, omit: Omit::Unset },
-    ],
-};
-
-static AZURE_RESOURCEGROUP: Type = Type {
-    name: "v1alpha1.ResourceGroup",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Never },
-    ],
-};
-
-static AZURE_STORAGE: Type = Type {
-    name: "v1alpha1.Storage",
-    fields: &[
-        Field { name: "managedDefaultStorageClass", shape: Shape::Bool, omit: Omit::Unset },
-        Field { name: "managedDefaultVolumeSnapshotClass", shape: Shape::Bool, omit: Omit::Unset },
-    ],
-};
-
-static AZURE_VNET: Type = Type {
-    name: "v1alpha1.VNet",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "resourceGroup", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "cidr", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "ddosProtectionPlanID", shape: Shape::String, omit: Omit::Unset },
     ],
 };
 
@@ -540,34 +333,6 @@ pub static AZURE_WORKERCONFIG: Type = Type {
         Field { name: "volume", shape: Shape::Object(&AZURE_VOLUME), omit: Omit::Unset },
         Field { name: "dataVolumes", shape: Shape::List(&Shape::Object(&AZURE_DATAVOLUME)), omit: Omit::Empty },
         Field { name: "capacityReservation", shape: Shape::Object(&AZURE_CAPACITYRESERVATION), omit: Omit::Unset },
-    ],
-};
-
-static AZURE_ZONE: Type = Type {
-    name: "v1alpha1.Zone",
-    fields: &[
-        Field { name: "name", shape: Shape::Int32, omit: Omit::Never },
-        Field { name: "cidr", shape: Shape::String, omit: Omit::Never },
-        Field { name: "serviceEndpoints", shape: Shape::List(&Shape::String), omit: Omit::Empty },
-        Field { name: "natGateway", shape: Shape::Object(&AZURE_ZONEDNATGATEWAYCONFIG), omit: Omit::Unset },
-    ],
-};
-
-static AZURE_ZONEDNATGATEWAYCONFIG: Type = Type {
-    name: "v1alpha1.ZonedNatGatewayConfig",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-        Field { name: "idleConnectionTimeoutMinutes", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "sku", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "ipAddresses", shape: Shape::List(&Shape::Object(&AZURE_ZONEDPUBLICIPREFERENCE)), omit: Omit::Empty },
-    ],
-};
-
-static AZURE_ZONEDPUBLICIPREFERENCE: Type = Type {
-    name: "v1alpha1.ZonedPublicIPReference",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Never },
-        Field { name: "resourceGroup", shape: Shape::String, omit: Omit::Never },
     ],
 };
 
@@ -606,60 +371,12 @@ static GCP_BOOTVOLUME: Type = Type {
     ],
 };
 
-static GCP_CSIFILESTORE: Type = Type {
-    name: "v1alpha1.CSIFilestore",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-    ],
-};
-
-static GCP_CLOUDCONTROLLERMANAGERCONFIG: Type = Type {
-    name: "v1alpha1.CloudControllerManagerConfig",
-    fields: &[
-        Field { name: "featureGates", shape: Shape::Map(&Shape::Bool), omit: Omit::Empty },
-    ],
-};
-
-static GCP_CLOUDNAT: Type = Type {
-    name: "v1alpha1.CloudNAT",
-    fields: &[
-        Field { name: "endpointIndependentMapping", shape: Shape::Object(&GCP_ENDPOINTINDEPENDENTMAPPING), omit: Omit::Unset },
-        Field { name: "minPortsPerVM", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "maxPortsPerVM", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "enableDynamicPortAllocation", shape: Shape::Bool, omit: Omit::Empty },
-        Field { name: "natIPNames", shape: Shape::List(&Shape::Object(&GCP_NATIPNAME)), omit: Omit::Empty },
-        Field { name: "icmpIdleTimeoutSec", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "tcpEstablishedIdleTimeoutSec", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "tcpTimeWaitTimeoutSec", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "tcpTransitoryIdleTimeoutSec", shape: Shape::Int32, omit: Omit::Unset },
-        Field { name: "udpIdleTimeoutSec", shape: Shape::Int32, omit: Omit::Unset },
-    ],
-};
-
 pub static GCP_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
         Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
         Field { name: "machineImages", shape: Shape::List(&Shape::Object(&GCP_MACHINEIMAGES)), omit: Omit::Never },
-    ],
-};
-
-static GCP_CLOUDROUTER: Type = Type {
-    name: "v1alpha1.CloudRouter",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Empty },
-    ],
-};
-
-pub static GCP_CONTROLPLANECONFIG: Type = Type {
-    name: "v1alpha1.ControlPlaneConfig",
-    fields: &[
-        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "zone", shape: Shape::String, omit: Omit::Never },
-        Field { name: "cloudControllerManager", shape: Shape::Object(&GCP_CLOUDCONTROLLERMANAGERCONFIG), omit: Omit::Unset },
-        Field { name: "storage", shape: Shape::Object(&GCP_STORAGE), omit: Omit::Unset },
     ],
 };
 
@@ -682,45 +399,11 @@ static GCP_DISKENCRYPTION: Type = Type {
     ],
 };
 
-static GCP_ENDPOINTINDEPENDENTMAPPING: Type = Type {
-    name: "v1alpha1.EndpointIndependentMapping",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-    ],
-};
-
-static GCP_FLOWLOGS: Type = Type {
-    name: "v1alpha1.FlowLogs",
-    fields: &[
-        Field { name: "aggregationInterval", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "flowSampling", shape: Shape::Float64, omit: Omit::Unset },
-        Field { name: "metadata", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
 static GCP_GPU: Type = Type {
     name: "v1alpha1.GPU",
     fields: &[
         Field { name: "acceleratorType", shape: Shape::String, omit: Omit::Never },
         Field { name: "count", shape: Shape::Int32, omit: Omit::Never },
-    ],
-};
-
-static GCP_HYPERDISKCONFIG: Type = Type {
-    name: "v1alpha1.HyperDiskConfig",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-        Field { name: "provisionedIopsOnCreate", shape: Shape::Int64, omit: Omit::Unset },
-        Field { name: "provisionedThroughputOnCreate", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
-pub static GCP_INFRASTRUCTURECONFIG: Type = Type {
-    name: "v1alpha1.InfrastructureConfig",
-    fields: &[
-        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "networks", shape: Shape::Object(&GCP_NETWORKCONFIG), omit: Omit::Never },
     ],
 };
 
@@ -750,26 +433,6 @@ static GCP_MACHINEIMAGES: Type = Type {
     ],
 };
 
-static GCP_NATIPNAME: Type = Type {
-    name: "v1alpha1.NatIPName",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Never },
-    ],
-};
-
-static GCP_NETWORKCONFIG: Type = Type {
-    name: "v1alpha1.NetworkConfig",
-    fields: &[
-        Field { name: "vpc", shape: Shape::Object(&GCP_VPC), omit: Omit::Unset },
-        Field { name: "cloudNAT", shape: Shape::Object(&GCP_CLOUDNAT), omit: Omit::Unset },
-        Field { name: "internal", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "worker", shape: Shape::String, omit: Omit::Never },
-        Field { name: "workers", shape: Shape::String, omit: Omit::Never },
-        Field { name: "flowLogs", shape: Shape::Object(&GCP_FLOWLOGS), omit: Omit::Unset },
-        Field { name: "mtu", shape: Shape::Int32, omit: Omit::Unset },
-    ],
-};
-
 static GCP_NODETEMPLATE: Type = Type {
     name: "v1alpha1.NodeTemplate",
     fields: &[
@@ -783,27 +446,6 @@ static GCP_SERVICEACCOUNT: Type = Type {
     fields: &[
         Field { name: "email", shape: Shape::String, omit: Omit::Never },
         Field { name: "scopes", shape: Shape::List(&Shape::String), omit: Omit::Never },
-    ],
-};
-
-static GCP_STORAGE: Type = Type {
-    name: "v1alpha1.Storage",
-    fields: &[
-        Field { name: "managedDefaultStorageClass", shape: Shape::Bool, omit: Omit::Unset },
-        Field { name: "defaultStorageClass", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "managedDefaultVolumeSnapshotClass", shape: Shape::Bool, omit: Omit::Unset },
-        Field { name: "csiFilestore", shape: Shape::Object(&GCP_CSIFILESTORE), omit: Omit::Unset },
-        Field { name: "hyperDiskBalanced", shape: Shape::Object(&GCP_HYPERDISKCONFIG), omit: Omit::Unset },
-        Field { name: "hyperDiskThroughput", shape: Shape::Object(&GCP_HYPERDISKCONFIG), omit: Omit::Unset },
-        Field { name: "hyperDiskExtreme", shape: Shape::Object(&GCP_HYPERDISKCONFIG), omit: Omit::Unset },
-    ],
-};
-
-static GCP_VPC: Type = Type {
-    name: "v1alpha1.VPC",
-    fields: &[
-        Field { name: "name", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "cloudRouter", shape: Shape::Object(&GCP_CLOUDROUTER), omit: Omit::Unset },
     ],
 };
 
@@ -931,6 +573,32 @@ pub static IRONCORE_METAL_CLOUDPROFILECONFIG: Type = Type {
     ],
 };
 
+static IRONCORE_METAL_IPAMCONFIG: Type = Type {
+    name: "v1alpha1.IPAMConfig",
+    fields: &[
+        Field { name: "metadataKey", shape: Shape::String, omit: Omit::Never },
+        Field { name: "ipamRef", shape: Shape::Object(&IRONCORE_METAL_IPAMOBJECTREFERENCE), omit: Omit::Never },
+    ],
+};
+
+static IRONCORE_METAL_IPAMOBJECTREFERENCE: Type = Type {
+    name: "v1alpha1.IPAMObjectReference",
+    fields: &[
+        Field { name: "name", shape: Shape::String, omit: Omit::Never },
+        Field { name: "apiGroup", shape: Shape::String, omit: Omit::Never },
+        Field { name: "kind", shape: Shape::String, omit: Omit::Never },
+    ],
+};
+
+static IRONCORE_METAL_IGNITIONCONFIG: Type = Type {
+    name: "v1alpha1.IgnitionConfig",
+    fields: &[
+        Field { name: "raw", shape: Shape::String, omit: Omit::Empty },
+        Field { name: "secretRef", shape: Shape::String, omit: Omit::Empty },
+        Field { name: "override", shape: Shape::Bool, omit: Omit::Empty },
+    ],
+};
+
 static IRONCORE_METAL_MACHINEIMAGEFLAVOR: Type = Type {
     name: "v1alpha1.MachineImageFlavor",
     fields: &[
@@ -979,10 +647,10 @@ pub static IRONCORE_METAL_WORKERCONFIG: Type = Type {
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
         Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "extraIgnition", shape: Shape::Raw, omit: Omit::Unset },
+        Field { name: "extraIgnition", shape: Shape::Object(&IRONCORE_METAL_IGNITIONCONFIG), omit: Omit::Unset },
         Field { name: "extraServerLabels", shape: Shape::Map(&Shape::String), omit: Omit::Empty },
-        Field { name: "ipamConfig", shape: Shape::Raw, omit: Omit::Empty },
-        Field { name: "metadata", shape: Shape::Raw, omit: Omit::Empty },
+        Field { name: "ipamConfig", shape: Shape::List(&Shape::Object(&IRONCORE_METAL_IPAMCONFIG)), omit: Omit::Empty },
+        Field { name: "metadata", shape: Shape::Map(&Shape::String), omit: Omit::Empty },
     ],
 };
 
@@ -1136,20 +804,6 @@ static METAL_REGISTRYMIRROR: Type = Type {
     ],
 };
 
-static OPENSTACK_CSIMANILA: Type = Type {
-    name: "v1alpha1.CSIManila",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-    ],
-};
-
-static OPENSTACK_CLOUDCONTROLLERMANAGERCONFIG: Type = Type {
-    name: "v1alpha1.CloudControllerManagerConfig",
-    fields: &[
-        Field { name: "featureGates", shape: Shape::Map(&Shape::Bool), omit: Omit::Empty },
-    ],
-};
-
 pub static OPENSTACK_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
@@ -1182,19 +836,6 @@ static OPENSTACK_CONSTRAINTS: Type = Type {
     ],
 };
 
-pub static OPENSTACK_CONTROLPLANECONFIG: Type = Type {
-    name: "v1alpha1.ControlPlaneConfig",
-    fields: &[
-        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "cloudControllerManager", shape: Shape::Object(&OPENSTACK_CLOUDCONTROLLERMANAGERCONFIG), omit: Omit::Unset },
-        Field { name: "loadBalancerClasses", shape: Shape::List(&Shape::Object(&OPENSTACK_LOADBALANCERCLASS)), omit: Omit::Empty },
-        Field { name: "loadBalancerProvider", shape: Shape::String, omit: Omit::Never },
-        Field { name: "zone", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "storage", shape: Shape::Object(&OPENSTACK_STORAGE), omit: Omit::Unset },
-    ],
-};
-
 static OPENSTACK_FLOATINGPOOL: Type = Type {
     name: "v1alpha1.FloatingPool",
     fields: &[
@@ -1204,27 +845,6 @@ static OPENSTACK_FLOATINGPOOL: Type = Type {
         Field { name: "defaultFloatingSubnet", shape: Shape::String, omit: Omit::Unset },
         Field { name: "nonConstraining", shape: Shape::Bool, omit: Omit::Unset },
         Field { name: "loadBalancerClasses", shape: Shape::List(&Shape::Object(&OPENSTACK_LOADBALANCERCLASS)), omit: Omit::Empty },
-    ],
-};
-
-static OPENSTACK_IPV6CONFIG: Type = Type {
-    name: "v1alpha1.IPv6Config",
-    fields: &[
-        Field { name: "subnetPoolID", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "nodeCIDR", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "podCIDR", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "serviceCIDR", shape: Shape::String, omit: Omit::Empty },
-    ],
-};
-
-pub static OPENSTACK_INFRASTRUCTURECONFIG: Type = Type {
-    name: "v1alpha1.InfrastructureConfig",
-    fields: &[
-        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "floatingPoolName", shape: Shape::String, omit: Omit::Never },
-        Field { name: "floatingPoolSubnetName", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "networks", shape: Shape::Object(&OPENSTACK_NETWORKS), omit: Omit::Never },
     ],
 };
 
@@ -1294,19 +914,6 @@ static OPENSTACK_MACHINELABEL: Type = Type {
     ],
 };
 
-static OPENSTACK_NETWORKS: Type = Type {
-    name: "v1alpha1.Networks",
-    fields: &[
-        Field { name: "router", shape: Shape::Object(&OPENSTACK_ROUTER), omit: Omit::Unset },
-        Field { name: "worker", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "workers", shape: Shape::String, omit: Omit::Empty },
-        Field { name: "subnetPool", shape: Shape::Object(&OPENSTACK_SUBNETPOOL), omit: Omit::Unset },
-        Field { name: "id", shape: Shape::String, omit: Omit::Unset },
-        Field { name: "shareNetwork", shape: Shape::Object(&OPENSTACK_SHARENETWORK), omit: Omit::Unset },
-        Field { name: "ipv6", shape: Shape::Object(&OPENSTACK_IPV6CONFIG), omit: Omit::Unset },
-    ],
-};
-
 static OPENSTACK_NODETEMPLATE: Type = Type {
     name: "v1alpha1.NodeTemplate",
     fields: &[
@@ -1324,31 +931,10 @@ static OPENSTACK_REGIONIDMAPPING: Type = Type {
     ],
 };
 
-static OPENSTACK_ROUTER: Type = Type {
-    name: "v1alpha1.Router",
-    fields: &[
-        Field { name: "id", shape: Shape::String, omit: Omit::Never },
-    ],
-};
-
 static OPENSTACK_SERVERGROUP: Type = Type {
     name: "v1alpha1.ServerGroup",
     fields: &[
         Field { name: "policy", shape: Shape::String, omit: Omit::Never },
-    ],
-};
-
-static OPENSTACK_SHARENETWORK: Type = Type {
-    name: "v1alpha1.ShareNetwork",
-    fields: &[
-        Field { name: "enabled", shape: Shape::Bool, omit: Omit::Never },
-    ],
-};
-
-static OPENSTACK_STORAGE: Type = Type {
-    name: "v1alpha1.Storage",
-    fields: &[
-        Field { name: "csiManila", shape: Shape::Object(&OPENSTACK_CSIMANILA), omit: Omit::Unset },
     ],
 };
 
@@ -1363,14 +949,6 @@ static OPENSTACK_STORAGECLASSDEFINITION: Type = Type {
         Field { name: "labels", shape: Shape::Map(&Shape::String), omit: Omit::Empty },
         Field { name: "reclaimPolicy", shape: Shape::String, omit: Omit::Unset },
         Field { name: "volumeBindingMode", shape: Shape::String, omit: Omit::Unset },
-    ],
-};
-
-static OPENSTACK_SUBNETPOOL: Type = Type {
-    name: "v1alpha1.SubnetPool",
-    fields: &[
-        Field { name: "id", shape: Shape::String, omit: Omit::Never },
-        Field { name: "prefixLength", shape: Shape::Int64, omit: Omit::Never },
     ],
 };
 

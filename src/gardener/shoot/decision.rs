@@ -1,6 +1,7 @@
 //! Decides whether the API server and its webhooks admit a Shoot. Linting, the apply simulation and
 //! maintenance forecasts all use [`decide_admission`], so they cannot disagree.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use crate::base::config::{Deployment, Gates};
@@ -8,14 +9,16 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
+use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::artifact::{ImageLookupCache, check_image_references};
 use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
 use crate::gardener::shoot::pipeline::{AdmittedShoot, admit_shoot};
 use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest};
 use crate::gardener::shoot::validation::{
-    ShootRevision, UnknownValues, ValidationOutcome, ValidationRequest, validate_shoot,
+    ShootEnvironment, ShootRevision, UnknownValues, ValidationOutcome, ValidationRequest,
+    validate_in_environment,
 };
-use crate::gardener::shoot::webhook::{WebhookProfile, check_provider_constraints};
+use crate::gardener::shoot::webhook::{WebhookProfile, run_profile_check};
 
 /// One revision of a Shoot, with its profile.
 #[derive(Clone, Copy)]
@@ -53,6 +56,8 @@ pub(crate) struct AdmissionRequest<'r, 'o, 'a> {
     pub previous: PreviousShoot<'r, 'a>,
     /// Whether the Shoot is known to be new.
     pub is_create: bool,
+    /// The name of the Project that owns the Shoot's namespace, if it is known.
+    pub project: Option<&'r str>,
     pub extension: ExtensionInputs<'r, 'o, 'a>,
     pub gates: Gates,
     pub deployment: &'r Deployment,
@@ -91,10 +96,6 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     if let Some(images) = extension.images {
         extension_errors = check_image_references(&admitted, images);
     }
-    if let Some(profile) = extension.profile {
-        extension_errors.extend(check_provider_constraints(&admitted, profile));
-    }
-    drop_repeated_errors(&mut admitted);
 
     // The wrong extension's errors would only distract from a wrong provider type.
     let has_wrong_type = (admitted.faults())
@@ -121,7 +122,34 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         deployment: request.deployment,
         now: request.now,
     };
-    let validation = validate_shoot(validation_request, catalog);
+    // The extension's hook decides in which of its stages the profile is compared.
+    let [reached, deferred] = [(); 2].map(|()| RefCell::new(Vec::<ShootError<'a>>::new()));
+    let check_profile = |check: ShootWebhook, is_deferred: bool| {
+        let errors = (extension.profile).map_or_else(Vec::new, |profile| {
+            run_profile_check(&admitted, profile, check)
+        });
+        let has_failed = !errors.is_empty();
+        let target = if is_deferred { &deferred } else { &reached };
+        target.borrow_mut().extend(errors);
+        has_failed
+    };
+    let environment = ShootEnvironment {
+        project: request.project,
+        profile_config: extension.profile.and_then(|profile| profile.part),
+        run_profile_check: Some(&check_profile),
+    };
+    let validation = validate_in_environment(validation_request, catalog, environment);
+    extension_errors.extend(reached.take());
+    // A later stage may repeat a comparison, and report the same value under another path.
+    let is_new = |error: &ShootError<'_>| {
+        extension_errors
+            .iter()
+            .all(|known| known.span != error.span)
+    };
+    admitted
+        .afterwards
+        .extend(deferred.take().into_iter().filter(is_new));
+    drop_repeated_errors(&mut admitted);
     AdmissionDecision {
         admitted,
         extension_errors,

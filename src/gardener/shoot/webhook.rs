@@ -24,27 +24,37 @@ pub struct WebhookProfile<'o, 'a> {
 /// profile, region or provider type is wrong.
 #[must_use]
 pub fn check_provider_constraints<'a>(
-    judged: &AdmittedShoot<'a>,
-    terms: WebhookProfile<'_, 'a>,
+    admitted: &AdmittedShoot<'a>,
+    profile: WebhookProfile<'_, 'a>,
 ) -> Vec<ShootError<'a>> {
-    let (Some(judge), Some(rejected_pools)) = (terms.provider.shoots, find_rejected_pools(judged))
-    else {
+    match profile.provider.shoots {
+        Some(check) if !admitted.shoot.workers.is_empty() => {
+            run_profile_check(admitted, profile, check)
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Runs one of the comparisons of [`check_provider_constraints`].
+pub(super) fn run_profile_check<'a>(
+    admitted: &AdmittedShoot<'a>,
+    profile: WebhookProfile<'_, 'a>,
+    check: shoots::ShootWebhook,
+) -> Vec<ShootError<'a>> {
+    let Some(rejected_pools) = find_rejected_pools(admitted) else {
         return Vec::new();
     };
-    if judged.shoot.workers.is_empty() {
-        return Vec::new();
-    }
     let WebhookProfile {
         profile,
         is_merged,
         part,
         ..
-    } = terms;
-    let old = judged.old.as_ref().map(|old| &old.shoot);
+    } = profile;
+    let old = admitted.old.as_ref().map(|old| &old.shoot);
     let mut faults = shoots::ShootWebhookErrors::default();
-    judge(
+    check(
         &shoots::ShootWebhookRequest {
-            shoot: &judged.shoot,
+            shoot: &admitted.shoot,
             old,
             profile,
             is_merged,
@@ -79,7 +89,7 @@ pub fn check_provider_constraints<'a>(
 }
 
 /// The indexes of the pools that admission rejects, or `None` if the webhook checks are skipped.
-pub(super) fn find_rejected_pools(judged: &AdmittedShoot<'_>) -> Option<BTreeSet<usize>> {
+pub(super) fn find_rejected_pools(admitted: &AdmittedShoot<'_>) -> Option<BTreeSet<usize>> {
     let ends = |fault: &ShootError<'_>| {
         matches!(
             fault.reason,
@@ -88,14 +98,14 @@ pub(super) fn find_rejected_pools(judged: &AdmittedShoot<'_>) -> Option<BTreeSet
                 | ShootErrorReason::ProviderType { .. }
         )
     };
-    let refused_early = !judged.mutation.is_empty() && judged.unjudged.is_some();
-    if refused_early || judged.faults().any(ends) || judged.shoot.region.is_empty() {
+    let refused_early = !admitted.mutation.is_empty() && admitted.unjudged.is_some();
+    if refused_early || admitted.faults().any(ends) || admitted.shoot.region.is_empty() {
         return None;
     }
-    let by_profile = judged
+    let by_profile = admitted
         .mutation
         .iter()
-        .chain(&judged.admission)
-        .chain(&judged.afterwards);
+        .chain(&admitted.admission)
+        .chain(&admitted.afterwards);
     Some(by_profile.filter_map(|fault| fault.worker).collect())
 }

@@ -62,7 +62,7 @@ fn apply_change<'a>(
     let changes: Vec<_> = paired.chain(unchanged).collect();
     let is_incomplete = new.hides_objects || context.hides_objects;
     simulate(
-        Store::new(sources, settings),
+        Store::new(sources, settings).with_projects(&[new, context]),
         &changes,
         exports,
         is_incomplete,

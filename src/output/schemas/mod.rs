@@ -9,10 +9,10 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::base::model::schema::{ROOTS, Shape, Type, root};
 use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::gardener::provider;
 use crate::gardener::provider::checks::Decoding;
-use crate::gardener::provider::part::{CONFIG_KIND, OTHER_KIND};
-use crate::gardener::provider::{self, Provider};
-use crate::gardener::shoot::validation::shoot_config_types;
+use crate::gardener::provider::part::CONFIG_KIND;
+use crate::gardener::shoot::validation::{ConfigSection, Extension};
 
 const API_VERSION: &str = "core.gardener.cloud/v1beta1";
 /// The name of the schema that covers every kind.
@@ -31,11 +31,9 @@ pub fn names() -> Vec<(String, String)> {
         MANIFEST.to_owned(),
         "Editor schema for any manifest, selected by its kind".to_owned(),
     );
-    let parts = provider_kinds().map(|(provider, kind, _)| {
-        (
-            provider_schema_name(provider, kind),
-            format!("Editor schema for {kind} ({})", provider.title),
-        )
+    let parts = config_kinds().map(|config| {
+        let description = format!("Editor schema for {} ({})", config.kind, config.title);
+        (config.schema_name(), description)
     });
     kinds.chain([manifest]).chain(parts).collect()
 }
@@ -59,19 +57,17 @@ pub fn find(name: &str) -> Option<Json> {
             schema.kind(kind),
         )
     } else {
-        let (provider, kind, api_type) = provider_kinds()
-            .find(|(provider, kind, _)| provider_schema_name(provider, kind) == name)?;
-        let about = match kind {
+        let config = config_kinds().find(|config| config.schema_name() == name)?;
+        let about = match config.kind {
             CONFIG_KIND => "The `spec.providerConfig` of a profile.",
             _ => "A provider-specific configuration in a Shoot.",
         };
-        let header = header(provider.api_version, kind);
         (
-            format!("{kind} of {}", provider.title),
+            format!("{} of {}", config.kind, config.title),
             about.to_owned(),
             json!([
-                schema.object(TypeNamespace::Provider(provider), api_type),
-                header
+                schema.config(config),
+                header(config.api_version, config.kind)
             ]),
         )
     };
@@ -92,30 +88,53 @@ fn kinds() -> impl Iterator<Item = &'static str> {
         .filter(|kind| !kind.ends_with("List"))
 }
 
-/// Returns the provider kinds whose fields are known.
-fn provider_kinds() -> impl Iterator<Item = (&'static Provider, &'static str, &'static Type)> {
-    let known = provider::ALL
+/// A configuration of an extension whose fields are known.
+#[derive(Clone, Copy)]
+struct ConfigKind {
+    extension: &'static str,
+    title: &'static str,
+    api_version: &'static str,
+    kind: &'static str,
+    api_type: &'static Type,
+    is_lenient: bool,
+}
+
+impl ConfigKind {
+    fn in_shoot(extension: &Extension, section: ConfigSection, api_type: &'static Type) -> Self {
+        Self {
+            extension: extension.name,
+            title: provider::find(extension.name).map_or(extension.name, |provider| provider.title),
+            api_version: extension.api_version,
+            kind: section.kind(),
+            api_type,
+            is_lenient: false,
+        }
+    }
+
+    fn schema_name(self) -> String {
+        format!("{}-{}", self.extension, self.kind.to_lowercase())
+    }
+}
+
+/// Returns the configurations in profiles, followed by those in Shoots.
+fn config_kinds() -> impl Iterator<Item = ConfigKind> {
+    let decoding = provider::ALL
         .iter()
         .filter(|provider| provider.checks.decoding != Decoding::Nobody);
-    known.flat_map(|provider| {
-        // Skip the kinds that only the extension writes.
-        let written = |(kind, api_type): &&(&str, &'static Type)| {
-            !std::ptr::eq(*api_type, &raw const OTHER_KIND) && !kind.ends_with("Status")
-        };
-        let others = provider.others.iter().filter(written).copied();
-        let all = provider
-            .config
-            .map(|api_type| (CONFIG_KIND, api_type))
-            .into_iter()
-            .chain(others)
-            .chain(
-                shoot_config_types(provider.name)
-                    .into_iter()
-                    .flatten()
-                    .map(|config| (config.kind, config.schema)),
-            );
-        all.map(|(kind, api_type)| (*provider, kind, api_type))
-    })
+    let in_profiles = decoding.filter_map(|provider| {
+        Some(ConfigKind {
+            extension: provider.name,
+            title: provider.title,
+            api_version: provider.api_version,
+            kind: CONFIG_KIND,
+            api_type: provider.config?,
+            is_lenient: provider.checks.decoding == Decoding::Lenient,
+        })
+    });
+    in_profiles.chain(Extension::all().flat_map(|extension| {
+        let configs = extension.configs();
+        configs.map(move |(section, api_type)| ConfigKind::in_shoot(extension, section, api_type))
+    }))
 }
 
 /// Looks up the type of a provider configuration by its `apiVersion` and `kind`.
@@ -126,9 +145,9 @@ pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Ty
         _ => None,
     };
     let (api_version, kind) = (text("apiVersion")?, text("kind")?);
-    provider_kinds()
-        .find(|(provider, known, _)| provider.api_version == api_version && *known == kind)
-        .map(|(.., api_type)| api_type)
+    config_kinds()
+        .find(|config| config.api_version == api_version && config.kind == kind)
+        .map(|config| config.api_type)
 }
 
 /// Returns the description of a field.
@@ -143,24 +162,20 @@ pub fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
     descriptions::values(api_type.name, field).unwrap_or_default()
 }
 
-fn provider_schema_name(provider: &Provider, kind: &str) -> String {
-    format!("{}-{}", provider.name, kind.to_lowercase())
-}
-
 /// The namespace of a type name. Different providers reuse the same names.
 #[derive(Clone, Copy)]
 enum TypeNamespace {
     Core,
-    Provider(&'static Provider),
+    Extension(ConfigKind),
 }
 
 impl TypeNamespace {
     fn name(self, api_type: &Type) -> String {
         match self {
             Self::Core => api_type.name.to_owned(),
-            Self::Provider(provider) => format!(
+            Self::Extension(config) => format!(
                 "{}.{}",
-                provider.name,
+                config.extension,
                 api_type.name.rsplit('.').next().unwrap_or(api_type.name)
             ),
         }
@@ -196,39 +211,56 @@ impl SchemaBuilder {
         Json::Array(all)
     }
 
-    /// Returns the subschemas that select a Shoot's provider configuration by `provider.type`.
+    /// Returns the subschemas that select a Shoot's configurations by the `type` next to them.
     fn shoot_configs(&mut self) -> Vec<Json> {
         let field = |name: &str, schema: Json| json!({"type": "object", "properties": {name: schema}, "required": [name]});
-        let in_provider = |schema: Json| field("spec", field("provider", schema));
         let mut all = Vec::new();
-        for provider in provider::ALL {
-            let Some(configs) = shoot_config_types(provider.name) else {
-                continue;
-            };
+        for extension in Extension::all() {
             let mut sections = json!({});
-            for config in configs {
-                let object = self.object(TypeNamespace::Provider(provider), config.schema);
-                sections[config.field] = json!({"anyOf": [object, {"type": "null"}]});
+            for (section, api_type) in extension.configs() {
+                let object = self.config(ConfigKind::in_shoot(extension, section, api_type));
+                // Where a mistake is only a warning, the schema completes fields but accepts anything.
+                let alternative = if extension.rejects_unknown_fields(section) {
+                    json!({"type": "null"})
+                } else {
+                    json!({})
+                };
+                let schema = json!({"anyOf": [object, alternative]});
+                match section {
+                    ConfigSection::Worker => {
+                        sections["workers"] =
+                            json!({"items": {"properties": {section.field(): schema}}});
+                    }
+                    _ => sections[section.field()] = schema,
+                }
             }
-            let condition = in_provider(field("type", json!({"const": provider.name})));
-            all.push(
-                json!({"if": condition, "then": in_provider(json!({"properties": sections}))}),
-            );
+            let owner = if extension.is_network() {
+                "networking"
+            } else {
+                "provider"
+            };
+            let in_owner = |schema: Json| field("spec", field(owner, schema));
+            let condition = in_owner(field("type", json!({"const": extension.name})));
+            all.push(json!({"if": condition, "then": in_owner(json!({"properties": sections}))}));
         }
         all
+    }
+
+    fn config(&mut self, config: ConfigKind) -> Json {
+        self.object(TypeNamespace::Extension(config), config.api_type)
     }
 
     /// Returns one conditional subschema per provider. They are separate from the `spec` type,
     /// which also appears in `status`, where `providerConfig` is not decoded.
     fn provider_parts(&mut self, typed: bool) -> Vec<Json> {
-        let parts = provider_kinds().filter(|(_, kind, _)| *kind == CONFIG_KIND);
-        let one = |(provider, kind, api_type): (&'static Provider, &str, &'static Type)| {
-            let mut spec = json!({"properties": {"providerConfig": header(provider.api_version, kind)}, "required": ["providerConfig"]});
+        let parts = config_kinds().filter(|config| config.kind == CONFIG_KIND);
+        let one = |config: ConfigKind| {
+            let mut spec = json!({"properties": {"providerConfig": header(config.api_version, config.kind)}, "required": ["providerConfig"]});
             if typed {
-                spec = json!({"properties": {"type": {"const": provider.name}, "providerConfig": header(provider.api_version, kind)},
+                spec = json!({"properties": {"type": {"const": config.extension}, "providerConfig": header(config.api_version, config.kind)},
                     "required": ["type", "providerConfig"]});
             }
-            let then = self.object(TypeNamespace::Provider(provider), api_type);
+            let then = self.config(config);
             json!({
                 "if": {"properties": {"spec": spec}, "required": ["spec"]},
                 "then": {"properties": {"spec": {"properties": {"providerConfig": then}}}},
@@ -283,8 +315,7 @@ impl SchemaBuilder {
             });
             let properties: Map<String, Json> = fields.collect();
             let mut object = json!({"type": ["object", "null"], "properties": properties});
-            if !matches!(owner, TypeNamespace::Provider(provider) if provider.checks.decoding == Decoding::Lenient)
-            {
+            if !matches!(owner, TypeNamespace::Extension(config) if config.is_lenient) {
                 object["additionalProperties"] = json!(false);
             }
             self.definitions.insert(name.clone(), object);
@@ -362,7 +393,7 @@ pub use self::provider_config_type as part;
 
 #[cfg(test)]
 mod tests {
-    use super::{SchemaBuilder, TypeNamespace, descriptions, find, kinds, names, provider_kinds};
+    use super::{SchemaBuilder, TypeNamespace, config_kinds, descriptions, find, kinds, names};
     use crate::base::model::schema::{Shape, Type, root};
 
     /// Collects all reachable types, skipping `status` and `metadata`.
@@ -392,12 +423,8 @@ mod tests {
         for kind in ["CloudProfile", "NamespacedCloudProfile"] {
             below(root(kind).expect("a kind"), &mut types);
         }
-        for (provider, ..) in provider_kinds().filter(|(provider, ..)| {
-            matches!(
-                provider.name,
-                "aws" | "azure" | "gcp" | "openstack" | "alicloud"
-            )
-        }) {
+        for name in ["aws", "azure", "gcp", "openstack", "alicloud"] {
+            let provider = crate::gardener::provider::find(name).expect("a provider");
             below(provider.config.expect("a type"), &mut types);
         }
         let fields = types.iter().flat_map(|api_type| {
@@ -421,7 +448,7 @@ mod tests {
                 .iter()
                 .filter_map(|name| root("CloudProfile").and_then(|api_type| api_type.at(&[name]))),
         );
-        provider_kinds().for_each(|(_, _, api_type)| below(api_type, &mut types));
+        config_kinds().for_each(|config| below(config.api_type, &mut types));
         for (type_name, field) in descriptions::all() {
             let found = types.iter().any(|known| {
                 (known.name == type_name || type_name == "*") && known.field(field).is_some()
@@ -430,27 +457,18 @@ mod tests {
         }
     }
 
-    /// Types with the same name would collapse into one definition.
+    /// Types with the same name collapse into one definition.
     #[test]
-    fn names_of_types_are_unique() {
-        for (provider, _, api_type) in provider_kinds() {
+    fn types_with_the_same_name_are_equal() {
+        let mut definitions = std::collections::BTreeMap::new();
+        for config in config_kinds() {
             let mut types = Vec::new();
-            provider_kinds()
-                .filter(|(other, ..)| std::ptr::eq(*other, provider))
-                .for_each(|(_, _, api_type)| below(api_type, &mut types));
-            let mut names: Vec<String> = types
-                .iter()
-                .map(|api_type| TypeNamespace::Provider(provider).name(api_type))
-                .collect();
-            names.sort();
-            names.dedup();
-            assert_eq!(
-                names.len(),
-                types.len(),
-                "{} {}",
-                provider.name,
-                api_type.name
-            );
+            below(config.api_type, &mut types);
+            for api_type in types {
+                let name = TypeNamespace::Extension(config).name(api_type);
+                let fields = format!("{api_type:?}");
+                assert_eq!(*definitions.entry(name).or_insert(fields.clone()), fields);
+            }
         }
     }
 

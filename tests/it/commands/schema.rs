@@ -6,8 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cpcap::editor;
 use cpcap::landscape::{Body, Input, Item, Landscape, read};
+use cpcap::model::cursor::Cursor;
 use cpcap::model::quantity::Quantity;
-use cpcap::model::schema::root;
+use cpcap::model::schema::{Type, root};
 use cpcap::model::shape::{self, ShapeKind};
 use cpcap::provider::part::{Part, Webhook};
 use cpcap::provider::{self, Provider};
@@ -51,6 +52,41 @@ struct Decoded {
     plain: bool,
 }
 
+/// The configurations of a Shoot in which an unknown field is an error, with their types.
+fn strict_shoot_configs<'t>(item: &Item<'t>) -> Vec<(Cursor<'t>, &'static Type)> {
+    let spec = item.cursor().field("spec");
+    let (provider, networking) = (spec.field("provider"), spec.field("networking"));
+    let name = *provider.field("type").string();
+    let mut configs = vec![(provider.field("controlPlaneConfig"), "ControlPlaneConfig")];
+    if name != "ironcore-metal" {
+        configs.push((
+            provider.field("infrastructureConfig"),
+            "InfrastructureConfig",
+        ));
+    }
+    if !matches!(name, "ironcore-metal" | "stackit") {
+        let pools = provider
+            .field("workers")
+            .list(|pool| pool.field("providerConfig"));
+        configs.extend(pools.iter().map(|config| (*config, "WorkerConfig")));
+    }
+    configs.push((networking.field("providerConfig"), "NetworkConfig"));
+    let find_type = |kind: &str| {
+        let group = match kind {
+            "NetworkConfig" => format!("{}.networking", *networking.field("type").string()),
+            _ => format!("{name}.provider"),
+        };
+        let api_version = format!("{group}.extensions.gardener.cloud/v1alpha1");
+        let header = json!({"apiVersion": api_version, "kind": kind}).to_string();
+        let documents = cpcap::base::yaml::read(&header);
+        editor::provider_config_type(&documents[0].tree, documents[0].tree.root()?)
+    };
+    configs
+        .into_iter()
+        .filter_map(|(config, kind)| Some((config, find_type(kind)?)))
+        .collect()
+}
+
 fn decoded(item: &Item<'_>, sources: &Sources) -> Decoded {
     let tree = &item.document.tree;
     let kind = match item.body {
@@ -59,14 +95,9 @@ fn decoded(item: &Item<'_>, sources: &Sources) -> Decoded {
         Body::Shoot(_) => "Shoot",
     };
     let mut problems = shape::check(tree, item.object.node, root(kind).unwrap());
-    let section = item.cursor().field("spec").field("provider");
-    for config in
-        cpcap::gardener::shoot::validation::shoot_config_types(*section.field("type").string())
-            .into_iter()
-            .flatten()
-    {
-        if let Some(node) = section.field(config.field).node() {
-            problems.extend(shape::check(tree, node, config.schema));
+    for (config, schema) in strict_shoot_configs(item) {
+        if let Some(node) = config.node() {
+            problems.extend(shape::check(tree, node, schema));
         }
     }
     let mut refused = false;
@@ -176,6 +207,17 @@ fn recorded_objects() {
         counts.0, counts.1
     );
     assert!(counts.0 > 1000 && counts.1 > 5, "{counts:?}");
+}
+
+#[test]
+fn schemas_agree_with_the_decoder_on_extension_configs() {
+    let schemas = Schemas::new();
+    let cases = recorded::cases("extension-configs");
+    let refused = cases.iter().step_by(3).map(|case| {
+        let text = case["input"]["object"].as_str().unwrap();
+        compare(&schemas, &case["id"].to_string(), text).1
+    });
+    assert!(refused.sum::<usize>() > 10);
 }
 
 #[test]

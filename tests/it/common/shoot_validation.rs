@@ -21,10 +21,8 @@ fn lint(case: &Value) -> Result<Vec<Value>, String> {
     for (name, manifest) in case["input"].as_object().unwrap() {
         // Some recordings send `{{ pool }}` as a literal name with forbidden braces. cpcap treats
         // that as an unrendered template and skips the value, so test with single braces instead.
-        let manifest = manifest
-            .as_str()
-            .unwrap()
-            .replace("'{{ pool }}'", "'{ pool }'");
+        let manifest = manifest.as_str().unwrap();
+        let manifest = manifest.replace("'{{ ", "'{ ").replace(" }}'", " }'");
         dir.write(&format!("{name}.yaml"), manifest);
     }
     let mut command = format!(
@@ -93,6 +91,30 @@ fn is_about_defaulted_secret(case: &Value, warning: &str) -> bool {
     })
 }
 
+/// Whether a finding gives the recorded reason for a rejection without a field error.
+fn explains(finding: &Value, reason: &str) -> bool {
+    let (field, message) = (text(finding, "field"), text(finding, "message"));
+    let is_undecodable = finding["rule"] == "shoot/invalid-provider-config";
+    let is_header = field.ends_with("Config.apiVersion") || field.ends_with("Config.kind");
+    let is_unknown = message.contains("not a known field") || message.contains("the unknown field");
+    match reason {
+        "kind" => is_undecodable && is_header,
+        "unknown-field" => is_undecodable && is_unknown,
+        "value" => {
+            is_undecodable && message.contains("cannot be decoded") && !is_unknown
+                || field.ends_with(".rateLimit")
+        }
+        "partition" => field.ends_with(".partitionID") || field.ends_with(".infrastructureConfig"),
+        "panic" => [
+            "spec.networking.providerConfig.overlay.enabled",
+            "spec.provider.infrastructureConfig.networks.workers",
+            "spec.provider.controlPlaneConfig",
+        ]
+        .contains(&field),
+        other => panic!("unknown reason {other}"),
+    }
+}
+
 fn compare(expected: &BTreeSet<String>, found: &BTreeSet<String>) -> Result<(), String> {
     if expected == found {
         return Ok(());
@@ -115,8 +137,12 @@ pub fn agrees(case: &Value) -> Result<(), String> {
             )
     });
     if let Some(reason) = expect.get("refused") {
-        let is_refused = rejections
-            .any(|finding| finding["origin"] == "provider" && finding.get("type").is_none());
+        let reason = reason.as_str().unwrap();
+        let is_refused = rejections.any(|finding| {
+            finding["origin"] == "provider"
+                && finding.get("type").is_none()
+                && explains(finding, reason)
+        });
         return is_refused
             .then_some(())
             .ok_or(format!("expected a rejection: {reason}"));

@@ -174,6 +174,36 @@ fn completions_replace_whole_words() {
 }
 
 #[test]
+fn pool_and_network_configs_are_completed_without_a_header() {
+    let shoot =
+        "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {name: web}\nspec:\n";
+    let pool = "  provider:\n    type: aws\n    workers:\n    - name: pool\n      providerConfig:\n        ";
+    let network = "  networking:\n    type: calico\n    providerConfig:\n      ";
+    for (section, typed, expected) in [
+        (pool, "kind: |", &["WorkerConfig"][..]),
+        (pool, "volume:\n          |", &["iops", "throughput"]),
+        (
+            pool,
+            "instanceMetadataOptions:\n          httpTokens: |",
+            &["optional", "required"],
+        ),
+        (
+            network,
+            "apiVersion: |",
+            &["calico.networking.extensions.gardener.cloud/v1alpha1"],
+        ),
+        (network, "ipam:\n        |", &["cidr", "type"]),
+        (network, "backend: |", &["bird", "none", "vxlan"]),
+        ("  networking:\n    ", "type: |", &["calico", "cilium"]),
+    ] {
+        let (_, items) = completed("web.yaml", &format!("{shoot}{section}{typed}\n"));
+        let mut found = labels(&items);
+        found.sort_unstable();
+        assert_eq!(found, expected, "{typed}");
+    }
+}
+
+#[test]
 fn provider_sections_are_completed_without_a_header() {
     let shoot = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {name: web}\n\
                  spec:\n  provider:\n    type: gcp\n    infrastructureConfig:\n      ";

@@ -41,12 +41,19 @@ pub(in crate::check::rules) fn value(
         view.profile_name(),
         messages::quoted(fault.value)
     );
-    let near = messages::did_you_mean(messages::closest_match(
-        fault.value,
-        allowed.iter().copied(),
-    ));
+    // A list entry is compared by its settings, so another name would not help.
+    if fault.path.is_element() {
+        let help = format!(
+            "use the settings of one of these: {}",
+            messages::quoted_short_list(allowed.iter().copied(), NAMED)
+        );
+        return view.label_in_profile(report(fault, &why).help(help), at, ALLOWS);
+    }
+    // A pattern is not a value that a Shoot could use.
+    let names = || allowed.iter().copied().filter(|name| !name.contains('*'));
+    let near = messages::did_you_mean(messages::closest_match(fault.value, names()));
     let report = report(fault, &why).help(format!("{near}{}", allows(allowed)));
-    let report = view.suggest_closest(report, fault, allowed.iter().copied());
+    let report = view.suggest_closest(report, fault, names());
     view.label_in_profile(report, at, ALLOWS)
 }
 

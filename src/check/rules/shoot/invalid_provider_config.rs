@@ -3,6 +3,6 @@ rule!(
     Provider,
     Error,
     Fault,
-    "A Shoot's `infrastructureConfig` or `controlPlaneConfig` cannot be decoded.",
+    "An extension cannot decode its configuration in a Shoot.",
     Part
 );

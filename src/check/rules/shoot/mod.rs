@@ -58,6 +58,7 @@ pub(super) mod setting_out_of_range;
 mod too_many_volumes;
 pub(super) mod too_much_reserved;
 pub(super) mod unavailable_in_version;
+mod unchecked_extension;
 pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;
 pub(super) mod unfit_volume_type;
@@ -150,6 +151,7 @@ pub static RULES: &[&Rule] = &[
     &zone_without_subnet::RULE,
     &too_many_volumes::RULE,
     &invalid_provider_config::RULE,
+    &unchecked_extension::RULE,
     &invalid_operation::RULE,
     &blocked_update::RULE,
     &deprecated_setting::RULE,

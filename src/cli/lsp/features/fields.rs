@@ -3,8 +3,8 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::schema::{Field, Shape, Type, root};
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree, TreeStep};
-use crate::gardener::shoot::validation::{ShootConfigType, shoot_config_types};
+use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
+use crate::gardener::shoot::validation::{ConfigSection, Extension};
 use crate::output::schemas;
 
 /// A node on the path from an object's root to an offset.
@@ -52,7 +52,7 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
                 let Some(value) = value_of(tree, node, key) else {
                     break;
                 };
-                let (shape, field) = child_schema(tree, shape, node, key, value);
+                let (shape, field) = child_schema(item, shape, key, value);
                 (value, shape, field, Some(key))
             }
             TreeStep::Item(_, element) => match shape {
@@ -77,12 +77,12 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
 
 /// The schema type of a map value and, if the map is a struct, its field.
 fn child_schema(
-    tree: &Tree<'_>,
+    item: &DecodedObject<'_>,
     shape: Option<Shape>,
-    map: NodeId,
     key: NodeId,
     value: NodeId,
 ) -> (Option<Shape>, Option<SchemaField>) {
+    let tree = &item.document.tree;
     match shape {
         Some(Shape::Object(owner)) => {
             let Some(field) = owner.field(tree.key(key)) else {
@@ -91,7 +91,8 @@ fn child_schema(
             let shape = match field.shape {
                 Shape::Raw => schemas::provider_config_type(tree, value)
                     .or_else(|| {
-                        shoot_config_type(tree, map, field.name).map(|config| config.schema)
+                        let (extension, section) = find_shoot_config(item, owner, field.name)?;
+                        extension.schema(section)
                     })
                     .map(Shape::Object),
                 shape => Some(shape),
@@ -104,14 +105,33 @@ fn child_schema(
     }
 }
 
-/// The type of a section of `spec.provider`, as implied by `spec.provider.type`.
-fn shoot_config_type(tree: &Tree<'_>, provider: NodeId, field: &str) -> Option<ShootConfigType> {
-    let NodeValue::String(name) = tree.value(tree.get(provider, "type")?.value) else {
-        return None;
+/// The extension that decodes a field of a Shoot, as implied by the provider or network type.
+pub(super) fn find_shoot_config(
+    item: &DecodedObject<'_>,
+    owner: &Type,
+    field: &str,
+) -> Option<(&'static Extension, ConfigSection)> {
+    let type_of = |section| {
+        *item
+            .cursor()
+            .field("spec")
+            .field(section)
+            .field("type")
+            .string()
     };
-    shoot_config_types(name)?
-        .into_iter()
-        .find(|config| config.field == field)
+    let section = match (owner.name, field) {
+        ("v1beta1.Provider", "infrastructureConfig") => ConfigSection::Infrastructure,
+        ("v1beta1.Provider", "controlPlaneConfig") => ConfigSection::ControlPlane,
+        ("v1beta1.Worker", "providerConfig") => ConfigSection::Worker,
+        ("v1beta1.Networking", "providerConfig") => {
+            return Some((
+                Extension::find_network(type_of("networking"))?,
+                ConfigSection::Network,
+            ));
+        }
+        _ => return None,
+    };
+    Some((Extension::find_provider(type_of("provider"))?, section))
 }
 
 /// The value of a key node, without resolving merges.

@@ -2,6 +2,7 @@
 
 use super::DocumentAnalysis;
 use super::completion_context::CompletionContext;
+use super::fields::find_shoot_config;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::prepared::PreparedProfile;
@@ -12,7 +13,7 @@ use crate::base::model::shoot::Worker;
 use crate::base::ordering::Order as _;
 use crate::base::yaml::NodeValue;
 use crate::gardener::matching::Matcher;
-use crate::gardener::shoot::validation::shoot_config_types;
+use crate::gardener::shoot::validation::Extension;
 
 /// A candidate and its optional detail text.
 pub(super) type CompletionCandidate = (String, Option<String>);
@@ -53,14 +54,20 @@ pub(super) fn values<'v>(
     if path == ["spec", "cloudProfile", "name"] {
         return profiles(view, item, place);
     }
-    if let ["spec", "provider", section, "apiVersion" | "kind"] = path[..] {
-        let provider =
-            text(item, item.object.node, &["spec", "provider", "type"]).unwrap_or_default();
-        let configs = shoot_config_types(provider).into_iter().flatten();
-        return configs
-            .filter(|config| config.field == section)
-            .map(|config| (config.header_value(key, provider), None))
-            .collect();
+    if path == ["spec", "networking", "type"] {
+        let plugins = Extension::all().filter(|extension| extension.is_network());
+        return names(plugins.map(|extension| extension.name));
+    }
+    if matches!(key, "apiVersion" | "kind")
+        && let Some(known) = place.around.last().and_then(|level| level.field)
+        && let Some((extension, section)) = find_shoot_config(item, known.owner, known.field.name)
+    {
+        return names(
+            extension
+                .schema(section)
+                .map(|_| extension.header_value(section, key))
+                .into_iter(),
+        );
     }
     view.with_profile(item, |profile| {
         let spec = &profile.profile;
@@ -92,6 +99,15 @@ pub(super) fn values<'v>(
                     .iter()
                     .filter(|entry| Some(*entry.name) == region);
                 names(regions.flat_map(|entry| entry.zones.iter().map(|zone| *zone.name)))
+            }
+            [.., "providerConfig", "serverGroup", "policy"] => {
+                let config = profile.terms().and_then(|webhook| webhook.part);
+                let policies = config.map(|config| {
+                    config
+                        .field("serverGroupPolicies")
+                        .list(|policy| *policy.string())
+                });
+                names(policies.into_iter().flat_map(|policies| policies.value))
             }
             [.., "volume", "type"] => names(
                 spec.volume_types

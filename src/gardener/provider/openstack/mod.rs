@@ -3,8 +3,9 @@
 //! profile fields, and `shoots` validates Shoots. stackit reuses everything except `shoots`.
 
 mod constraints;
+mod floating_pools;
 mod settings;
-mod shoots;
+pub(crate) mod shoots;
 
 pub(crate) use constraints::is_uuid;
 

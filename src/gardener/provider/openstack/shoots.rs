@@ -1,13 +1,15 @@
 //! Validates Shoots against the profile's constraints
-//! (`docs/gardener/providers/openstack.md#shoots`). Where the webhook's exact comparison is
-//! unknown, any plausibly valid value is accepted. Unchanged values are never rejected on update.
+//! (`docs/gardener/providers/openstack.md#shoots`). On update, only server group policies are
+//! compared if they are unchanged.
 
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
 use crate::base::model::shape;
 use crate::base::model::shoot::{ProviderConfig, Worker};
+use crate::base::yaml::template;
 use crate::gardener::provider::openstack::PROVIDER;
+use crate::gardener::provider::openstack::floating_pools::{self, FloatingPool};
 use crate::gardener::provider::schema;
 use crate::gardener::provider::shoots::{
     self, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
@@ -26,7 +28,7 @@ const CLASS_SETTINGS: [&str; 5] = [
 
 pub fn validate_shoot<'t>(
     request: &ShootWebhookRequest<'_, 't>,
-    faults: &mut ShootWebhookErrors<'t>,
+    errors: &mut ShootWebhookErrors<'t>,
 ) {
     let Some(part) = request.part else { return };
     let constraints = part.field("constraints");
@@ -38,7 +40,7 @@ pub fn validate_shoot<'t>(
         let old = old
             .and_then(|old| old.infrastructure_config.as_deref())
             .map(|old| old.whole);
-        floating_pool(request, (config, old), constraints, faults);
+        check_floating_pool(request, (config, old), constraints, errors);
     }
     if let Some(config) = decoded(
         request.shoot.provider.control_plane_config.as_deref(),
@@ -47,11 +49,11 @@ pub fn validate_shoot<'t>(
         let old = old
             .and_then(|old| old.control_plane_config.as_deref())
             .map(|old| old.whole);
-        load_balancer_provider(request, (config, old), constraints, faults);
-        load_balancer_classes(request, (config, old), constraints, faults);
+        check_load_balancer_provider(request, (config, old), constraints, errors);
+        check_load_balancer_classes(request, (config, old), constraints, errors);
     }
     let policies = part.field("serverGroupPolicies").list(Cursor::string);
-    request.pools(|at, worker, path, old| server_group((at, worker, path), old, &policies, faults));
+    request.pools(|at, worker, path, _| check_server_group((at, worker, path), &policies, errors));
 }
 
 /// Returns a Shoot's provider config if the webhook decodes it as `kind`.
@@ -67,52 +69,23 @@ fn changed<'t>(parent: Cursor<'t>, old: Option<Cursor<'t>>, field: &str) -> Opti
     (!old.is_some_and(|old| old.field(field).same_as(value))).then_some(value)
 }
 
-/// Whether an entry applies to a region. An entry without a region applies to all.
-fn is_for(entry: Cursor<'_>, region: &str) -> bool {
-    let own = entry.field("region").string();
-    own.is_empty() || *own == region
-}
-
-/// Returns the floating pools available in a region. All domains are included, because the domain
-/// of the Shoot's credentials is unknown.
-fn pools<'t>(constraints: Cursor<'t>, region: &str) -> Spanned<Vec<Cursor<'t>>> {
-    let mut pools = constraints.field("floatingPools").list(|pool| pool);
-    // A non-constraining pool may apply to any region.
-    pools.value.retain(|pool| {
-        is_for(*pool, region) || pool.field("nonConstraining").boolean().value == Some(true)
-    });
-    pools
-}
-
-/// Whether a floating pool name is a pattern.
-fn is_pattern(name: &str) -> bool {
-    name.starts_with('~')
-        || name.contains([
-            '*', '?', '[', ']', '(', ')', '{', '}', '^', '$', '|', '+', '\\',
-        ])
-}
-
 type ShootConfigChange<'t> = (Cursor<'t>, Option<Cursor<'t>>);
 
 /// Returns the error for a floating pool that the profile offers to no domain in the region.
-fn unoffered_pool<'t>(
+fn find_pool_error<'t>(
     request: &ShootWebhookRequest<'_, 't>,
     name: Spanned<&str>,
     constraints: Cursor<'t>,
 ) -> Option<ShootWebhookErrorKind<'t>> {
-    let pools = pools(constraints, *request.shoot.region);
-    let matches = |pool: &Cursor<'t>| {
-        let of_pool = pool.field("name").string();
-        *of_pool == *name || is_pattern(*of_pool)
-    };
+    let pools = FloatingPool::list(constraints, *request.shoot.region);
     let none_at_all = constraints.field("floatingPools").list(|_| ()).is_empty();
-    if none_at_all || pools.iter().any(matches) {
+    if none_at_all
+        || template(*name).is_some()
+        || !floating_pools::select_pools(&pools, *name).is_empty()
+    {
         return None;
     }
-    let allowed = pools
-        .iter()
-        .map(|pool| *pool.field("name").string())
-        .collect();
+    let allowed = floating_pools::list_usable_patterns(&pools);
     let what = ShootWebhookErrorKind::NotAllowed {
         what: "floating pool",
         allowed,
@@ -122,19 +95,19 @@ fn unoffered_pool<'t>(
     Some(what)
 }
 
-fn floating_pool<'t>(
+fn check_floating_pool<'t>(
     request: &ShootWebhookRequest<'_, 't>,
     (config, old): ShootConfigChange<'t>,
     constraints: Cursor<'t>,
-    faults: &mut ShootWebhookErrors<'t>,
+    errors: &mut ShootWebhookErrors<'t>,
 ) {
     let Some(name) = changed(config, old, "floatingPoolName").and_then(decoded_string) else {
         return;
     };
-    let Some(what) = unoffered_pool(request, name, constraints) else {
+    let Some(what) = find_pool_error(request, name, constraints) else {
         return;
     };
-    faults.config_error(
+    errors.config_error(
         ErrorType::NotSupported,
         &shoots::PROVIDER
             .field("infrastructureConfig")
@@ -144,11 +117,11 @@ fn floating_pool<'t>(
     );
 }
 
-fn load_balancer_provider<'t>(
+fn check_load_balancer_provider<'t>(
     request: &ShootWebhookRequest<'_, 't>,
     (config, old): ShootConfigChange<'t>,
     constraints: Cursor<'t>,
-    faults: &mut ShootWebhookErrors<'t>,
+    errors: &mut ShootWebhookErrors<'t>,
 ) {
     let Some(name) = changed(config, old, "loadBalancerProvider").and_then(decoded_string) else {
         return;
@@ -180,7 +153,7 @@ fn load_balancer_provider<'t>(
         in_region: true,
         at: providers.span,
     };
-    faults.config_error(
+    errors.config_error(
         ErrorType::NotSupported,
         &shoots::PROVIDER
             .field("controlPlaneConfig")
@@ -190,71 +163,80 @@ fn load_balancer_provider<'t>(
     );
 }
 
-fn load_balancer_classes<'t>(
+fn check_load_balancer_classes<'t>(
     request: &ShootWebhookRequest<'_, 't>,
     (config, old): ShootConfigChange<'t>,
     constraints: Cursor<'t>,
-    faults: &mut ShootWebhookErrors<'t>,
+    errors: &mut ShootWebhookErrors<'t>,
 ) {
     let Some(classes) = changed(config, old, "loadBalancerClasses") else {
         return;
     };
-    if let Some(infrastructure) = &request.shoot.provider.infrastructure_config
-        && !classes.list(|_| ()).is_empty()
-    {
-        let name = infrastructure.whole.field("floatingPoolName").string();
-        if let Some(what) = unoffered_pool(request, name, constraints) {
-            return faults.config_error(
-                ErrorType::Invalid,
-                &Path::new("floatingPoolName"),
-                name,
-                what,
-            );
-        }
-    }
-    let pools = pools(constraints, *request.shoot.region);
-    let known: Vec<Cursor<'_>> = pools
-        .iter()
-        .flat_map(|pool| pool.field("loadBalancerClasses").list(|class| class).value)
-        .collect();
-    // If the profile defines no classes, any class is allowed.
-    if known.is_empty() {
+    let classes = classes.list(|class| class);
+    let infrastructure = request.shoot.provider.infrastructure_config.as_ref();
+    let Some(infrastructure) = infrastructure.filter(|_| !classes.is_empty()) else {
         return;
+    };
+    let name = infrastructure.whole.field("floatingPoolName").string();
+    if let Some(what) = find_pool_error(request, name, constraints) {
+        let path = Path::new("floatingPoolName");
+        return errors.config_error(ErrorType::Invalid, &path, name, what);
     }
+    let pools = FloatingPool::list(constraints, *request.shoot.region);
+    // The domain is unknown, so assume the one in which the fewest classes are rejected.
+    let closest = floating_pools::select_pools(&pools, *name)
+        .into_iter()
+        .map(|pool| (pool, find_unlisted_classes(&classes, pool)))
+        .min_by_key(|(_, unlisted)| unlisted.len());
+    let Some((pool, unlisted)) = closest.filter(|_| template(*name).is_none()) else {
+        return;
+    };
     let path = shoots::PROVIDER.field("controlPlaneConfig");
     let path = path.field("loadBalancerClasses");
-    for (index, class) in classes.list(|class| class).iter().enumerate() {
-        let name = class.field("name").string();
-        let same = |field: &&str, known: &Cursor<'t>| {
-            *known.field(field).string() == *class.field(field).string()
-        };
-        let fits = |known: &Cursor<'t>| {
-            same(&"name", known) || CLASS_SETTINGS.iter().all(|field| same(field, known))
-        };
-        if name.is_empty() || known.iter().any(fits) {
-            continue;
-        }
-        let allowed = known
-            .iter()
-            .map(|class| *class.field("name").string())
-            .collect();
+    for index in unlisted {
+        let allowed = pool.classes.list(|class| *class.field("name").string());
         let what = ShootWebhookErrorKind::NotAllowed {
-            what: "load balancer class",
-            allowed,
+            what: "settings of load balancer class",
+            allowed: allowed.value,
             in_region: true,
-            at: pools.span,
+            at: allowed.span,
         };
-        faults.refuse(None, &path.index(index), name, what);
+        let name = classes[index].field("name").string();
+        errors.config_error(ErrorType::NotSupported, &path.index(index), name, what);
     }
 }
 
-fn server_group<'t>(
+/// The indexes of the classes whose settings equal those of no class of the pool. A pool without
+/// classes allows any.
+fn find_unlisted_classes(classes: &[Cursor<'_>], pool: FloatingPool<'_>) -> Vec<usize> {
+    let allowed = pool.classes.list(|class| class);
+    let is_listed = |class: Cursor<'_>| {
+        allowed.iter().any(|allowed| {
+            CLASS_SETTINGS.iter().all(|field| {
+                let value = *class.field(field).optional_string();
+                value == *allowed.field(field).optional_string()
+                    || value.and_then(template).is_some()
+            })
+        })
+    };
+    (0..classes.len())
+        .filter(|index| !allowed.is_empty() && !is_listed(classes[*index]))
+        .collect()
+}
+
+fn check_server_group<'t>(
     (at, worker, path): (usize, &Worker<'t>, &Path<'_>),
-    old: Option<&Worker<'t>>,
     policies: &Spanned<Vec<Spanned<&'t str>>>,
-    faults: &mut ShootWebhookErrors<'t>,
+    errors: &mut ShootWebhookErrors<'t>,
 ) {
-    let Some(config) = decoded(worker.provider_config.as_deref(), "WorkerConfig") else {
+    // The webhook skips a pool without zones, and infers an omitted `kind`.
+    let Some(config) = worker
+        .provider_config
+        .as_deref()
+        .filter(|config| *config.api_version == PROVIDER.api_version && !worker.zones.is_empty())
+        .map(|config| config.whole)
+        .filter(|config| matches!(*config.field("kind").string(), "" | "WorkerConfig"))
+    else {
         return;
     };
     let Some(node) = config
@@ -263,25 +245,16 @@ fn server_group<'t>(
     else {
         return;
     };
-    let stored = old
-        .and_then(|old| old.provider_config.as_deref())
-        .map(|old| old.whole.field("serverGroup").field("policy"));
-    let policy = config.field("serverGroup").field("policy");
-    let zones = |worker: &Worker<'_>| worker.zones.len();
-    let kept = stored.is_some_and(|stored| stored.same_as(policy))
-        && old.is_some_and(|old| zones(old) == zones(worker));
-    if kept
-        || !shape::check_at(config.tree(), node, &schema::OPENSTACK_WORKERCONFIG, path).is_empty()
-    {
+    if !shape::check_at(config.tree(), node, &schema::OPENSTACK_WORKERCONFIG, path).is_empty() {
         return;
     }
-    let policy = policy.string();
+    let policy = config.field("serverGroup").field("policy").string();
     let allowed = || policies.iter().map(|policy| policy.value).collect();
     let path = path.field("providerConfig");
     let path = path.field("serverGroup");
     let path = path.field("policy");
     if policy.is_empty() {
-        faults.error(
+        errors.error(
             ErrorType::Invalid,
             at,
             &path,
@@ -298,14 +271,14 @@ fn server_group<'t>(
             in_region: false,
             at: policies.span,
         };
-        faults.error(ErrorType::Invalid, at, &path, policy, what);
-    } else if *policy == AFFINITY && zones(worker) > 1 {
-        faults.error(
+        errors.error(ErrorType::Invalid, at, &path, policy, what);
+    } else if *policy == AFFINITY && worker.zones.len() > 1 {
+        errors.error(
             ErrorType::Forbidden,
             at,
             &path,
             policy,
-            ShootWebhookErrorKind::SeveralZones(zones(worker)),
+            ShootWebhookErrorKind::SeveralZones(worker.zones.len()),
         );
     }
 }

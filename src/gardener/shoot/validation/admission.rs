@@ -45,19 +45,29 @@ fn validate_name_length(context: &ValidationContext<'_, '_>) {
         return;
     }
     let (field, name) = effective_name(context.new.metadata);
-    if name.len() >= MAX_NAME_LENGTH {
-        field
-            .invalid(
-                NameTooLong,
-                "and the project name must not exceed 21 characters together",
-            )
-            .reported_as("name");
+    let project = context.environment.project;
+    let length = name.len() + project.map_or(1, str::len);
+    if length <= MAX_NAME_LENGTH {
+        return;
+    }
+    let violation = field
+        .invalid(
+            NameTooLong,
+            "and the project name must not exceed 21 characters together",
+        )
+        .reported_as("name");
+    if let Some(project) = project {
+        violation.help(format!(
+            "the project is `{project}`, so shorten `metadata.{}` by {}",
+            field.path().last_name(),
+            length - MAX_NAME_LENGTH
+        ));
     }
 }
 
-/// The project name can only be guessed from the namespace, so this is not an error.
+/// Without the Project, its name can only be guessed from the namespace, so this is not an error.
 pub(super) fn warn_about_name_length(context: &ValidationContext<'_, '_>) {
-    if !context.request.is_create {
+    if !context.request.is_create || context.environment.project.is_some() {
         return;
     }
     let (field, name) = effective_name(context.new.metadata);

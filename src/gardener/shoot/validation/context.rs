@@ -3,12 +3,14 @@
 use std::collections::{HashMap, HashSet};
 
 use super::cidr::CidrField;
+use super::extensions::Extension;
 use super::field::{ShootField, UnknownValues, ViolationCollector};
 use super::version::VersionGuard;
 use crate::base::config::Deployment;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
+use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 
 /// One revision of a Shoot.
@@ -36,6 +38,20 @@ pub struct ValidationRequest<'a> {
     pub deployment: &'a Deployment,
     pub now: Time,
 }
+
+/// What the checks know about the objects that a Shoot refers to.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct ShootEnvironment<'a> {
+    /// The name of the Project that owns the Shoot's namespace.
+    pub project: Option<&'a str>,
+    /// The CloudProfile's `providerConfig`.
+    pub profile_config: Option<Cursor<'a>>,
+    pub run_profile_check: Option<&'a ProfileCheckRunner<'a>>,
+}
+
+/// Runs a comparison with the profile and keeps its errors, which are deferred if the flag is set.
+/// Returns whether there are any.
+type ProfileCheckRunner<'a> = dyn Fn(ShootWebhook, bool) -> bool + 'a;
 
 /// The sections of one revision that most checks start from.
 pub(super) struct ShootSections<'a> {
@@ -175,6 +191,9 @@ fn resource_set(list: ShootField<'_>) -> HashSet<&str> {
 pub(super) struct ValidationContext<'a, 'p> {
     pub request: ValidationRequest<'a>,
     pub profile: Option<&'a ProfileCatalog<'p>>,
+    pub environment: ShootEnvironment<'a>,
+    /// The provider extension whose webhooks run.
+    pub extension: Option<&'static Extension>,
     pub collector: &'a ViolationCollector<'a>,
     pub new: ShootSections<'a>,
     pub old: Option<ShootSections<'a>>,
@@ -192,6 +211,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
     pub fn new(
         request: ValidationRequest<'a>,
         profile: Option<&'a ProfileCatalog<'p>>,
+        environment: ShootEnvironment<'a>,
         collector: &'a ViolationCollector<'a>,
     ) -> Self {
         let sections = |revision: ShootRevision<'a>, is_old| {
@@ -215,6 +235,8 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
         let mut context = Self {
             request,
             profile,
+            environment,
+            extension: request.provider.and_then(Extension::find_provider),
             collector,
             new,
             old,
@@ -235,6 +257,24 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
         for check in checks {
             self.collector.isolate(|| check(self));
         }
+    }
+
+    /// Compares the Shoot with the lists in its profile's `providerConfig`, as part of the current
+    /// stage. Returns whether that fails.
+    pub fn check_profile(&self, check: ShootWebhook) -> bool {
+        let run = self.environment.run_profile_check;
+        let has_failed = run.is_some_and(|run| run(check, self.collector.is_deferring()));
+        if has_failed {
+            self.collector.mark_failed();
+        }
+        has_failed
+    }
+
+    /// Whether the provider's mutator supplies `networking.type`, with a value that is not known.
+    pub fn is_network_type_defaulted(&self, shoot: &ShootSections<'_>) -> bool {
+        self.extension
+            .is_some_and(|extension| extension.defaults_network_type)
+            && !shoot.networking.has("type")
     }
 
     /// Returns the old Shoot if `kubectl apply` keeps its value of a server-populated `spec` field.

@@ -103,14 +103,43 @@ impl<'a> ViolationCollector<'a> {
     }
 
     /// Runs `check`, replacing the prefix `from` of the paths that it reports with `to`.
-    pub fn report_under(&self, from: ShootField<'_>, to: ShootField<'_>, check: impl FnOnce()) {
+    pub fn report_under(
+        &self,
+        from: ShootField<'_>,
+        to: impl Into<FieldPath> + Clone,
+        check: impl FnOnce(),
+    ) {
         let start = self.count();
         self.isolate(check);
         for violation in &mut self.violations.borrow_mut()[start..] {
             if let Some(rest) = violation.reported_path.below(&from.path()) {
-                violation.reported_path = to.path().join(&FieldPath::of(rest));
+                violation.reported_path = to.clone().into().join(&FieldPath::of(rest));
             }
         }
+    }
+
+    /// Runs `check` as part of another phase, whose violations have no field errors.
+    pub fn report_in<T>(&self, phase: ValidationPhase, check: impl FnOnce() -> T) -> T {
+        let (current, has_failed) = (self.phase.replace(phase), self.phase_failed.get());
+        let is_deferred = self.deferred.replace(false);
+        let start = self.count();
+        let result = self.isolate(check);
+        for violation in &mut self.violations.borrow_mut()[start..] {
+            violation.error_type = violation.error_type.filter(|_| violation.phase != phase);
+        }
+        self.phase.set(current);
+        self.phase_failed.set(has_failed);
+        self.deferred.set(is_deferred);
+        result
+    }
+
+    /// Counts an error that is recorded elsewhere as an error of the current phase.
+    pub fn mark_failed(&self) {
+        self.phase_failed.set(true);
+    }
+
+    pub fn is_deferring(&self) -> bool {
+        self.deferred.get()
     }
 
     pub fn take(&self) -> Vec<Violation> {
@@ -426,7 +455,11 @@ impl<'a> ShootField<'a> {
         if supported.contains(&text) {
             return ViolationHandle(None);
         }
-        self.unsupported(format!("does not support the value `{text}`"))
+        let predicate = match text {
+            "" if !self.is_set() => "is required".to_owned(),
+            _ => format!("does not support the value `{text}`"),
+        };
+        self.unsupported(predicate)
             .help(format!("supported values: {}", supported.join(", ")))
             .remedy(
                 spelling::unique_closest_match(text, supported.iter().copied())

@@ -6,6 +6,7 @@ use super::violation::ViolationKind::Malformed;
 use crate::base::model::duration::Duration;
 use crate::base::model::name;
 use crate::base::model::quantity::Quantity;
+use crate::gardener::provider::openstack::is_uuid;
 
 /// A format: a description that completes "must be ...", and a test.
 #[derive(Clone, Copy)]
@@ -41,6 +42,11 @@ pub(super) const DNS_SUBDOMAIN: StringFormat =
     StringFormat("a lowercase DNS name of up to 253 characters", |text| {
         name::subdomain_faults(text).is_empty()
     });
+pub(super) const HOST: StringFormat =
+    StringFormat("an IP address or a lowercase DNS name", |text| {
+        text.parse::<std::net::IpAddr>().is_ok() || DNS_SUBDOMAIN.accepts(text)
+    });
+pub(super) const UUID: StringFormat = StringFormat("a UUID", is_uuid);
 pub(super) const QUALIFIED_NAME: StringFormat = StringFormat(
     "a qualified name such as `my-key` or `example.com/my-key`",
     |text| name::qualified_name_faults(text).is_empty(),

@@ -13,6 +13,7 @@ mod components;
 mod context;
 mod deprecations;
 mod dns;
+mod extensions;
 mod feature_tables;
 mod features;
 mod field;
@@ -22,7 +23,6 @@ mod kubelet;
 mod metadata;
 mod networking;
 mod operations;
-mod providers;
 mod references;
 mod rotation;
 mod self_hosted;
@@ -38,10 +38,12 @@ use context::ValidationContext;
 use field::ViolationCollector;
 
 pub(crate) use cleanup::plan_cleanup;
+pub(super) use context::ShootEnvironment;
 pub use context::{ShootRevision, ValidationRequest};
+pub(crate) use extensions::{ConfigSection, Extension};
+pub use extensions::{ShootConfigType, shoot_config_types};
 pub use feature_tables::NEWEST_KUBERNETES_MINOR;
 pub use field::UnknownValues;
-pub use providers::{ShootConfigType, shoot_config_types};
 pub use violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
 
 /// The violations of a Shoot, and their effect on the profile-related checks.
@@ -60,9 +62,19 @@ pub fn validate_shoot(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,
 ) -> ValidationOutcome {
+    validate_in_environment(request, profile, ShootEnvironment::default())
+}
+
+/// Like [`validate_shoot`], with the checks that read other objects.
+pub(super) fn validate_in_environment(
+    request: ValidationRequest<'_>,
+    profile: Option<&ProfileCatalog<'_>>,
+    environment: ShootEnvironment<'_>,
+) -> ValidationOutcome {
     let collector =
         ViolationCollector::new([request.new.unknown, request.old.and_then(|old| old.unknown)]);
-    let context = collector.isolate(|| ValidationContext::new(request, profile, &collector));
+    let context =
+        collector.isolate(|| ValidationContext::new(request, profile, environment, &collector));
     validate_statically(&context);
     let skips_update_rules = context
         .old
@@ -73,16 +85,17 @@ pub fn validate_shoot(
         deprecations::warn_about_deprecations,
         rotation::warn_about_rotation,
         admission::warn_about_name_length,
+        networking::warn_about_pod_range,
         deprecations::check_pool_readiness,
     ]);
     admission::validate_admission(&context);
-    let provider_stopped_early = providers::run_webhooks(&context);
+    let provider_stopped_early = extensions::run_webhooks(&context);
 
     // A value can fail several checks with the same error. The first explanation is enough.
     let mut violations = collector.take();
     let mut seen = HashSet::new();
     violations.retain(|violation| {
-        violation.error_type.is_none()
+        violation.error_type.is_none() && violation.kind != ViolationKind::UndecodableConfig
             || seen.insert((
                 violation.error_type,
                 violation.span.start,

@@ -12,13 +12,14 @@ pub(super) const CHECKS: &[ShootCheck] = &[validate_type, validate_ranges, valid
 const MASK: &str = "kubernetes.kubeControllerManager.nodeCIDRMaskSize";
 const IPV6_MASK: &str = "kubernetes.kubeControllerManager.nodeCIDRMaskSizeIPv6";
 const DEFAULT_MAX_PODS: i64 = 110;
+const SMALLEST_MASK_SIZE: i64 = 16;
 const IP_FAMILIES: &[CheckRow] = &[
     row(&["ipFamilies[]"], OneOf(&["IPv4", "IPv6"])),
     row(&["ipFamilies[]"], Unique),
 ];
 
 fn validate_type(context: &ValidationContext<'_, '_>) {
-    if context.new.is_workerless() {
+    if context.new.is_workerless() || context.is_network_type_defaulted(&context.new) {
         return;
     }
     let plugin = context.new.networking.get("type");
@@ -128,7 +129,7 @@ fn validate_mask_sizes(context: &ValidationContext<'_, '_>) {
         let (bits, min, max) = if is_ipv6 {
             (128_i64, 64, 124)
         } else {
-            (32, 16, 28)
+            (32, SMALLEST_MASK_SIZE, 28)
         };
         let capacity = (1_i64 << bits.saturating_sub(size).clamp(0, 62)) - 2;
         let pods = max_pods
@@ -170,6 +171,40 @@ fn validate_mask_sizes(context: &ValidationContext<'_, '_>) {
     }
 }
 
+/// The API server accepts a pod range that is too small, but the surplus nodes get no addresses.
+pub(super) fn warn_about_pod_range(context: &ValidationContext<'_, '_>) {
+    let Some(range) = context.pods.cidr.filter(|range| range.is_ipv4()) else {
+        return;
+    };
+    let minimums = context
+        .new
+        .defaulted
+        .workers
+        .iter()
+        .filter_map(|pool| *pool.minimum);
+    let nodes = minimums.fold(0, i64::saturating_add);
+    let count_nodes = |mask_size: i64| {
+        let bits = mask_size
+            .min(32)
+            .saturating_sub(range.prefix_length().into());
+        if bits < 0 { 0 } else { 1_i64 << bits }
+    };
+    if nodes <= count_nodes(SMALLEST_MASK_SIZE) {
+        return;
+    }
+    if let (Some(size), _) = effective_mask_sizes(context)
+        && nodes > count_nodes(size)
+    {
+        let predicate = format!(
+            "({range}) has room for {} of the {nodes} nodes that the pools' minimums add up to",
+            count_nodes(size)
+        );
+        context.pods.field.flag(Network, predicate).help(format!(
+            "each node takes a /{size}; lower the minimums, or use a larger range in a new Shoot"
+        ));
+    }
+}
+
 pub(super) fn validate_mask_size_update(context: &ValidationContext<'_, '_>) {
     let Some(old) = &context.old else { return };
     let (size, ipv6_size) = effective_mask_sizes(context);
@@ -193,7 +228,9 @@ pub(super) fn validate_networking_update(context: &ValidationContext<'_, '_>) {
     let (new, Some(old)) = (&context.new, &context.old) else {
         return;
     };
-    new.networking.require_unchanged(old.networking, &["type"]);
+    if !context.is_network_type_defaulted(new) && !context.is_network_type_defaulted(old) {
+        new.networking.require_unchanged(old.networking, &["type"]);
+    }
     for path in ["networking.pods", "networking.services"] {
         if old.spec.has(path) && context.seed_default(path).differs(old.spec.get(path)) {
             new.spec.get(path).immutable(old.spec.get(path));

@@ -28,6 +28,7 @@ pub(super) enum FieldRequirement {
     Format(StringFormat),
     EmptyOr(StringFormat),
     OneOf(&'static [&'static str]),
+    EmptyOrOneOf(&'static [&'static str]),
     /// Forbidden values, and the reason.
     NoneOf(&'static [&'static str], &'static str),
     Unique,
@@ -144,6 +145,7 @@ impl FieldRequirement {
             Self::Format(format) => format.check(field),
             Self::EmptyOr(format) if !field.is_empty() => format.check(field),
             Self::OneOf(values) => field.require_one_of(values),
+            Self::EmptyOrOneOf(values) if !field.is_empty() => field.require_one_of(values),
             Self::NoneOf(values, reason) if values.contains(&field.text()) => field.forbidden(
                 Disallowed,
                 format!("must not be `{}`: {reason}", field.text()),
@@ -171,7 +173,9 @@ impl FieldRequirement {
                 check(field);
                 ViolationHandle::default()
             }
-            Self::NotEmpty | Self::EmptyOr(_) | Self::NoneOf(..) => ViolationHandle::default(),
+            Self::NotEmpty | Self::EmptyOr(_) | Self::EmptyOrOneOf(_) | Self::NoneOf(..) => {
+                ViolationHandle::default()
+            }
         }
     }
 }

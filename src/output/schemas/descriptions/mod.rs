@@ -2,16 +2,24 @@
 //! the fallback.
 
 mod core;
+mod extension_config;
 mod provider;
 mod shoot_config;
 
 type TypeDescriptions = (&'static str, &'static [(&'static str, &'static str)]);
+/// A type, one of its fields, and the values that the field allows.
+type FieldValues = (&'static str, &'static str, &'static [&'static str]);
 
 fn fields() -> impl Iterator<Item = &'static TypeDescriptions> {
     core::FIELDS
         .iter()
         .chain(provider::FIELDS)
         .chain(shoot_config::FIELDS)
+        .chain(extension_config::FIELDS)
+}
+
+fn enumerations() -> impl Iterator<Item = &'static FieldValues> {
+    VALUES.iter().chain(extension_config::VALUES)
 }
 
 pub fn kind(kind: &str) -> &'static str {
@@ -32,9 +40,8 @@ pub fn kind(kind: &str) -> &'static str {
 pub fn field(type_name: &str, field: &str) -> Option<&'static str> {
     let find = |name: &str| {
         fields()
-            .find(|(type_name, _)| *type_name == name)?
-            .1
-            .iter()
+            .filter(|(type_name, _)| *type_name == name)
+            .flat_map(|(_, fields)| *fields)
             .find(|(known, _)| *known == field)
             .map(|(_, text)| *text)
     };
@@ -43,8 +50,7 @@ pub fn field(type_name: &str, field: &str) -> Option<&'static str> {
 
 /// Returns the allowed values of an enumerated field.
 pub fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
-    VALUES
-        .iter()
+    enumerations()
         .find(|(known, name, _)| *known == type_name && *name == field)
         .map(|(.., values)| *values)
 }
@@ -54,17 +60,13 @@ pub fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
 pub fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
     let fields = fields()
         .flat_map(|(type_name, fields)| fields.iter().map(move |(field, _)| (*type_name, *field)));
-    fields.chain(
-        VALUES
-            .iter()
-            .map(|(type_name, field, _)| (*type_name, *field)),
-    )
+    fields.chain(enumerations().map(|(type_name, field, _)| (*type_name, *field)))
 }
 
 const ARCHITECTURES: &[&str] = &["amd64", "arm64"];
 const CLASSIFICATIONS: &[&str] = &["preview", "supported", "deprecated", "expired"];
 
-static VALUES: &[(&str, &str, &[&str])] = &[
+static VALUES: &[FieldValues] = &[
     (
         "v1.LabelSelectorRequirement",
         "operator",

@@ -129,15 +129,45 @@ fn the_floating_pool_must_be_available_in_the_region() {
         // The domain of the credentials is unknown, so any domain may match.
         ("{name: fp, domain: d}", "fp", true),
         ("{name: fp, region: us, domain: d}", "fp", false),
-        ("{name: fp, region: us, nonConstraining: true}", "fp", true),
+        ("{name: fp, region: us, nonConstraining: true}", "fp", false),
         (
             "{name: fp, region: us, nonConstraining: false}",
             "fp",
             false,
         ),
-        // Patterns are assumed to match.
-        ("{name: 'f*'}", "other", true),
-        ("{name: '~^f.*$'}", "other", true),
+        // Only a leading or trailing asterisk is a wildcard.
+        ("{name: 'f*'}", "fp", true),
+        ("{name: 'f*'}", "other", false),
+        ("{name: '*p'}", "fp", true),
+        ("{name: '*'}", "other", true),
+        ("{name: 'f*p'}", "fxp", false),
+        ("{name: '~^f.*$'}", "fp", false),
+        // A constraining entry for the region hides the general ones.
+        ("{name: fp}, {name: x, region: eu}", "fp", false),
+        (
+            "{name: fp}, {name: x, region: eu, nonConstraining: true}",
+            "fp",
+            true,
+        ),
+        (
+            "{name: fp, nonConstraining: true}, {name: x, region: eu}",
+            "fp",
+            true,
+        ),
+        // The credentials may belong to a domain that the profile does not list.
+        ("{name: fp}, {name: x, domain: d}", "fp", true),
+        // In domain `d`, the region and the domain share no name, so the general entry counts.
+        (
+            "{name: fp}, {name: x, region: eu}, {name: z, domain: d}",
+            "fp",
+            true,
+        ),
+        (
+            "{name: fp}, {name: x, region: eu}, {name: x, domain: d}",
+            "fp",
+            false,
+        ),
+        ("{name: x, region: eu}, {name: fp, domain: d}", "fp", false),
         ("{name: 'f*', region: us}", "fp", false),
         ("{name: fp}", "'*'", false),
         // The webhook also looks up an empty name. A list fails decoding instead.
@@ -193,58 +223,33 @@ fn the_load_balancer_provider_must_be_available_in_the_region() {
 }
 
 #[test]
-fn load_balancer_classes_match_by_name_or_settings() {
-    let id = "floatingSubnetID: 5f3a1c9e-7b2d-4e6f-8a10-3c5d7e9f1b24";
-    for (pools, class, fine) in [
-        (
-            format!("{{name: fp, loadBalancerClasses: [{{name: c, {id}}}]}}"),
-            "name: c".to_owned(),
-            true,
-        ),
-        (
-            format!("{{name: fp, loadBalancerClasses: [{{name: c, {id}}}]}}"),
-            format!("name: d, {id}"),
-            true,
-        ),
-        (
-            format!("{{name: fp, loadBalancerClasses: [{{name: c, {id}}}]}}"),
-            "name: d".to_owned(),
-            false,
-        ),
-        (
-            format!("{{name: fp, loadBalancerClasses: [{{name: c, {id}}}]}}"),
-            "name: d, subnetID: x".to_owned(),
-            false,
-        ),
-        (
-            format!(
-                "{{name: fp}}, {{name: us, region: us, loadBalancerClasses: [{{name: d, {id}}}]}}"
-            ),
-            "name: d".to_owned(),
-            true,
-        ),
-        (
-            format!(
-                "{{name: fp, loadBalancerClasses: [{{name: c, {id}}}]}}, {{name: us, region: us, \
-                 loadBalancerClasses: [{{name: d, {id}}}]}}"
-            ),
-            "name: d".to_owned(),
-            false,
-        ),
-        ("{name: fp}".to_owned(), "name: d".to_owned(), true),
+fn load_balancer_classes_must_equal_one_of_the_best_matching_pool() {
+    let pool = |name: &str, subnet: &str| {
+        format!("{{name: {name}, loadBalancerClasses: [{{name: c, subnetID: {subnet}}}]}}")
+    };
+    let [own, other] = [pool("fp", "x"), pool("'*'", "z")];
+    for (pools, class, is_allowed) in [
+        (own.clone(), "name: d, purpose: private, subnetID: x", true),
+        (own.clone(), "name: c", false),
+        (own.clone(), "name: c, subnetID: z", false),
+        (format!("{other}, {own}"), "name: c, subnetID: x", true),
+        (format!("{other}, {own}"), "name: c, subnetID: z", false),
+        // A pool without classes allows any, whatever the other pools list.
+        (format!("{other}, {{name: 'f*'}}"), "name: d", true),
+        (format!("{own}, {{name: fp, domain: d}}"), "name: d", true),
+        (format!("{own}, {{name: fp, region: us}}"), "name: d", false),
     ] {
-        let shoot = shoot(
-            "openstack",
-            "eu",
-            &control_plane(&format!(
+        let sections = infrastructure("floatingPoolName: fp")
+            + &control_plane(&format!(
                 "loadBalancerProvider: lb, loadBalancerClasses: [{{{class}}}]"
-            )),
-            "",
-        );
-        let expected: &[&str] = if fine {
+            ));
+        let shoot = shoot("openstack", "eu", &sections, "");
+        let expected: &[&str] = if is_allowed {
             &[]
         } else {
-            &["disallowed-in-shoot - controlPlaneConfig.loadBalancerClasses[0]"]
+            &[
+                "disallowed-in-shoot FieldValueNotSupported controlPlaneConfig.loadBalancerClasses[0]",
+            ]
         };
         assert_eq!(
             said(&shoot, &openstack(&pools, "{name: lb}"), None),
@@ -297,7 +302,7 @@ fn server_groups_need_an_allowed_policy_and_affinity_needs_one_zone() {
 }
 
 #[test]
-fn openstack_updates_validate_only_changes() {
+fn openstack_updates_compare_only_changes_and_server_groups() {
     let profile = openstack("{name: fp}", "{name: lb}");
     let of = |pool: &str, provider: &str, policy: &str, label: &str| {
         let parts = infrastructure(&format!("floatingPoolName: {pool}"))
@@ -313,22 +318,14 @@ fn openstack_updates_validate_only_changes() {
         )
     };
     let old = of("gone", "gone", "gone", "");
+    let update = |new: String| said(&new, &profile, Some(&old));
+    assert_eq!(update(of("gone", "gone", "affinity", "")), [""; 0]);
     assert_eq!(
-        said(
-            &of("gone", "gone", "gone", ", labels: {x: z}"),
-            &profile,
-            Some(&old)
-        ),
-        [""; 0]
+        update(of("gone", "gone", "gone", ", labels: {x: z}")),
+        ["disallowed-in-shoot FieldValueInvalid workers[0].providerConfig.serverGroup.policy"]
     );
-    assert_eq!(
-        said(&of("other", "gone", "gone", ""), &profile, Some(&old)),
-        [POOL]
-    );
-    assert_eq!(
-        said(&of("gone", "other", "other", ""), &profile, Some(&old)).len(),
-        2
-    );
+    assert_eq!(update(of("other", "gone", "affinity", "")), [POOL]);
+    assert_eq!(update(of("gone", "other", "other", "")).len(), 2);
     assert_eq!(
         said(&old, &profile, Some(&of("fp", "lb", "affinity", ""))).len(),
         3
@@ -342,11 +339,11 @@ fn metal_supports_neither_volumes_nor_zones() {
     assert_eq!(of(""), [""; 0]);
     assert_eq!(
         of(", volume: {type: ssd, size: 10Gi}"),
-        ["unsupported-pool-setting - workers[0].volume"]
+        ["unsupported-pool-setting FieldValueRequired spec.provider[0].volume"]
     );
     assert_eq!(
         of(", zones: [a]"),
-        ["unsupported-pool-setting - workers[0].zones"]
+        ["unsupported-pool-setting FieldValueRequired spec.provider[0].zones"]
     );
     assert_eq!(of(", zones: [], volume: null"), [""; 0]);
 }

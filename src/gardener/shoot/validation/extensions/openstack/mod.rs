@@ -1,13 +1,18 @@
-//! The OpenStack webhook. The profile's constraints are checked in `provider::openstack`.
+//! The OpenStack webhook. The profile's constraints are compared in `provider::openstack::shoots`.
 
-use super::decoding::ProviderConfigs;
+mod worker;
+
+use super::Extension;
+use super::decoding::Reaction::{Fail, Refuse};
+use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks, worker_range};
-use crate::base::finding::ErrorType::Invalid;
-use crate::gardener::provider::openstack::is_uuid;
+use crate::base::finding::ErrorType::{Invalid, Required};
+use crate::base::yaml::NodeValue;
+use crate::gardener::provider::openstack::shoots;
 use crate::gardener::shoot::validation::cidr::{Cidr, CidrField, DisjointRanges};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::StringFormat;
+use crate::gardener::shoot::validation::formats::{StringFormat, UUID};
 use crate::gardener::shoot::validation::table::FieldRequirement::{
     Custom, Filled, Format, NotEmpty, Number, OneOf, Unique,
 };
@@ -15,11 +20,26 @@ use crate::gardener::shoot::validation::table::ValueBounds::Between;
 use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
 use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Network};
 
+pub(super) static EXTENSION: Extension = Extension {
+    name: "openstack",
+    api_version: "openstack.provider.extensions.gardener.cloud/v1alpha1",
+    decoders: &[
+        ConfigDecoder::strict(ConfigSection::Infrastructure, Refuse).if_unset(Fail(Required)),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, Refuse).if_unset(Fail(Required)),
+        ConfigDecoder {
+            infers_kind: true,
+            ..ConfigDecoder::strict(ConfigSection::Worker, Fail(Invalid))
+        },
+    ],
+    validate,
+    replaced_network_field: find_replaced_overlay,
+    ..Extension::DEFAULTS
+};
+
 const NAME: StringFormat = StringFormat(
     "up to 255 characters without braces, square brackets or line breaks",
     |text| text.chars().count() <= 255 && !text.contains(['{', '}', '[', ']', '\n']),
 );
-const UUID: StringFormat = StringFormat("a UUID", is_uuid);
 const PURPOSES: &[&str] = &["default", "private"];
 
 const INFRASTRUCTURE: &[CheckRow] = &[
@@ -54,23 +74,54 @@ const LOAD_BALANCER_CLASS: &[CheckRow] = &[
     row(&["floatingNetworkID", "floatingSubnetID"], Format(UUID)),
 ];
 
-pub(super) fn validate(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) -> bool {
+fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
+    let crashes = shared::crashes_on_overlay(context);
+    let Some(configs) = &extension
+        .decode_provider_configs(context)
+        .filter(|_| !crashes)
+    else {
+        context.collector.defer_remaining();
+        context.check_profile(shoots::validate_shoot);
+        return true;
+    };
     run_checks(context, configs, &[shared::validate_pool_updates]);
     let stopped_early = context.collector.stop_on_error();
+    context.check_profile(shoots::validate_shoot);
     check_section(configs.infrastructure, INFRASTRUCTURE);
     check_section(configs.control_plane, CONTROL_PLANE);
     run_checks(
         context,
         configs,
         &[
-            shared::validate_common,
+            shared::validate_cloud_controller,
+            shared::require_ipv4,
+            shared::require_node_range,
             shared::require_pool_zones,
             shared::validate_worker_range,
             validate_networks,
+            validate_worker_configs,
             validate_update,
         ],
     );
     stopped_early
+}
+
+/// Depending on the operator's settings, the mutator replaces an `overlay` that is not a map.
+fn find_replaced_overlay(network_config: ShootField<'_>) -> Option<&'static str> {
+    (network_config.get("overlay").read().value() != NodeValue::Mapping).then_some("overlay")
+}
+
+/// The webhook skips the configuration of a pool without zones.
+fn validate_worker_configs(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    for pool in context.new.workers.items() {
+        context.collector.isolate(|| {
+            if !pool.get("zones").is_empty()
+                && let Some(config) = configs.extension.decode_worker_config(pool)
+            {
+                worker::validate_worker_config(pool, config);
+            }
+        });
+    }
 }
 
 fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {

@@ -1,7 +1,12 @@
 //! The GCP webhook.
 
-use super::decoding::ProviderConfigs;
+mod worker;
+
+use super::Extension;
+use super::decoding::Reaction::{Fail, Refuse};
+use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks, worker_range};
+use crate::base::finding::ErrorType::{Invalid, Required};
 use crate::base::model::quantity::Quantity;
 use crate::gardener::shoot::validation::cidr::CidrField;
 use crate::gardener::shoot::validation::context::ValidationContext;
@@ -12,6 +17,19 @@ use crate::gardener::shoot::validation::table::ValueBounds::{Above, Between};
 use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
 use crate::gardener::shoot::validation::violation::ViolationKind::{
     Conflict, Disallowed, Immutable, Missing, OutOfRange,
+};
+
+pub(super) static EXTENSION: Extension = Extension {
+    name: "gcp",
+    api_version: "gcp.provider.extensions.gardener.cloud/v1alpha1",
+    decoders: &[
+        ConfigDecoder::strict(ConfigSection::Infrastructure, Refuse).if_unset(Fail(Required)),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, Refuse).if_unset(Fail(Required)),
+        ConfigDecoder::strict(ConfigSection::Worker, Fail(Invalid)),
+    ],
+    validate,
+    replaced_network_field: shared::find_replaced_dns_snat,
+    ..Extension::DEFAULTS
 };
 
 const NAME: StringFormat = StringFormat(
@@ -77,15 +95,25 @@ const HYPERDISKS: &[(&str, &str, &[&str])] = &[
     ("hyperDiskExtreme", "gce-sc-hd-extreme", &[IOPS]),
 ];
 
-pub(super) fn validate(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) -> bool {
+fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
+    let crashes = shared::crashes_on_overlay(context);
+    let Some(configs) = &extension
+        .decode_provider_configs(context)
+        .filter(|_| !crashes)
+    else {
+        return true;
+    };
     run_checks(context, configs, &[validate_ranges]);
     check_section(configs.networks, NETWORKS);
     check_section(configs.control_plane, CONTROL_PLANE);
+    shared::validate_worker_configs(context, configs, worker::validate_worker_config);
     run_checks(
         context,
         configs,
         &[
-            shared::validate_common,
+            shared::validate_cloud_controller,
+            shared::require_ipv4,
+            shared::require_node_range,
             shared::validate_ipv6_overlay,
             shared::require_pool_zones,
             shared::validate_worker_range,

@@ -2,9 +2,10 @@
 //! (`docs/gardener/providers/metal.md`). Images are defined in the controller's configuration
 //! rather than in `providerConfig`.
 
+pub(crate) mod shoots;
+
 use std::collections::BTreeSet;
 
-use crate::base::finding::ErrorType;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::ordering::CollectOrdered as _;
@@ -13,7 +14,7 @@ use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErr
 use crate::gardener::provider::mapping::ImageMapping;
 use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::value_formats::{self, ParsedUrl};
-use crate::gardener::provider::{PROVIDER_CONFIG, Provider, legacy_only, schema, shoots};
+use crate::gardener::provider::{PROVIDER_CONFIG, Provider, legacy_only, schema};
 
 pub static PROVIDER: Provider = Provider {
     name: "metal",
@@ -25,7 +26,7 @@ pub static PROVIDER: Provider = Provider {
         ..ProviderChecks::WEBHOOK
     },
     validate,
-    shoots: Some(judge_shoot),
+    shoots: Some(shoots::validate_shoot),
     settings: ProviderSettings {
         in_text: control_plane_in_text,
         ..ProviderSettings::NONE
@@ -335,62 +336,5 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut WebhookErr
                 );
             }
         });
-    });
-}
-
-/// Checks that each pool's image is in the profile, even if unchanged, and that no pool has volumes
-/// or zones. It is unknown which images the extension sees for a NamespacedCloudProfile.
-fn judge_shoot<'t>(
-    request: &shoots::ShootWebhookRequest<'_, 't>,
-    faults: &mut shoots::ShootWebhookErrors<'t>,
-) {
-    request.pools(|at, worker, path, _| {
-        let named = worker.image.and_then(|image| {
-            Some((
-                image,
-                image.version.value.filter(|version| !version.is_empty())?,
-            ))
-        });
-        if let Some((image, version)) =
-            named.filter(|(image, _)| !image.name.is_empty() && !request.is_merged)
-        {
-            let images = request
-                .profile
-                .machine_images
-                .iter()
-                .filter(|known| *known.name == *image.name);
-            if !images
-                .flat_map(|image| image.versions.iter())
-                .any(|known| *known.version() == version)
-            {
-                let (path, value) = (
-                    path.field("machine"),
-                    Spanned::new(version, image.version.span),
-                );
-                faults.error(
-                    ErrorType::Required,
-                    at,
-                    &path.field("image"),
-                    value,
-                    shoots::ShootWebhookErrorKind::LostImage { image: *image.name },
-                );
-            }
-        }
-        if let Some(volume) = &worker.volume {
-            faults.refuse(
-                Some(at),
-                &path.field("volume"),
-                Spanned::new("", volume.at),
-                shoots::ShootWebhookErrorKind::Unsupported("volume"),
-            );
-        }
-        if !worker.zones.is_empty() {
-            faults.refuse(
-                Some(at),
-                &path.field("zones"),
-                Spanned::new("", worker.zones.span),
-                shoots::ShootWebhookErrorKind::Unsupported("zones"),
-            );
-        }
     });
 }

@@ -1,11 +1,15 @@
 //! The Azure webhook. A network has either one subnet (`workers`) or one per zone (`zones`).
 
+mod resource_id;
+mod worker;
+
 use std::collections::{HashMap, HashSet};
 
-use super::decoding::ProviderConfigs;
+use super::Extension;
+use super::decoding::Reaction::{Fail, Refuse};
+use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks};
-use crate::base::finding::ErrorType::{Invalid, Required};
-use crate::gardener::provider::openstack::is_uuid;
+use crate::base::finding::ErrorType::{Forbidden, Invalid, Required};
 use crate::gardener::shoot::validation::cidr::{CidrField, DisjointRanges};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
@@ -16,7 +20,21 @@ use crate::gardener::shoot::validation::table::FieldRequirement::{
 use crate::gardener::shoot::validation::table::ValueBounds::Between;
 use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
 use crate::gardener::shoot::validation::violation::ViolationKind::{
-    Conflict, Disallowed, Immutable, Malformed, Missing,
+    Conflict, Disallowed, Immutable, Missing,
+};
+use resource_id::ResourceId;
+
+pub(super) static EXTENSION: Extension = Extension {
+    name: "azure",
+    api_version: "azure.provider.extensions.gardener.cloud/v1alpha1",
+    decoders: &[
+        ConfigDecoder::strict(ConfigSection::Infrastructure, Fail(Forbidden))
+            .if_unset(Fail(Required)),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, Refuse),
+        ConfigDecoder::strict(ConfigSection::Worker, Fail(Invalid)),
+    ],
+    validate,
+    ..Extension::DEFAULTS
 };
 
 const GROUP_NAME: StringFormat = StringFormat(
@@ -82,13 +100,26 @@ fn gateway_sku(gateway: ShootField<'_>) -> &str {
     gateway.get("sku").optional_text().unwrap_or("Standard")
 }
 
-pub(super) fn validate(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) -> bool {
+fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
+    let Some(configs) = &extension.decode_provider_configs(context) else {
+        return true;
+    };
+    if shared::uses_calico(context)
+        && context
+            .collector
+            .isolate(|| shared::validate_overlay_switch(context))
+    {
+        return true;
+    }
     check_section(configs.infrastructure, INFRASTRUCTURE);
+    shared::validate_worker_configs(context, configs, worker::validate_worker_config);
     run_checks(
         context,
         configs,
         &[
-            shared::validate_common,
+            shared::validate_cloud_controller,
+            shared::require_ipv4,
+            shared::require_node_range,
             shared::validate_pool_updates,
             validate_unsupported_settings,
             validate_volumes,
@@ -207,8 +238,13 @@ fn validate_vnet(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<
         );
         return;
     }
-    if plan.is_set() && !validate_resource_id(plan) {
-        return;
+    if plan.is_set() {
+        let Some(id) = ResourceId::parse(plan) else {
+            return;
+        };
+        id.validate_subscription();
+        id.validate_name();
+        id.validate_group();
     }
     if group.is_set() {
         check_rows(vnet, EXISTING_VNET);
@@ -250,48 +286,6 @@ fn validate_vnet(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<
             "or an existing VNet is required with `networks.zones`",
         );
     }
-}
-
-/// Returns whether the ID can be parsed. Unusual shapes are accepted.
-fn validate_resource_id(id: ShootField<'_>) -> bool {
-    let segments: Vec<_> = id
-        .text()
-        .split('/')
-        .filter(|segment| !segment.is_empty())
-        .collect();
-    let value_of = |index: usize, key: &str| {
-        segments
-            .get(index + 1)
-            .copied()
-            .filter(|_| segments[index].eq_ignore_ascii_case(key))
-    };
-    let subscription = value_of(0, "subscriptions");
-    if !id.text().starts_with('/') || subscription.or(value_of(0, "providers")).is_none() {
-        id.invalid(
-            Malformed,
-            "must be an Azure resource ID, starting with `/subscriptions/`",
-        );
-        return false;
-    }
-    if subscription.is_some_and(|subscription| !is_uuid(subscription)) {
-        id.invalid(Malformed, "must have a UUID as its subscription");
-    } else if segments
-        .last()
-        .is_some_and(|name| !RESOURCE_NAME.accepts(name))
-    {
-        id.invalid(
-            Malformed,
-            format!("must end in a name of {}", RESOURCE_NAME.0),
-        );
-    }
-    if value_of(2, "resourceGroups").is_some_and(|group| !GROUP_NAME.accepts(group)) {
-        id.invalid(
-            Malformed,
-            format!("must have a resource group of {}", GROUP_NAME.0),
-        )
-        .reported_as(id.get("resourceGroupName"));
-    }
-    true
 }
 
 /// Returns whether a NAT gateway is enabled, and reports one that is configured but disabled.

@@ -1,7 +1,12 @@
 //! The AWS webhook. It runs in stages and returns after the first one that finds an error.
 
-use super::decoding::ProviderConfigs;
+mod worker;
+
+use super::Extension;
+use super::decoding::Reaction::{Accept, Fail, MutatorRefuses};
+use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs, find_missing_header};
 use super::shared::{self, run_checks};
+use crate::base::finding::ErrorType::Invalid;
 use crate::gardener::shoot::validation::cidr::{CidrField, DisjointRanges};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
@@ -14,6 +19,19 @@ use crate::gardener::shoot::validation::table::FieldRequirement::{
 use crate::gardener::shoot::validation::table::{CheckRow, check_section, row};
 use crate::gardener::shoot::validation::violation::ViolationKind::{
     Conflict, Disallowed, Immutable, Network,
+};
+
+pub(super) static EXTENSION: Extension = Extension {
+    name: "aws",
+    api_version: "aws.provider.extensions.gardener.cloud/v1alpha1",
+    decoders: &[
+        // The mutator decodes these two sections itself, and completes their headers.
+        ConfigDecoder::strict(ConfigSection::Infrastructure, MutatorRefuses).without_header(Accept),
+        ConfigDecoder::strict(ConfigSection::ControlPlane, MutatorRefuses).without_header(Accept),
+        ConfigDecoder::strict(ConfigSection::Worker, Fail(Invalid)),
+    ],
+    validate,
+    ..Extension::DEFAULTS
 };
 
 const VPC_ID: StringFormat = StringFormat("an ID such as `vpc-0a1b2c`", |text| is_id(text, "vpc-"));
@@ -67,8 +85,19 @@ fn is_id(text: &str, prefix: &str) -> bool {
             .is_some_and(|rest| is_lowercase_or(rest, ""))
 }
 
-pub(super) fn validate(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) -> bool {
+fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
+    let crashes = shared::crashes_on_overlay(context);
+    let Some(configs) = &extension
+        .decode_provider_configs(context)
+        .filter(|_| !crashes)
+    else {
+        return true;
+    };
     let collector = context.collector;
+    run_checks(context, configs, &[require_header]);
+    if collector.stop_on_error() {
+        return true;
+    }
     // Most infrastructure errors are reported without the path of `infrastructureConfig`.
     let (section, root) = (configs.infrastructure, context.new.root);
     run_checks(context, configs, &[validate_zone_names]);
@@ -80,16 +109,18 @@ pub(super) fn validate(context: &ValidationContext<'_, '_>, configs: &ProviderCo
     if context.request.image_rejected {
         collector.defer_remaining();
     }
+    run_checks(context, configs, &[validate_worker_configs]);
     check_section(configs.control_plane, CONTROL_PLANE);
     run_checks(
         context,
         configs,
         &[
-            shared::validate_common,
+            shared::validate_cloud_controller,
+            require_node_range,
             shared::validate_ipv6_overlay,
             shared::require_pool_zones,
             validate_volumes,
-            validate_pool_subnets,
+            shared::validate_pool_subnets,
         ],
     );
     collector.report_under(section, root, || {
@@ -102,6 +133,55 @@ pub(super) fn validate(context: &ValidationContext<'_, '_>, configs: &ProviderCo
         );
     });
     stopped_early
+}
+
+/// The mutator completes the header only when it defaults `enableMTUCustomizer`, on create.
+fn require_header(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    let config = configs.infrastructure;
+    if context.old.is_some() && !config.is_set() {
+        config.required("is required for the provider `aws`");
+        return;
+    }
+    for name in find_missing_header(config) {
+        let is_completed = match &context.old {
+            Some(old) => old
+                .provider
+                .get("infrastructureConfig")
+                .get(name)
+                .is_empty(),
+            None => !config.has("enableMTUCustomizer"),
+        };
+        if !is_completed {
+            configs
+                .extension
+                .report_header(ConfigSection::Infrastructure, config, name)
+                .error_type(Invalid)
+                .reported_as(config);
+        }
+    }
+}
+
+/// The first configuration that does not decode hides all other errors of its stage.
+fn validate_worker_configs(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    let mut decoded = Vec::new();
+    for pool in context.new.workers.items() {
+        decoded.extend(
+            configs
+                .extension
+                .decode_worker_config(pool)
+                .map(|config| (pool, config)),
+        );
+        context.collector.stop_on_error();
+    }
+    for (pool, config) in decoded {
+        worker::validate_worker_config(pool, config);
+    }
+}
+
+fn require_node_range(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    if context.new.single_ip_family() != Some("IPv6") {
+        shared::require_node_range(context, configs);
+    }
 }
 
 fn validate_zone_names(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
@@ -142,12 +222,6 @@ fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>
             }
         }
     }
-}
-
-fn validate_pool_subnets(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
-    let zones = configs.networks.get("zones");
-    let names = zones.items().map(|zone| zone.get("name").text()).collect();
-    shared::require_subnets(context, &names, zones);
 }
 
 fn validate_vpc(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {

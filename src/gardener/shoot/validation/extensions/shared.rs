@@ -4,13 +4,38 @@ use std::collections::HashSet;
 
 use super::decoding::ProviderConfigs;
 use crate::base::finding::ErrorType::{NotSupported, TooLong};
+use crate::base::model::quantity::Quantity;
+use crate::base::yaml::NodeValue;
 use crate::gardener::shoot::validation::cidr::CidrField;
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::features::validate_feature_gates;
 use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
+use crate::gardener::shoot::validation::table::FieldRequirement::{Amount, Custom};
+use crate::gardener::shoot::validation::table::ValueBounds::AtLeast;
+use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::gardener::shoot::validation::violation::ValidationPhase;
 use crate::gardener::shoot::validation::violation::ViolationKind::{
-    Conflict, Disallowed, Immutable, TooManyVolumes, UnknownZone, ZoneWithoutSubnet,
+    Conflict, Disallowed, Immutable, OutOfRange, TooManyVolumes, UndecodableConfig, UnknownZone,
+    ZoneWithoutSubnet,
 };
+
+/// The row for the `nodeTemplate` of a `WorkerConfig`.
+pub(super) const NODE_TEMPLATE: CheckRow = row(
+    &["nodeTemplate"],
+    Custom(|template| check_rows(template, CAPACITIES)),
+);
+const CAPACITIES: &[CheckRow] = &[
+    row(
+        &[
+            "capacity.cpu",
+            "capacity.gpu",
+            "capacity.memory",
+            "virtualCapacity.*",
+        ],
+        Amount(AtLeast("0")),
+    ),
+    row(&["virtualCapacity.*"], Custom(require_whole_amount)),
+];
 
 /// A check of the decoded sections that is independent of the others.
 pub(super) type ProviderCheck = fn(&ValidationContext<'_, '_>, &ProviderConfigs<'_>);
@@ -25,22 +50,88 @@ pub(super) fn run_checks(
     }
 }
 
-/// The node range, IP families and cloud-controller-manager feature gates.
-pub(super) fn validate_common(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+/// Runs `check` on each pool and its `providerConfig`, if that is set and decodes.
+pub(super) fn validate_worker_configs(
+    context: &ValidationContext<'_, '_>,
+    configs: &ProviderConfigs<'_>,
+    check: fn(ShootField<'_>, ShootField<'_>),
+) {
+    context.collector.isolate(|| {
+        for pool in context.new.workers.items() {
+            if let Some(config) = configs.extension.decode_worker_config(pool) {
+                context.collector.isolate(|| check(pool, config));
+            }
+        }
+    });
+}
+
+fn require_whole_amount(amount: ShootField<'_>) {
+    let is_fractional = |quantity: Quantity| {
+        let rounded = quantity
+            .whole_units()
+            .and_then(|units| Quantity::parse(&units.to_string()).ok());
+        rounded.is_some_and(|rounded| rounded.cmp(&quantity).is_ne())
+    };
+    if amount.read().quantity().value.is_some_and(is_fractional) {
+        amount.invalid(OutOfRange, "must be a whole number");
+    }
+}
+
+pub(super) fn find_data_volume<'a>(pool: ShootField<'a>, name: &str) -> Option<ShootField<'a>> {
+    pool.get("dataVolumes")
+        .items()
+        .find(|volume| volume.get("name").text() == name)
+}
+
+pub(super) fn uses_calico(context: &ValidationContext<'_, '_>) -> bool {
+    context
+        .collector
+        .isolate(|| context.new.networking.get("type").text() == "calico")
+}
+
+/// Reports an `overlay` without a boolean `enabled`, on which several webhooks crash.
+pub(super) fn validate_overlay_switch(context: &ValidationContext<'_, '_>) -> bool {
+    let overlay = context.new.networking.get("providerConfig.overlay");
+    let enabled = overlay.get("enabled");
+    overlay.read().value() == NodeValue::Mapping
+        && enabled.read().boolean().is_none()
+        && enabled
+            .flag(UndecodableConfig, "must be set to true or false")
+            .is_reported()
+}
+
+/// Like [`validate_overlay_switch`], for an extension whose mutator reads the overlay.
+pub(super) fn crashes_on_overlay(context: &ValidationContext<'_, '_>) -> bool {
+    context
+        .collector
+        .report_in(ValidationPhase::ProviderMutation, || {
+            validate_overlay_switch(context)
+        })
+}
+
+/// For a mutator that overwrites `snatToUpstreamDNS` unless the overlay is enabled.
+pub(super) fn find_replaced_dns_snat(network_config: ShootField<'_>) -> Option<&'static str> {
+    (!network_config.get("overlay.enabled").is_true()).then_some("snatToUpstreamDNS")
+}
+
+pub(super) fn validate_cloud_controller(
+    context: &ValidationContext<'_, '_>,
+    configs: &ProviderConfigs<'_>,
+) {
     validate_feature_gates(
         configs.control_plane.get("cloudControllerManager"),
         context.new.version,
     );
+}
+
+pub(super) fn require_ipv4(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
     if context.new.single_ip_family() == Some("IPv6") {
-        if context.request.provider == Some("aws") {
-            return;
-        }
-        context
-            .new
-            .networking
-            .get("ipFamilies")
-            .invalid(Disallowed, "must include IPv4 on this provider");
+        let families = context.new.networking.get("ipFamilies");
+        families.invalid(Disallowed, "must include IPv4 on this provider");
     }
+}
+
+pub(super) fn require_node_range(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
     if !context.nodes.field.is_set() {
         context
             .nodes
@@ -135,6 +226,16 @@ pub(super) fn require_subnets(
     }
 }
 
+/// Requires an entry of `networks.zones` for every zone of every pool.
+pub(super) fn validate_pool_subnets(
+    context: &ValidationContext<'_, '_>,
+    configs: &ProviderConfigs<'_>,
+) {
+    let zones = configs.networks.get("zones");
+    let names = zones.items().map(|zone| zone.get("name").text()).collect();
+    require_subnets(context, &names, zones);
+}
+
 /// Requires a zone of the Shoot's region. Skipped if the profile or the region is unknown.
 pub(super) fn require_profile_zone<'a>(
     context: &ValidationContext<'_, '_>,
@@ -216,6 +317,7 @@ pub(super) fn validate_worker_range(
 }
 
 pub(super) fn validate_pool_updates(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
+    const IN_PLACE: &str = "cannot change in a worker pool that is updated in place";
     let Some(old) = &context.old else { return };
     let old_pools = old.pools_by_name();
     for (pool, defaulted) in context.new.pools() {
@@ -238,12 +340,19 @@ pub(super) fn validate_pool_updates(context: &ValidationContext<'_, '_>, _: &Pro
                     "to leave a zone, replace the worker pool with one that has a different name",
                 );
         }
-        let volumes = pool.get("dataVolumes");
-        if defaulted.is_in_place() && volumes.differs(previous.get("dataVolumes")) {
-            volumes.invalid(
-                Immutable,
-                "cannot change in a worker pool that is updated in place",
-            );
+        if !defaulted.is_in_place() {
+            continue;
+        }
+        let [volumes, old_volumes] = [pool, *previous].map(|pool| pool.get("dataVolumes"));
+        if volumes.differs(old_volumes) {
+            volumes.invalid(Immutable, IN_PLACE);
+        }
+        // The webhooks compare the JSON, so even a zero value differs from an omitted one.
+        let [config, old_config] = [pool, *previous].map(|pool| pool.get("providerConfig"));
+        if config.to_json() != old_config.to_json() {
+            config
+                .invalid(Immutable, IN_PLACE)
+                .related(old_config, "previous value");
         }
     }
 }

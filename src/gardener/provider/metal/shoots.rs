@@ -1,0 +1,226 @@
+//! Compares a Shoot with the partitions, firewalls and images of its profile
+//! (`docs/gardener/providers/metal.md#shoots`). Unchanged values are compared too.
+
+use crate::base::finding::ErrorType;
+use crate::base::model::cursor::{Cursor, Spanned};
+use crate::base::model::path::Path;
+use crate::base::model::version::Version;
+use crate::base::yaml::template;
+use crate::gardener::provider::shoots::{
+    PROVIDER, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
+};
+
+static INFRASTRUCTURE: Path<'static> = PROVIDER.field("infrastructureConfig");
+
+/// A partition in the profile, with the control plane that lists it.
+pub(crate) struct Partition<'t> {
+    pub name: &'t str,
+    pub control_plane_name: &'t str,
+    settings: Cursor<'t>,
+    control_plane: Cursor<'t>,
+}
+
+impl<'t> Partition<'t> {
+    fn list(profile_config: Cursor<'t>) -> Vec<Self> {
+        let planes = profile_config
+            .field("metalControlPlanes")
+            .map(|plane_name, control_plane| {
+                let partitions = control_plane
+                    .field("partitions")
+                    .map(|name, settings| Self {
+                        name: *name,
+                        control_plane_name: *plane_name,
+                        settings,
+                        control_plane,
+                    });
+                partitions.value
+            });
+        planes.value.into_iter().flatten().collect()
+    }
+
+    pub fn find(profile_config: Cursor<'t>, name: &str) -> Option<Self> {
+        Self::list(profile_config)
+            .into_iter()
+            .find(|partition| partition.name == name)
+    }
+
+    pub fn firewall_images(&self) -> Spanned<Vec<&'t str>> {
+        self.control_plane
+            .field("firewallImages")
+            .list(|image| *image.string())
+    }
+
+    pub fn firewall_types(&self) -> Spanned<Vec<&'t str>> {
+        self.settings
+            .field("firewallTypes")
+            .list(|size| *size.string())
+    }
+
+    pub fn is_isolated(&self) -> bool {
+        self.settings.field("networkIsolation").is_set()
+    }
+}
+
+/// Runs all comparisons, regardless of the webhook's stages.
+pub(super) fn validate_shoot<'t>(
+    request: &ShootWebhookRequest<'_, 't>,
+    errors: &mut ShootWebhookErrors<'t>,
+) {
+    check_partition(request, errors);
+    check_firewall(request, errors);
+    check_pools(request, errors);
+}
+
+/// The profile's `providerConfig` and the Shoot's `infrastructureConfig`.
+fn find_configs<'t>(request: &ShootWebhookRequest<'_, 't>) -> Option<(Cursor<'t>, Cursor<'t>)> {
+    let infrastructure = request.shoot.provider.infrastructure_config.as_ref()?;
+    Some((request.part?, infrastructure.whole))
+}
+
+fn not_allowed<'t>(
+    what: &'static str,
+    allowed: Spanned<Vec<&'t str>>,
+) -> ShootWebhookErrorKind<'t> {
+    ShootWebhookErrorKind::NotAllowed {
+        what,
+        allowed: allowed.value,
+        in_region: false,
+        at: allowed.span,
+    }
+}
+
+/// Whether a value is written out, and not in `allowed`.
+fn is_unlisted(value: &str, allowed: &[&str]) -> bool {
+    !value.is_empty() && !allowed.contains(&value) && template(value).is_none()
+}
+
+pub(crate) fn check_partition<'t>(
+    request: &ShootWebhookRequest<'_, 't>,
+    errors: &mut ShootWebhookErrors<'t>,
+) {
+    let Some((profile_config, infrastructure)) = find_configs(request) else {
+        return;
+    };
+    let name = infrastructure.field("partitionID").string();
+    let partitions = Partition::list(profile_config);
+    let known: Vec<_> = partitions.iter().map(|partition| partition.name).collect();
+    if is_unlisted(*name, &known) {
+        let known = Spanned::new(known, profile_config.field("metalControlPlanes").at());
+        errors.refuse(
+            None,
+            &INFRASTRUCTURE.field("partitionID"),
+            name,
+            not_allowed("partition", known),
+        );
+    }
+}
+
+pub(crate) fn check_firewall<'t>(
+    request: &ShootWebhookRequest<'_, 't>,
+    errors: &mut ShootWebhookErrors<'t>,
+) {
+    compare_firewall(request, &INFRASTRUCTURE.field("firewall"), errors);
+}
+
+/// If `infrastructureConfig` changed, the webhook reports the same errors without its path.
+pub(crate) fn check_changed_firewall<'t>(
+    request: &ShootWebhookRequest<'_, 't>,
+    errors: &mut ShootWebhookErrors<'t>,
+) {
+    compare_firewall(request, &Path::new("firewall"), errors);
+}
+
+fn compare_firewall<'t>(
+    request: &ShootWebhookRequest<'_, 't>,
+    path: &Path<'_>,
+    errors: &mut ShootWebhookErrors<'t>,
+) {
+    let Some((profile_config, infrastructure)) = find_configs(request) else {
+        return;
+    };
+    let Some(partition) = Partition::find(
+        profile_config,
+        *infrastructure.field("partitionID").string(),
+    ) else {
+        return;
+    };
+    let firewall = infrastructure.field("firewall");
+    for (name, what, allowed) in [
+        ("image", "firewall image", partition.firewall_images()),
+        ("size", "firewall size", partition.firewall_types()),
+    ] {
+        let value = firewall.field(name).string();
+        if !allowed.is_empty() && is_unlisted(*value, &allowed) {
+            errors.config_error(
+                ErrorType::Invalid,
+                &path.field(name),
+                value,
+                not_allowed(what, allowed),
+            );
+        }
+    }
+    let entries = partition.control_plane.field("firewallControllerVersions");
+    let versions = entries.list(|entry| *entry.field("version").string());
+    let mut version = firewall.field("controllerVersion").string();
+    let is_missing = if matches!(*version, "" | "auto") {
+        version.value = "auto";
+        let is_default = |entry: Cursor<'_>| {
+            *entry.field("classification").string() == "supported"
+                && Version::parse(*entry.field("version").string()).is_some()
+        };
+        !entries.list(is_default).contains(&true)
+    } else {
+        is_unlisted(*version, &versions)
+    };
+    // A template in place of the whole section may still set a version.
+    if is_missing && firewall.optional_string().is_none() {
+        let what = not_allowed("firewall controller version", versions);
+        errors.config_error(
+            ErrorType::Required,
+            &Path::new("controllerVersion"),
+            version,
+            what,
+        );
+    }
+}
+
+/// Checks that each pool's image is in the profile, and that no pool has a volume or zones. It is
+/// unknown which images the extension sees for a NamespacedCloudProfile.
+pub(crate) fn check_pools<'t>(
+    request: &ShootWebhookRequest<'_, 't>,
+    errors: &mut ShootWebhookErrors<'t>,
+) {
+    request.pools(|index, worker, path, _| {
+        if let Some(image) = worker
+            .image
+            .filter(|image| !image.name.is_empty() && !request.is_merged)
+            && let Some(version) = image.version.value.filter(|version| !version.is_empty())
+        {
+            let images = request.profile.machine_images.iter();
+            let mut versions = images
+                .filter(|known| *known.name == *image.name)
+                .flat_map(|known| known.versions.iter());
+            if !versions.any(|known| *known.version() == version) {
+                errors.error(
+                    ErrorType::Required,
+                    index,
+                    &path.field("machine").field("image"),
+                    Spanned::new(version, image.version.span),
+                    ShootWebhookErrorKind::LostImage { image: *image.name },
+                );
+            }
+        }
+        let volume = worker.volume.as_ref().map(|volume| ("volume", volume.at));
+        let zones = (!worker.zones.is_empty()).then_some(("zones", worker.zones.span));
+        for (name, span) in volume.into_iter().chain(zones) {
+            // The webhook omits `workers` from these paths.
+            errors.error(
+                ErrorType::Required,
+                index,
+                &PROVIDER.index(index).field(name),
+                Spanned::new("", span),
+                ShootWebhookErrorKind::Unsupported(name),
+            );
+        }
+    });
+}

@@ -1,0 +1,382 @@
+//! Decodes the configurations that a Shoot holds for its extensions.
+
+use super::Extension;
+use crate::base::finding::ErrorType;
+use crate::base::model::path::PathStep;
+use crate::base::model::schema::Type;
+use crate::base::model::shape::{self, ActualValue, ExpectedType, ShapeKind, ShapeProblem};
+use crate::base::model::spelling::near;
+use crate::base::yaml::NodeValue;
+use crate::gardener::shoot::validation::context::ValidationContext;
+use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
+use crate::gardener::shoot::validation::violation::ViolationKind::{Missing, UndecodableConfig};
+use crate::gardener::shoot::validation::violation::{Remedy, ValidationPhase};
+
+/// A place in a Shoot that holds a configuration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ConfigSection {
+    Infrastructure,
+    ControlPlane,
+    Worker,
+    Network,
+}
+
+impl ConfigSection {
+    pub fn kind(self) -> &'static str {
+        match self {
+            Self::Infrastructure => "InfrastructureConfig",
+            Self::ControlPlane => "ControlPlaneConfig",
+            Self::Worker => "WorkerConfig",
+            Self::Network => "NetworkConfig",
+        }
+    }
+
+    /// The key in `spec.provider`, a worker pool or `spec.networking`.
+    pub fn field(self) -> &'static str {
+        match self {
+            Self::Infrastructure => "infrastructureConfig",
+            Self::ControlPlane => "controlPlaneConfig",
+            Self::Worker | Self::Network => "providerConfig",
+        }
+    }
+}
+
+/// How an extension reacts to one kind of mistake.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reaction {
+    Accept,
+    /// Admission may succeed, but the extension ignores the value or fails later.
+    Warn,
+    /// The mutating webhook denies the request, before any validation.
+    MutatorRefuses,
+    /// The validating webhook denies the request without a field error.
+    Refuse,
+    /// The validating webhook reports a field error on the whole configuration.
+    Fail(ErrorType),
+}
+
+impl Reaction {
+    pub fn is_rejection(self) -> bool {
+        !matches!(self, Self::Accept | Self::Warn)
+    }
+
+    /// Records the violation that `report` creates. Returns whether it rejects the request.
+    fn apply<'a>(
+        self,
+        config: ShootField<'a>,
+        report: impl FnOnce() -> ViolationHandle<'a>,
+    ) -> bool {
+        let collector = config.collector;
+        let violation = match self {
+            Self::Accept => return false,
+            Self::Warn => collector.report_in(ValidationPhase::Warning, report),
+            Self::MutatorRefuses => collector.report_in(ValidationPhase::ProviderMutation, report),
+            Self::Refuse => collector.isolate(report),
+            Self::Fail(error_type) => collector
+                .isolate(report)
+                .error_type(error_type)
+                .reported_as(config),
+        };
+        if self == Self::Warn {
+            violation.update(|violation| {
+                violation.message += "; the API server may still accept the Shoot";
+            });
+        }
+        violation.is_reported() && self.is_rejection()
+    }
+}
+
+/// How an extension decodes one configuration.
+#[derive(Clone, Copy)]
+pub(super) struct ConfigDecoder {
+    pub section: ConfigSection,
+    pub unset: Reaction,
+    pub missing_header: Reaction,
+    pub wrong_header: Reaction,
+    pub unknown_field: Reaction,
+    pub wrong_type: Reaction,
+    /// Whether `kind` is optional, and `apiVersion` too if there is nothing to decode.
+    pub infers_kind: bool,
+}
+
+impl ConfigDecoder {
+    /// An optional configuration, in which every mistake has the same result.
+    pub const fn strict(section: ConfigSection, reaction: Reaction) -> Self {
+        Self {
+            section,
+            unset: Reaction::Accept,
+            missing_header: reaction,
+            wrong_header: reaction,
+            unknown_field: reaction,
+            wrong_type: reaction,
+            infers_kind: false,
+        }
+    }
+
+    pub const fn if_unset(mut self, reaction: Reaction) -> Self {
+        self.unset = reaction;
+        self
+    }
+
+    pub const fn without_header(mut self, reaction: Reaction) -> Self {
+        self.missing_header = reaction;
+        self
+    }
+}
+
+/// The sections of `spec.provider`. An old one is `None` if it is missing or does not decode.
+pub(super) struct ProviderConfigs<'a> {
+    pub extension: &'static Extension,
+    pub infrastructure: ShootField<'a>,
+    pub networks: ShootField<'a>,
+    pub control_plane: ShootField<'a>,
+    pub old_infrastructure: Option<ShootField<'a>>,
+    pub old_control_plane: Option<ShootField<'a>>,
+}
+
+const PROVIDER_SECTIONS: [ConfigSection; 2] =
+    [ConfigSection::Infrastructure, ConfigSection::ControlPlane];
+
+impl Extension {
+    /// Decodes `infrastructureConfig`, then `controlPlaneConfig`. `None` if either is rejected.
+    pub(super) fn decode_provider_configs<'a>(
+        &'static self,
+        context: &ValidationContext<'a, '_>,
+    ) -> Option<ProviderConfigs<'a>> {
+        let mut is_decoded = true;
+        for section in PROVIDER_SECTIONS {
+            is_decoded &= self.decode(section, context.new.provider.get(section.field()));
+            context.collector.stop_on_error();
+        }
+        is_decoded.then(|| self.provider_configs(context))
+    }
+
+    /// Returns the sections without decoding the new ones.
+    pub(super) fn provider_configs<'a>(
+        &'static self,
+        context: &ValidationContext<'a, '_>,
+    ) -> ProviderConfigs<'a> {
+        let stored = context
+            .old
+            .as_ref()
+            .or(context.request.is_stored.then_some(&context.new));
+        let [old_infrastructure, old_control_plane] = PROVIDER_SECTIONS.map(|section| {
+            context.collector.isolate(|| {
+                stored?.provider.find(section.field()).filter(|old| {
+                    context.old.is_none()
+                        || self
+                            .find_problems(section, *old)
+                            .iter()
+                            .all(is_unknown_field)
+                })
+            })
+        });
+        let [infrastructure, control_plane] =
+            PROVIDER_SECTIONS.map(|section| context.new.provider.get(section.field()));
+        ProviderConfigs {
+            extension: self,
+            infrastructure,
+            networks: infrastructure.get("networks"),
+            control_plane,
+            old_infrastructure,
+            old_control_plane,
+        }
+    }
+
+    /// Returns a pool's `providerConfig` if it is set and decodes.
+    pub(super) fn decode_worker_config<'a>(&self, pool: ShootField<'a>) -> Option<ShootField<'a>> {
+        let config = pool.get("providerConfig");
+        (!config.is_unknown() && config.is_set() && self.decode(ConfigSection::Worker, config))
+            .then_some(config)
+    }
+
+    /// Returns `networking.providerConfig`, which may be unset, unless it is rejected.
+    pub(super) fn decode_network_config<'a>(
+        &self,
+        context: &ValidationContext<'a, '_>,
+    ) -> Option<ShootField<'a>> {
+        let config = context.new.networking.get("providerConfig");
+        let replaced = context.extension.and_then(|provider| {
+            context
+                .collector
+                .isolate(|| (provider.replaced_network_field)(config))
+        });
+        self.decode_except(ConfigSection::Network, config, replaced)
+            .then_some(config)
+    }
+
+    /// Reports the mistakes in a configuration, and returns whether the extension accepts it.
+    pub(super) fn decode(&self, section: ConfigSection, config: ShootField<'_>) -> bool {
+        self.decode_except(section, config, None)
+    }
+
+    /// Mistakes in the field `replaced` are only warnings, because a mutator may overwrite it.
+    fn decode_except(
+        &self,
+        section: ConfigSection,
+        config: ShootField<'_>,
+        replaced: Option<&str>,
+    ) -> bool {
+        let Some(decoder) = self.decoder(section).filter(|_| !config.is_unknown()) else {
+            return true;
+        };
+        if !config.is_set() {
+            return !decoder.unset.apply(config, || {
+                let predicate = format!("is required for the provider `{}`", self.name);
+                config.flag(Missing, predicate)
+            });
+        }
+        let problems = self.find_problems(section, config);
+        let (mut is_rejected, mut is_other_type) = (false, false);
+        for name in ["apiVersion", "kind"] {
+            // A header field that is not a string is one of the problems.
+            let is_about_header = |problem: &ShapeProblem| {
+                problem.field.is_root() || problem.field.after([name]).is_some()
+            };
+            let header = config.get(name);
+            if header.is_unknown() || problems.iter().any(is_about_header) {
+                continue;
+            }
+            let reaction = match header.text() {
+                text if text == self.header_value(section, name) => continue,
+                "" if decoder.infers_kind
+                    && (name == "kind" || !config.read().has_others(&["apiVersion", "kind"])) =>
+                {
+                    continue;
+                }
+                "" => decoder.missing_header,
+                _ => decoder.wrong_header,
+            };
+            if reaction.apply(config, || self.report_header(section, config, name)) {
+                is_rejected = true;
+                is_other_type |= !header.is_empty();
+            }
+        }
+        // The fields of another type would all be unknown.
+        for problem in problems.iter().filter(|_| !is_other_type) {
+            let reaction = if replaced.is_some_and(|name| problem.field.after([name]).is_some()) {
+                Reaction::Warn
+            } else if is_unknown_field(problem) {
+                decoder.unknown_field
+            } else {
+                decoder.wrong_type
+            };
+            is_rejected |= reaction.apply(config, || {
+                report_problem(self.schema(section), config, problem)
+            });
+        }
+        !is_rejected
+    }
+
+    pub(super) fn find_problems(
+        &self,
+        section: ConfigSection,
+        config: ShootField<'_>,
+    ) -> Vec<ShapeProblem> {
+        let cursor = config.read();
+        match cursor.node().zip(self.schema(section)) {
+            Some((node, schema)) => shape::check(cursor.tree(), node, schema),
+            None => Vec::new(),
+        }
+    }
+
+    /// The required value of `kind` or `apiVersion`.
+    pub(crate) fn header_value(&self, section: ConfigSection, name: &str) -> &'static str {
+        match name {
+            "kind" => section.kind(),
+            _ => self.api_version,
+        }
+    }
+
+    /// Reports `apiVersion` or `kind` as missing or wrong.
+    pub(super) fn report_header<'a>(
+        &self,
+        section: ConfigSection,
+        config: ShootField<'a>,
+        name: &'static str,
+    ) -> ViolationHandle<'a> {
+        let (header, expected) = (config.get(name), self.header_value(section, name));
+        let is_typo = !header.is_empty() && near(header.text(), [expected]).is_some();
+        header
+            .flag(UndecodableConfig, format!("must be `{expected}`"))
+            .remedy(is_typo.then_some(Remedy::ReplaceValue(expected)))
+    }
+}
+
+/// The names of the header fields that a configuration omits.
+pub(super) fn find_missing_header(config: ShootField<'_>) -> impl Iterator<Item = &'static str> {
+    let can_have_header = matches!(config.read().value(), NodeValue::Mapping | NodeValue::Null);
+    ["apiVersion", "kind"]
+        .into_iter()
+        .filter(move |name| can_have_header && config.get(name).is_empty())
+}
+
+pub(super) fn is_unknown_field(problem: &ShapeProblem) -> bool {
+    matches!(problem.kind, ShapeKind::UnknownField { .. })
+}
+
+fn report_problem<'a>(
+    schema: Option<&'static Type>,
+    config: ShootField<'a>,
+    problem: &ShapeProblem,
+) -> ViolationHandle<'a> {
+    let path = config.path().join(&problem.field);
+    if config.is_unknown_at(&path) {
+        return ViolationHandle::default();
+    }
+    let (mut suggestion, mut help) = (None, None);
+    let reason = match &problem.kind {
+        ShapeKind::UnknownField { name, crowd, .. } => {
+            let parent = problem.field.parent().unwrap_or_default();
+            let names: Vec<_> = parent.steps().iter().filter_map(PathStep::name).collect();
+            suggestion = schema
+                .filter(|_| !crowd)
+                .and_then(|schema| schema.at(&names))
+                .and_then(|owner| near(name, owner.fields.iter().map(|field| field.name)));
+            help = suggestion.map(|name| format!("did you mean `{name}`?"));
+            "is not a known field"
+        }
+        ShapeKind::WrongType { expected, found } => {
+            if *expected == ExpectedType::String
+                && matches!(found, ActualValue::Number | ActualValue::Bool(_))
+            {
+                help = Some("put the value in quotes".to_owned());
+            }
+            describe_type(*expected)
+        }
+        ShapeKind::OutOfRange { .. } => "is out of range",
+        ShapeKind::Time(_) => describe_type(ExpectedType::Time),
+        ShapeKind::Duration(_) => describe_type(ExpectedType::Duration),
+        ShapeKind::Quantity(_) => describe_type(ExpectedType::Quantity),
+    };
+    let subject = if problem.field.is_root() {
+        "it".to_owned()
+    } else {
+        format!("`{}`", problem.field)
+    };
+    let predicate = format!("cannot be decoded: {subject} {reason}");
+    config
+        .flag(UndecodableConfig, predicate)
+        .remedy(suggestion.map(Remedy::RenameKey))
+        .reported_as(&path)
+        .update(|violation| {
+            violation.span = problem.span;
+            violation.manifest_path = path;
+            violation.help = help;
+        })
+}
+
+fn describe_type(expected: ExpectedType) -> &'static str {
+    match expected {
+        ExpectedType::String => "must be a string",
+        ExpectedType::Bool => "must be a boolean",
+        ExpectedType::Integer => "must be an integer",
+        ExpectedType::Number => "must be a number",
+        ExpectedType::IntOrString => "must be an integer or a string",
+        ExpectedType::Quantity => "must be a quantity such as `2` or `8Gi`",
+        ExpectedType::Time => "must be a timestamp",
+        ExpectedType::Duration => "must be a duration such as `10m`",
+        ExpectedType::List => "must be a list",
+        ExpectedType::Map | ExpectedType::Object => "must be a map",
+    }
+}

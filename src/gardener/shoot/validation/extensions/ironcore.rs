@@ -1,0 +1,119 @@
+//! The IronCore and IronCore Metal webhooks. Their released versions crash on every Shoot that
+//! decodes, so landscapes cannot run them unchanged. Only what also fails reconciliation is an error.
+
+use super::Extension;
+use super::decoding::Reaction::{Accept, Fail, Refuse, Warn};
+use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
+use super::shared::{self, run_checks};
+use crate::base::finding::ErrorType::Invalid;
+use crate::base::yaml::NodeValue;
+use crate::gardener::shoot::validation::context::ValidationContext;
+use crate::gardener::shoot::validation::violation::ValidationPhase;
+use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
+
+const fn decoder(section: ConfigSection) -> ConfigDecoder {
+    ConfigDecoder::strict(section, Refuse)
+        .if_unset(Warn)
+        .without_header(Warn)
+}
+
+pub(super) static EXTENSION: Extension = Extension {
+    name: "ironcore",
+    api_version: "ironcore.provider.extensions.gardener.cloud/v1alpha1",
+    decoders: &[
+        decoder(ConfigSection::Infrastructure),
+        decoder(ConfigSection::ControlPlane),
+    ],
+    validate: |context, extension| validate(context, extension, validate_network_update),
+    ..Extension::DEFAULTS
+};
+
+pub(super) static METAL_EXTENSION: Extension = Extension {
+    name: "ironcore-metal",
+    api_version: "ironcore-metal.provider.extensions.gardener.cloud/v1alpha1",
+    decoders: &[
+        ConfigDecoder {
+            wrong_header: Warn,
+            unknown_field: Warn,
+            ..decoder(ConfigSection::Infrastructure)
+        },
+        decoder(ConfigSection::ControlPlane),
+        ConfigDecoder {
+            wrong_type: Fail(Invalid),
+            ..ConfigDecoder::strict(ConfigSection::Worker, Warn).without_header(Accept)
+        },
+    ],
+    validate: |context, extension| validate(context, extension, validate_ignition_secrets),
+    ..Extension::DEFAULTS
+};
+
+fn validate(
+    context: &ValidationContext<'_, '_>,
+    extension: &'static Extension,
+    own_check: shared::ProviderCheck,
+) -> bool {
+    let Some(configs) = extension.decode_provider_configs(context) else {
+        return true;
+    };
+    context.collector.report_in(ValidationPhase::Warning, || {
+        run_checks(
+            context,
+            &configs,
+            &[
+                shared::validate_cloud_controller,
+                shared::require_node_range,
+                shared::require_pool_zones,
+                require_volumes,
+            ],
+        );
+    });
+    run_checks(context, &configs, &[own_check]);
+    false
+}
+
+fn require_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
+    for pool in context
+        .new
+        .workers
+        .items()
+        .filter(|pool| !pool.has("volume"))
+    {
+        pool.get("volume").required("is required by the provider");
+    }
+}
+
+fn validate_network_update(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    if let Some(old) = configs.old_infrastructure {
+        context.collector.report_in(ValidationPhase::Warning, || {
+            configs
+                .infrastructure
+                .require_unchanged(old, &["networkRef"]);
+        });
+    }
+}
+
+/// The webhook checks the reference even if another field of the configuration has the wrong type.
+fn validate_ignition_secrets(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    let resources = context.new.spec.get("resources");
+    let is_resource = |name: &str| {
+        resources
+            .items()
+            .any(|entry| entry.get("name").text() == name)
+    };
+    for pool in context.new.workers.items() {
+        configs.extension.decode_worker_config(pool);
+        let secret = pool.get("providerConfig.extraIgnition.secretRef");
+        context.collector.isolate(|| {
+            if let NodeValue::String(name) = secret.read().value()
+                && !name.is_empty()
+                && !is_resource(name)
+            {
+                let predicate = format!("is `{name}`, which is not a `name` in `spec.resources`");
+                secret
+                    .invalid(Conflict, predicate)
+                    .related(resources, "the Shoot's resources")
+                    .help("add an entry with this name that refers to the Secret");
+            }
+        });
+    }
+}
