@@ -269,6 +269,15 @@ impl Finding {
         }
     }
 
+    /// Like [`Self::lead`], but without the position of the object in a List.
+    pub(crate) fn relative_lead(&self) -> String {
+        match self.field.below(&listed(&self.field)) {
+            Some(steps) if self.subject.name.is_some() && steps.is_empty() => String::new(),
+            Some(steps) if self.subject.name.is_some() => format!("{}: ", FieldPath::of(steps)),
+            _ => self.lead(),
+        }
+    }
+
     /// Like [`Self::lead`], but names an object from an export or a List, whose location says little.
     pub(crate) fn named_lead(&self, sources: &Sources) -> String {
         let item = listed(&self.field);

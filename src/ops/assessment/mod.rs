@@ -20,7 +20,7 @@ use crate::base::source::Place;
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
     ChangeState, ChangeVerdict, ComparedObject, Comparison, NO_SHOOTS, NodeStep, OpenQuestion,
-    UnanalyzedField,
+    OpenReason, UnanalyzedField,
 };
 
 pub(crate) use causes::{CauseId, RiskEffect};
@@ -28,6 +28,8 @@ pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use summary::{SideEffect, Summary, Verdict};
+
+const MISSING_PROFILE_RULES: [&str; 2] = ["shoot/unknown-profile", "namespaced/unknown-parent"];
 
 /// What a finding means for the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -114,6 +116,8 @@ impl<'a> Assessment<'a> {
             exit,
             rejected_removals: HashMap::new(),
         };
+        assessment.summary.lacks_shoots =
+            (comparison.coverage.as_ref()).is_some_and(|coverage| coverage.shoots == 0);
         assessment.add_findings(Category::Error, diff.refused.iter().cloned());
         let unknown = diff.unreadable.iter().chain(&diff.unchecked);
         assessment.add_findings(Category::Unknown, unknown.cloned());
@@ -153,6 +157,23 @@ impl<'a> Assessment<'a> {
             .copied()
     }
 
+    /// Whether an unknown is due to the half of the landscape that `check.allow-missing` names.
+    fn allows_missing(&self, content: &ItemContent<'_>) -> bool {
+        let allowed = self.policy.policy.allow_missing;
+        let is_allowed = match content {
+            ItemContent::Finding(finding) => {
+                allowed.profiles && MISSING_PROFILE_RULES.contains(&finding.rule)
+            }
+            ItemContent::Question(question) => match question.why {
+                OpenReason::MissingProfiles(_) => allowed.profiles,
+                OpenReason::NoShoots { removed, .. } => allowed.shoots && !removed,
+                _ => false,
+            },
+            _ => false,
+        };
+        is_allowed && matches!(self.exit, ExitPolicy::Gate)
+    }
+
     fn add(&mut self, category: Category, content: ItemContent<'a>) {
         let fails = match &content {
             ItemContent::Risk(risk) => {
@@ -163,6 +184,7 @@ impl<'a> Assessment<'a> {
                 self.exit
                     .fails_on_risk(node.risk.kind(), &node.decision, &node.pools)
             }
+            _ if category == Category::Unknown && self.allows_missing(&content) => false,
             _ => self.exit.fails_on(category),
         };
         self.summary.record(category, fails);

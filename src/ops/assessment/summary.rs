@@ -58,6 +58,8 @@ pub(crate) struct Summary {
     pub needs_order: bool,
     pub changed_objects: usize,
     pub removed_shoots: usize,
+    /// Whether the input is known to have no Shoots, which makes an all-clear meaningless.
+    pub lacks_shoots: bool,
     pub nodes: NodeTotals,
     /// The number of objects that were linted.
     pub linted_objects: usize,
@@ -130,6 +132,7 @@ impl Summary {
         self.needs_order |= other.needs_order;
         self.changed_objects += other.changed_objects;
         self.removed_shoots += other.removed_shoots;
+        self.lacks_shoots |= other.lacks_shoots && other.changed_objects > 0;
         self.nodes.merge(other.nodes);
         self.linted_objects += other.linted_objects;
         self.unlisted_findings += other.unlisted_findings;

@@ -5,6 +5,7 @@ use std::ops::Deref;
 
 use crate::analysis::impact::harm::classify_changes;
 use crate::analysis::impact::{Change, ShootRisk};
+use crate::analysis::landscape::coverage::Coverage;
 use crate::analysis::source_map::SourceMap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Sources};
@@ -17,6 +18,8 @@ pub(crate) struct Comparison<'a> {
     pub diff: Diff<'a>,
     /// One entry for each of `diff.objects`.
     pub details: Vec<ObjectDetails<'a>>,
+    /// The Shoots of the new revision. Unknown if a caller of the library has only the `diff`.
+    pub coverage: Option<Coverage>,
     pub nodes: NodePlan<'a>,
 }
 
@@ -56,6 +59,7 @@ impl<'a> Comparison<'a> {
         let details = diff.objects.iter().map(ObjectDetails::from_released);
         Self {
             details: details.collect(),
+            coverage: None,
             nodes: NodePlan::default(),
             diff,
         }

@@ -24,9 +24,11 @@ use std::collections::BTreeSet;
 
 use crate::analysis::Snapshot;
 
+use crate::analysis::landscape::coverage::Coverage;
 use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
+use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::MaterializedObjects;
 
@@ -235,8 +237,11 @@ pub(crate) fn compare<T>(
         notes,
     }
     .with_rendering(sources, asks_users);
+    let items = new_side.items.iter().chain(&shared.items);
+    let known_shoots = items.filter(|item| item.object.kind == ObjectKind::Shoot);
     let mut comparison = Comparison {
         diff,
+        coverage: Some(Coverage::new(sources, known_shoots.count())),
         details,
         nodes,
     };

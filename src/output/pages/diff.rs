@@ -84,7 +84,7 @@ pub(crate) fn diff(
         ));
     }
     for (section, entries) in report.sections() {
-        sections.push(report_section(section, &entries, report.status));
+        sections.push(report_section(section, &entries));
     }
     if !report.matrices.is_empty() {
         let body = html! { @for matrix in &report.matrices { (matrix_table(matrix)) } };
@@ -150,20 +150,15 @@ fn verdict_banner(report: &ChangeReport) -> Markup {
     };
     html! {
         p.verdict.(class) { b { (report.status.symbol()) } " " (text(&escape_prose(&report.headline))) }
-        @for line in [&report.summary, &report.hint] {
+        @for line in report.closing_lines().chain([&report.hint]) {
             @if !line.is_empty() { p { (text(&escape_prose(line))) } }
         }
     }
 }
 
-fn report_section(
-    section: Category,
-    entries: &[&ReportEntry],
-    status: ReportStatus,
-) -> PageSection {
+fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
     let (id, class) = match section {
         Category::Error => ("errors", "wrong"),
-        Category::Risk if status == ReportStatus::Failed => ("risks", "wrong"),
         Category::Risk => ("risks", "mixed"),
         Category::Denied => ("denied", "wrong"),
         Category::Unknown => ("open", "mixed"),
@@ -210,7 +205,7 @@ fn entry_body(entry: &ReportEntry) -> Markup {
         @for detail in &entry.details { div.impact-detail { (text(&escape_prose(detail))) } }
         @if !entry.affected.is_empty() {
             details.impact-detail {
-                summary { "Show all " (entry.affected.len()) }
+                summary { "All " (entry.affected.len()) " affected Shoots" }
                 div.affected { @for name in &entry.affected { div { (escape_line(name)) } } }
             }
         }

@@ -24,6 +24,7 @@ pub(crate) struct CheckReport {
     findings: Vec<ReportFinding>,
     entries: Vec<ReportEntry>,
     matrices: Vec<ChangeMatrix>,
+    coverage: Vec<String>,
     landscapes: Vec<json::LandscapeJson>,
 }
 
@@ -49,8 +50,12 @@ impl CheckReport {
             for entry in &mut report.entries {
                 add_landscape_name(entry, name);
             }
+            for line in &mut report.coverage {
+                line.insert_str(0, &format!("[{name}] "));
+            }
         }
         self.entries.extend(report.entries);
+        self.coverage.extend(report.coverage);
         self.matrices.extend(report.matrices);
         self.findings
             .extend(diff::list_findings(assessment, sources));

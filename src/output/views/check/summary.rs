@@ -22,6 +22,7 @@ impl CheckReport {
             status,
             headline,
             entries: self.entries.clone(),
+            coverage: self.coverage.clone(),
             summary: self.totals(),
             hint: self.hint().unwrap_or_default(),
             title: format!("Changes since {}", self.base),
@@ -92,7 +93,7 @@ fn describe_pass(summary: &Summary) -> String {
     let unchecked = describe_counts(&[(
         summary.count(Category::Unknown),
         "item",
-        " could not be checked",
+        " could not be checked (allowed by `check.allow-missing`)",
     )]);
     let gaps: Vec<String> = unchecked
         .into_iter()
@@ -103,6 +104,9 @@ fn describe_pass(summary: &Summary) -> String {
         None if !effects.is_empty() => "Passed".to_owned(),
         None if !gaps.is_empty() => "Passed: no new errors".to_owned(),
         None if summary.changed_objects == 0 => "Passed: no Gardener object changed".to_owned(),
+        None if summary.lacks_shoots => {
+            "Passed: no new errors; there were no Shoots to check".to_owned()
+        }
         None => "Passed: no new errors, and no Shoot in the input is at risk".to_owned(),
     };
     if !effects.is_empty() {

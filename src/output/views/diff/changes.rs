@@ -35,7 +35,11 @@ impl<'a> EditEffects<'a> {
     }
 
     pub(crate) fn report(&self) -> ChangeReport {
-        self.with(|assessment| ChangeReport::from_assessment(assessment, self.sources, false))
+        self.with(|assessment| ChangeReport {
+            // The editing commands state their coverage themselves.
+            coverage: Vec::new(),
+            ..ChangeReport::from_assessment(assessment, self.sources, false)
+        })
     }
 
     pub(crate) fn json(&self) -> DiffReport<'a> {

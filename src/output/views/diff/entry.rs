@@ -123,6 +123,12 @@ impl ReportEntry {
         entries
     }
 
+    /// Marks a risk that fails the command.
+    pub fn failing(self, fails: bool) -> Self {
+        let symbol = if fails { "✗" } else { self.symbol };
+        Self { symbol, ..self }
+    }
+
     pub fn add_detail(&mut self, label: &str, text: Option<String>) {
         self.details
             .extend(text.map(|text| format!("{label}: {text}")));

@@ -80,7 +80,7 @@ impl ReportFinding {
             file: source.name().to_owned(),
             line: position.line,
             column: position.column,
-            message: format!("{}{}", finding.lead(), finding.says()),
+            message: format!("{}{}", finding.relative_lead(), finding.says()),
             help: finding.help.clone(),
         }
     }

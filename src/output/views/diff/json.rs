@@ -12,6 +12,7 @@ use super::summary::AffectedCounts;
 use super::{FindingJson, list_findings, messages};
 use crate::analysis::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::coverage::Coverage;
 use crate::analysis::messages::codes::codes;
 use crate::base::config::risk::RISK_NAMES;
 use crate::base::finding::{Finding, Subject};
@@ -60,6 +61,9 @@ pub struct DiffReport<'a> {
     objects: Vec<JsonObject<'a>>,
     /// What happens to the nodes of each affected worker pool. Rejected Shoots are left out.
     nodes: Vec<JsonPoolPlan>,
+    /// The Shoots that were considered, and where they came from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    coverage: Option<Coverage>,
     /// The number of impacts of each kind.
     counts: BTreeMap<&'static str, usize>,
     /// The impact kinds and risks that occurred and match `--deny-impact`.
@@ -373,6 +377,7 @@ impl<'a> DiffReport<'a> {
                 .map(|(one, (details, risks))| object(one, &details.unanalyzed, risks, sources))
                 .collect(),
             nodes: pool_plans(&assessment.comparison.nodes, sources),
+            coverage: assessment.comparison.coverage.clone(),
             counts,
             denied: assessment.denied.clone(),
             concerned: Concerned {

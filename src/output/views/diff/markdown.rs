@@ -24,7 +24,8 @@ impl ChangeReport {
             self.command,
             escape(&self.headline)
         );
-        for line in [&self.summary, &self.hint] {
+        let totals: Vec<&str> = self.closing_lines().map(String::as_str).collect();
+        for line in [&totals.join(". "), &self.hint] {
             if !line.is_empty() {
                 out += &format!("\n{}\n", escape(line));
             }

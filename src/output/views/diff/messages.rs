@@ -29,7 +29,7 @@ pub(super) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
                 "The Shoots in the input belong to a closer profile with the same name; pass this \
                  profile's Shoots with --with, or compare the files in their landscape directory"
             } else {
-                "The input has no Shoots for this profile; pass them with --with"
+                "The input has no Shoots for this profile; pass them with --stored or --live"
             };
             format!("{subject} ({at}): the removed entries may still be in use. {reason}")
         }

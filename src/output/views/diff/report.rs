@@ -25,6 +25,8 @@ pub(crate) struct ChangeReport {
     pub headline: String,
     /// Within a section the most severe entry comes first, so that truncation keeps it.
     pub entries: Vec<ReportEntry>,
+    /// For each landscape, how many Shoots were considered and where they came from.
+    pub coverage: Vec<String>,
     /// The closing line with the totals. May be empty.
     pub summary: String,
     /// How to proceed. May be empty.
@@ -63,10 +65,20 @@ impl ChangeReport {
             headline: summary::headline(assessment),
             entries: fold_across_objects(entries, expand),
             summary: summary::totals(assessment),
+            coverage: (assessment.comparison.coverage.iter())
+                .filter(|coverage| !assessment.items.is_empty() || !coverage.exports.is_empty())
+                .map(|coverage| format!("Considered {coverage}"))
+                .collect(),
             hint: String::new(),
             title: summary::page_title(&assessment.comparison.diff.objects, sources),
             matrices: matrices.collect(),
         }
+    }
+
+    /// Returns the coverage and the totals.
+    pub fn closing_lines(&self) -> impl Iterator<Item = &String> {
+        let lines = self.coverage.iter().chain([&self.summary]);
+        lines.filter(|line| !line.is_empty())
     }
 
     /// Returns the sections that have entries, in display order.
@@ -162,7 +174,7 @@ impl<'a> ReportContext<'a> {
             let subject = &finding.subject;
             let object = format!("{} {}", subject.kind(), subject.qualified());
             object.trim().clone_into(&mut entry.object);
-            entry.text = format!("{}{}", finding.lead(), finding.says());
+            entry.text = format!("{}{}", finding.relative_lead(), finding.says());
             entry.location = self.sources.place_of(finding.place);
             entry.add_detail("rule", Some(finding.rule.to_owned()));
         }
@@ -178,7 +190,9 @@ impl<'a> ReportContext<'a> {
             }
             ItemContent::Object(object) => self.object_entry(item.category, object),
             ItemContent::NodeStep(ref step) => nodes::step_entry(self, step),
-            ItemContent::NodeRisk(ref risk) => nodes::risk_entry(self, item.category, risk),
+            ItemContent::NodeRisk(ref risk) => {
+                nodes::risk_entry(self, item.category, risk).failing(item.fails)
+            }
             ItemContent::Finding(_)
             | ItemContent::Risk(_)
             | ItemContent::Change(..)

@@ -1,5 +1,7 @@
 //! Describes risks: what happens, the edit that causes it, and the affected Shoots.
 
+use std::collections::BTreeSet;
+
 use super::context::{ReportContext, object_finding};
 use super::impacts::ChangeDescription;
 use super::messages::{name_list, object_title};
@@ -59,16 +61,21 @@ pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             };
             ((category, key), risks)
         });
+    let failing: BTreeSet<_> = (context.assessment.items.iter())
+        .filter_map(|item| match &item.content {
+            ItemContent::Risk(risk) if item.fails => Some((item.category, risk.cause)),
+            _ => None,
+        })
+        .collect();
     let mut entries = Vec::new();
     for ((category, _), mut causes) in group_by_key(causes) {
         if causes.len() > MAX_UNGROUPED {
             causes = vec![causes.concat()];
         }
-        entries.extend(
-            causes
-                .iter()
-                .map(|risks| describe(context, category, risks)),
-        );
+        for risks in causes {
+            let fails = (risks.iter()).any(|risk| failing.contains(&(category, risk.cause)));
+            entries.push(describe(context, category, &risks).failing(fails));
+        }
     }
     entries
 }
@@ -120,13 +127,6 @@ fn describe<'a>(
             .filter(|text| *text != first.text),
     );
     (entry.text, entry.location) = (first.text, context.location(first.place));
-    if category == Category::Risk
-        && risks
-            .iter()
-            .any(|risk| risk.kind == RiskKind::UpdatesBlocked)
-    {
-        entry.symbol = "✗";
-    }
     for (label, text) in first.details {
         entry.add_detail(label, text);
     }

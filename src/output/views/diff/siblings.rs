@@ -1,10 +1,14 @@
 //! Combines the changes that do the same thing to several entries of one list.
 
+use std::collections::{BTreeSet, HashMap};
+
 use super::messages::MAX_NAMES;
 use crate::analysis::impact::{
-    Change, ChangeValue, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope,
+    ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntryKind,
+    ImpactKind, RejectionScope,
 };
 use crate::analysis::messages::{group_by_key, join_truncated};
+use crate::base::model::natural::compare_naturally;
 use crate::ops::assessment::unite_pools;
 
 /// Up to this many edits of the same kind are listed individually.
@@ -20,6 +24,8 @@ pub(super) struct SiblingKey<'a> {
     refusal: Option<RejectionScope>,
     missing: Option<&'static str>,
     is_used: bool,
+    /// The machine types and regions, if the siblings differ in their image versions instead.
+    scope: [BTreeSet<&'a str>; 2],
 }
 
 impl<'a> SiblingKey<'a> {
@@ -32,18 +38,28 @@ impl<'a> SiblingKey<'a> {
             | ImpactKind::Added
             | ImpactKind::Removed
             | ImpactKind::Classification => change.before.as_ref(),
+            ImpactKind::NoArtifact | ImpactKind::Artifact => None,
             _ if change.is_gone() => None,
             _ => return None,
         };
-        let entry = change.entry.as_ref()?;
+        let (list, scope) = match &change.entry {
+            Some(entry) => ((entry.list, entry.of), Default::default()),
+            None if change.moves().is_empty() => return None,
+            None => (
+                (ImpactEntryKind::ImageVersion, ""),
+                [&change.machine_types, &change.regions]
+                    .map(|names| names.iter().copied().collect()),
+            ),
+        };
         Some(Self {
             kind: change.kind(),
-            list: (entry.list, entry.of),
+            list,
             values: [before, change.after.as_ref()],
             cause: change.causes.first().copied(),
             refusal: change.refusal(),
             missing: change.missing().map(|missing| missing.why.code()),
             is_used: !change.pools.is_empty(),
+            scope,
         })
     }
 }
@@ -72,12 +88,36 @@ impl<'a> CombinedChange<'a> {
         let all = || siblings.iter();
         change.images = distinct(all().flat_map(|other| other.images.iter().copied()));
         change.regions = distinct(all().flat_map(|other| other.regions.iter().copied()));
+        change.regions.sort_by(|a, b| compare_naturally(a, b));
+        let moves = combine_moves(siblings, &change.images);
+        if let ImpactDetail::NoArtifact(_, own) | ImpactDetail::Artifact(own) = &mut change.what {
+            *own = moves;
+        }
         change.pools = unite_pools(all().map(|other| other.pools.as_slice()));
         Self {
             change,
             entries: names.len(),
         }
     }
+}
+
+/// Returns the replaced provider images of all siblings, with their index in `images`.
+fn combine_moves<'a>(
+    siblings: &[&Change<'a>],
+    images: &[(&'a str, &'a str)],
+) -> Vec<ArtifactReplacement<'a>> {
+    let positions: HashMap<_, usize> = images.iter().copied().zip(0..).collect();
+    let mut moves = Vec::new();
+    for change in siblings {
+        moves.extend(change.moves().iter().filter_map(|moved| {
+            let image = *positions.get(change.images.get(moved.image)?)?;
+            Some(ArtifactReplacement {
+                image,
+                ..moved.clone()
+            })
+        }));
+    }
+    moves
 }
 
 /// Returns each value once, in order of first appearance.

@@ -108,6 +108,9 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     }
     match describe_unanalyzed(summary) {
         Some(clause) => headline += &format!("; {clause}"),
+        None if summary.verdict() == Verdict::Passed && summary.lacks_shoots => {
+            headline += "; there were no Shoots to check";
+        }
         None if summary.verdict() == Verdict::Passed => {
             headline += "; no new risks to the Shoots in the input";
         }

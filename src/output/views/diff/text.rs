@@ -34,8 +34,8 @@ impl ChangeReport {
                 out.blank();
             });
         }
-        if !extent.only_impacts && !self.summary.is_empty() {
-            out.remark(|out| out.line([self.summary.as_str()]));
+        for line in self.closing_lines().filter(|_| !extent.only_impacts) {
+            out.remark(|out| out.line([line.as_str()]));
         }
         out
     }
