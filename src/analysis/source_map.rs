@@ -242,7 +242,10 @@ impl<'s> ScalarIndex<'s> {
 
     fn add_document(&mut self, file: FileId, document: YamlDocument<'s>, kind: &str) {
         let tree = &document.tree;
-        let (own_kind, name) = object_identity(tree).unwrap_or((kind, ""));
+        // The values and variables of a Flux object can end up in any object.
+        let identity = object_identity(tree)
+            .filter(|(kind, _)| !matches!(*kind, "HelmRelease" | "Kustomization"));
+        let (own_kind, name) = identity.unwrap_or((kind, ""));
         for node in tree.ids() {
             match scalar_text(tree, node) {
                 Some(text) if text.contains('\n') => self.add_opaque(text),

@@ -3,6 +3,7 @@
 #[doc(hidden)]
 pub mod add;
 pub(crate) mod assessment;
+pub(crate) mod changed_files;
 pub(crate) mod check;
 pub mod diff;
 pub(crate) mod editing;

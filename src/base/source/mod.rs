@@ -531,14 +531,6 @@ pub(crate) struct InputGap {
     pub unreliable_paths: Vec<String>,
 }
 
-impl InputGap {
-    pub fn block_if(&mut self, condition: bool) {
-        if condition {
-            self.effect = GapEffect::Blocking;
-        }
-    }
-}
-
 /// All source files of a run. Clones share the contents.
 #[derive(Clone, Debug, Default)]
 pub struct Sources {

@@ -15,9 +15,34 @@ pub(in crate::cli) enum RenderError {
     InvalidYaml(String),
     UnsupportedFileName(String),
     TooManyDependencies,
+    /// A lock file, and the dependency that it does not satisfy.
+    StaleLock(String, String),
+    MissingDependency(String),
+    /// A directory with more than one kustomization file.
+    SeveralKustomizations(String),
+    TooManyFluxObjects,
     Unavailable(String, SkipReason),
     Renderer(&'static str, ProcessError),
     Export(io::Error),
+}
+
+impl RenderError {
+    /// Returns whether the source itself is invalid, so that it cannot have been deployed. The other
+    /// errors depend on where and how cpcap runs.
+    pub fn is_defect(&self) -> bool {
+        matches!(
+            self,
+            Self::Missing(_)
+                | Self::InvalidYaml(_)
+                | Self::StaleLock(..)
+                | Self::SeveralKustomizations(_)
+                | Self::Renderer(_, ProcessError::Failed(_))
+        )
+    }
+
+    pub fn is_not_installed(&self) -> bool {
+        matches!(self, Self::Renderer(_, ProcessError::NotInstalled))
+    }
 }
 
 impl fmt::Display for RenderError {
@@ -39,6 +64,23 @@ impl fmt::Display for RenderError {
             ),
             Self::TooManyDependencies => {
                 f.write_str("the chart's local dependencies are circular or too numerous")
+            }
+            Self::StaleLock(lock, dependency) => write!(
+                f,
+                "{lock} does not match the dependency `{dependency}`; run `helm dependency update`"
+            ),
+            Self::MissingDependency(dependency) => write!(
+                f,
+                "the chart has no archive for the dependency `{dependency}`; run `helm dependency build`"
+            ),
+            Self::SeveralKustomizations(file) => {
+                write!(
+                    f,
+                    "the directory of {file} has more than one kustomization file"
+                )
+            }
+            Self::TooManyFluxObjects => {
+                f.write_str("the Flux Kustomizations are circular or too numerous")
             }
             Self::Unavailable(path, reason) => {
                 write!(f, "cannot read {path}: {reason}; {}", reason.help())

@@ -1,18 +1,21 @@
 //! Finds files that could affect a Gardener object but were not rendered or read.
 
 use crate::base::config::file::NAME;
-use crate::base::yaml;
+use crate::base::model::object::ObjectKind;
 use crate::cli::inputs;
-use crate::cli::landscapes::inventory::{
-    SourceInventory, has_profile_values, names_gardener_kind, top_level_value,
+use crate::cli::landscapes::content::{
+    contains_gardener_objects, has_gardener_values, names_gardener_kind, object_identities,
+    parse_documents, top_level_value,
 };
+use crate::cli::landscapes::error::RenderError;
+use crate::cli::landscapes::helm::GardenerChart;
+use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
-use crate::cli::landscapes::proposal::helm_sources;
-use crate::cli::repository::{FileTree, is_manifest_name, is_within};
+use crate::cli::repository::{FileTree, is_manifest_name, is_within, split_path};
 use crate::cli::settings::relative_path;
 
-const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
+pub(super) const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
 const CONFIGURE_HELM: &str = "add the chart and its values files to the `landscapes` setting";
 
 /// How the manifests were loaded.
@@ -20,10 +23,12 @@ const CONFIGURE_HELM: &str = "add the chart and its values files to the `landsca
 pub(super) enum LoadMode {
     /// As plain files, without running a renderer.
     Plain,
-    /// By building the kustomizations that were found.
+    /// By rendering the sources that were found.
     Discovered,
     /// From the `landscapes` section.
     Configured,
+    /// From one of several configured landscapes.
+    Selected,
 }
 
 /// The part of a tree to search for gaps.
@@ -38,83 +43,92 @@ pub(super) struct GapSearch<'a> {
 }
 
 impl GapSearch<'_> {
-    fn selects(&self, path: &str) -> bool {
+    pub fn selects(&self, path: &str) -> bool {
         self.selected.is_empty()
             || self
                 .selected
                 .iter()
                 .any(|selected| is_within(path, selected))
     }
+
+    /// Spells `path` as the configuration file would.
+    pub fn config_path(&self, tree: &FileTree, path: &str) -> String {
+        inputs::name(&relative_path(
+            &tree.root.join(self.config_directory),
+            &tree.root.join(path),
+        ))
+    }
 }
 
 impl ManifestLoader<'_> {
     pub fn find_gaps(&mut self, tree: &FileTree, search: GapSearch<'_>) {
         let inventory = self.inventory(tree, search.directory);
-        for kustomization in inventory
-            .kustomizations
-            .iter()
-            .chain(&inventory.incomplete_kustomizations)
-        {
-            self.find_kustomize_gaps(tree, kustomization, search);
-        }
-        self.find_chart_gaps(tree, &inventory, search);
-        for path in tree.manifests_in(search.directory) {
-            if !self.is_unrendered(path)
-                || !self.is_changed(path)
-                || inventory.fragments.contains(path) && !inventory.is_in_chart(path)
-            {
-                continue;
+        for kustomization in inventory.root_kustomizations() {
+            if inventory.builds_gardener_objects(tree, kustomization) {
+                self.find_kustomize_gaps(tree, kustomization, search);
+            } else if self.is_head(tree) {
+                self.note_remote_base(kustomization);
             }
-            let text = tree.read_lossy(path);
-            let may_hold_values = match top_level_value(&text, "kind") {
-                Some(kind) => matches!(
-                    kind,
-                    "HelmRelease" | "Application" | "ApplicationSet" | "Kustomization"
-                ),
-                None => path.contains("values"),
+        }
+        for chart in &inventory.charts {
+            self.find_chart_gaps(tree, chart, search);
+        }
+        self.find_values_gaps(tree, &inventory, search);
+        if search.mode == LoadMode::Configured {
+            for path in &inventory.object_files {
+                let is_changed = self.is_changed(path);
+                if self.is_unrendered(path)
+                    && !self.cache.loaded_paths.contains(path)
+                    && !inventory.fragments.contains(path)
+                    && (is_changed || may_use_profiles(&tree.read_lossy(path)))
+                {
+                    let problem = "contains Gardener objects, but belongs to no landscape";
+                    self.add_gap(
+                        path,
+                        UNRENDERED,
+                        problem,
+                        "add it to the sources of a landscape",
+                        is_changed,
+                    );
+                }
+            }
+        }
+        for path in inventory
+            .foreign_templates
+            .iter()
+            .filter(|_| search.mode != LoadMode::Plain)
+        {
+            if self.is_unrendered(path) && !self.cache.loaded_paths.contains(path) {
+                let problem = "is a template for Gardener objects that cpcap cannot render";
+                let help = "commit the rendered manifests so that they are checked";
+                self.add_gap(path, UNRENDERED, problem, help, self.is_changed(path));
+            }
+        }
+        for checkout in &tree.nested_checkouts {
+            let files = FileTree::from_directory(&tree.root.join(checkout), tree.max_file_size);
+            let has_users = |path: &&str| {
+                let text = files.read_lossy(path);
+                !self.is_excluded(&format!("{checkout}/{path}"))
+                    && contains_gardener_objects(&text)
+                    && may_use_profiles(&text)
             };
-            if may_hold_values && (has_profile_values(&text) || names_gardener_kind(&text))
-                || inventory
-                    .charts
-                    .iter()
-                    .any(|chart| chart.reads_values(path, &text))
+            if is_within(checkout, search.directory) && files.manifests_in("").iter().any(has_users)
             {
-                self.add_gap(path, UNRENDERED, NOT_RENDERED, CONFIGURE_HELM)
-                    .block_if(search.selects(path));
-            } else if search.mode == LoadMode::Configured
-                && !self.cache.loaded_paths.contains(path)
-                && names_gardener_kind(&text)
-            {
-                let problem = "contains Gardener objects, but belongs to no landscape";
-                self.add_gap(
-                    path,
-                    UNRENDERED,
-                    problem,
-                    "add it to the sources of a landscape",
-                )
-                .block_if(search.selects(path));
+                let problem =
+                    "contains Gardener objects, but is a separate git repository and was not read";
+                self.add_gap(checkout, UNRENDERED, problem, "pass it with --with", false);
             }
         }
     }
 
     /// Like `is_changed`, but ignores the comments and formatting of a YAML file.
-    fn has_changed_data(&self, path: &str) -> bool {
-        let parse = |tree: &FileTree| -> Option<Vec<serde_json::Value>> {
+    pub fn has_changed_data(&self, path: &str) -> bool {
+        let parse = |tree: &FileTree| {
             let text = String::from_utf8(tree.read(path).ok()?).ok()?;
-            let documents = yaml::read(&text);
-            documents
+            let is_valid = crate::base::yaml::read(&text)
                 .iter()
-                .map(|document| {
-                    Some(
-                        document.tree.to_json(
-                            document
-                                .tree
-                                .root()
-                                .filter(|_| document.problems.is_empty())?,
-                        ),
-                    )
-                })
-                .collect()
+                .all(|document| document.problems.is_empty());
+            is_valid.then(|| parse_documents(&text))
         };
         self.is_changed(path)
             && (!is_manifest_name(path)
@@ -128,6 +142,21 @@ impl ManifestLoader<'_> {
         !self.cache.rendered_paths.contains(path) && !self.is_excluded(path)
     }
 
+    fn note_remote_base(&mut self, kustomization: &Kustomization) {
+        let is_remote = |problem: &RenderError| matches!(problem, RenderError::Remote(_));
+        if kustomization.problems.iter().any(is_remote)
+            && self.is_unrendered(&kustomization.file)
+            && self.base.is_some()
+            && kustomization.fragments().any(|path| self.is_changed(path))
+        {
+            let message = format!(
+                "{} has a remote base and was not built. Nothing in it refers to Gardener objects",
+                self.display_name(self.head, &kustomization.file)
+            );
+            self.add_note(&kustomization.file, UNRENDERED, message, "");
+        }
+    }
+
     fn find_kustomize_gaps(
         &mut self,
         tree: &FileTree,
@@ -136,8 +165,8 @@ impl ManifestLoader<'_> {
     ) {
         let help = match search.mode {
             LoadMode::Plain => "use --render or `cpcap check`",
-            LoadMode::Configured => "add the kustomization to `landscapes`",
-            LoadMode::Discovered => return,
+            LoadMode::Configured => "add the kustomization to `landscapes` as a `kustomize` source",
+            LoadMode::Discovered | LoadMode::Selected => return,
         };
         let is_selected = kustomization.inputs.iter().any(|path| search.selects(path));
         for path in kustomization.fragments() {
@@ -151,66 +180,116 @@ impl ManifestLoader<'_> {
                     version != "builtin" && !version.starts_with("kustomize.")
                 });
             let is_changed = !targets_other_kind && self.has_changed_data(path);
-            if !(is_changed || targets_gardener && search.mode == LoadMode::Plain) {
+            if !is_changed && !targets_gardener {
                 continue;
             }
             let root = &self.head.root;
-            let gap = self.add_gap(path, UNRENDERED, NOT_RENDERED, help);
-            gap.block_if(is_changed && is_selected);
+            let gap = self.add_gap(
+                path,
+                UNRENDERED,
+                NOT_RENDERED,
+                help,
+                is_changed && is_selected,
+            );
             if is_changed && text.contains("CloudProfile") {
-                gap.unreliable_paths.extend(
-                    kustomization
-                        .resources
-                        .iter()
-                        .map(|path| inputs::absolute_name(&root.join(path))),
-                );
+                let resources = kustomization.resources.iter();
+                gap.unreliable_paths
+                    .extend(resources.map(|path| inputs::absolute_name(&root.join(path))));
             }
         }
     }
 
-    fn find_chart_gaps(
+    fn find_chart_gaps(&mut self, tree: &FileTree, chart: &GardenerChart, search: GapSearch<'_>) {
+        let mut changed: Vec<&String> = chart.inputs.iter().collect();
+        changed.retain(|path| {
+            !path.ends_with(".md") && self.is_unrendered(path) && self.is_changed(path)
+        });
+        if !self.is_unrendered(&chart.file) {
+            return;
+        }
+        if search.mode == LoadMode::Plain {
+            if changed.is_empty() {
+                self.add_gap(&chart.file, UNRENDERED, NOT_RENDERED, CONFIGURE_HELM, false);
+            }
+            for path in changed {
+                self.add_gap(
+                    path,
+                    UNRENDERED,
+                    NOT_RENDERED,
+                    CONFIGURE_HELM,
+                    search.selects(path),
+                );
+            }
+            return;
+        }
+        let help = format!(
+            "add `- helm: {{chart: {}}}` with its `values` files to the sources of a landscape (`cpcap init` proposes them)",
+            search.config_path(tree, chart.directory())
+        );
+        let problem =
+            "defines a chart that may produce Gardener objects, but no landscape renders it";
+        self.add_gap(&chart.file, UNRENDERED, problem, &help, !changed.is_empty());
+        for path in changed.into_iter().filter(|path| **path != chart.file) {
+            self.cache.unchecked.insert(
+                path.clone(),
+                "is part of a chart that no landscape renders".to_owned(),
+            );
+        }
+    }
+
+    /// A script can pass any file to Helm, so files that nothing refers to are judged by their keys.
+    fn find_values_gaps(
         &mut self,
         tree: &FileTree,
         inventory: &SourceInventory,
         search: GapSearch<'_>,
     ) {
-        for chart in &inventory.charts {
-            if !self.is_unrendered(&chart.file) {
+        for path in tree.manifests_in(search.directory) {
+            if !self.is_changed(path)
+                || self.is_excluded(path)
+                || self.cache.values_paths.contains(path)
+                || inventory.object_files.contains(path)
+                || self.cache.unchecked.contains_key(path)
+            {
                 continue;
             }
-            if search.mode != LoadMode::Plain {
-                let config_directory = tree.root.join(search.config_directory);
-                let sources = helm_sources(tree, chart, &|path| {
-                    inputs::name(&relative_path(&config_directory, &tree.root.join(path)))
-                });
-                let landscapes: Vec<String> = sources
-                    .iter()
-                    .map(|(name, source)| format!("{{name: {name}, sources: [{{{source}}}]}}"))
-                    .collect();
-                let help = format!(
-                    "add `landscapes: [{}]` to {NAME} (`cpcap init` proposes a complete section)",
-                    landscapes.join(", ")
-                );
-                let problem =
-                    "defines a chart that produces Gardener objects, but no landscape renders it";
-                self.add_gap(&chart.file, UNRENDERED, problem, &help)
-                    .block_if(true);
-                continue;
-            }
-            let changed: Vec<&String> = chart
-                .inputs
-                .iter()
-                .filter(|path| {
-                    !path.ends_with(".md") && self.is_unrendered(path) && self.is_changed(path)
-                })
-                .collect();
-            if changed.is_empty() {
-                self.add_gap(&chart.file, UNRENDERED, NOT_RENDERED, CONFIGURE_HELM);
-            }
-            for path in changed {
-                self.add_gap(path, UNRENDERED, NOT_RENDERED, CONFIGURE_HELM)
-                    .block_if(search.selects(path));
+            let text = tree.read_lossy(path);
+            let chart = inventory.charts.iter().find(|chart| {
+                // The file of a rendered chart can still reach its templates.
+                let is_rendered = self.cache.rendered_paths.contains(path)
+                    && (chart.reads_files
+                        || self.base.is_none()
+                        || split_path(path).0.ends_with("/ci"));
+                !is_rendered
+                    && inventory.may_be_values(chart, path)
+                    && chart.reads_values(path, &text)
+            });
+            let help = match chart {
+                Some(chart) if search.mode != LoadMode::Plain => format!(
+                    "add `- helm: {{chart: {}, values: [{}]}}` to the sources of a landscape in {NAME}",
+                    search.config_path(tree, chart.directory()),
+                    search.config_path(tree, path)
+                ),
+                _ => CONFIGURE_HELM.to_owned(),
+            };
+            let is_unclaimed_values = path.contains("values")
+                && self.is_unrendered(path)
+                && !inventory.fragments.contains(path)
+                && !inventory.unrelated_values.contains(path)
+                && top_level_value(&text, "kind").is_none()
+                && (has_gardener_values(&text) || names_gardener_kind(&text));
+            if (chart.is_some() || is_unclaimed_values) && self.has_changed_data(path) {
+                self.add_gap(path, UNRENDERED, NOT_RENDERED, &help, search.selects(path));
             }
         }
     }
+}
+
+/// Returns whether a file with Gardener objects may have more than CloudProfiles.
+fn may_use_profiles(text: &str) -> bool {
+    let identities = object_identities(text);
+    identities.is_empty()
+        || identities
+            .iter()
+            .any(|(kind, ..)| *kind != ObjectKind::CloudProfile)
 }

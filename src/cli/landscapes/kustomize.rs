@@ -1,12 +1,12 @@
 //! Follows the file references of a kustomization, without building it.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::source::Source;
 use crate::base::yaml::{self, NodeId, NodeValue, Tree};
 use crate::cli::landscapes::error::RenderError;
-use crate::cli::repository::{FileTree, join_path, split_path};
+use crate::cli::repository::{FileTree, is_within, join_path, split_path};
 
 /// How Kustomize uses a referenced file.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -60,6 +60,10 @@ pub(super) struct Kustomization {
     pub resources: BTreeSet<String>,
     /// Whether the kustomization includes itself.
     pub is_circular: bool,
+    /// Whether a kustomization lists a file above its own directory.
+    reads_outer_files: bool,
+    /// Whether Kustomize could take an inline patch or plugin for a path outside its directory.
+    has_ambiguous_reference: bool,
     /// References that could not be followed.
     pub problems: Vec<RenderError>,
 }
@@ -73,9 +77,18 @@ impl Kustomization {
             .find(|path| tree.contains(path))
     }
 
-    pub fn scan(tree: &FileTree, file: &str) -> Self {
+    /// Returns the kustomization file in `directory`, or the name that a new one would have.
+    pub fn entry_file(tree: &FileTree, directory: &str) -> String {
+        Self::find(tree, directory)
+            .or_else(|| join_path(directory, "kustomization.yaml"))
+            .unwrap_or_default()
+    }
+
+    /// `generated` has the contents of files that replace or add to those of the tree.
+    pub fn scan(tree: &FileTree, file: &str, generated: &BTreeMap<String, String>) -> Self {
         let mut scanner = ReferenceScanner {
             tree,
+            generated,
             result: Self {
                 file: file.to_owned(),
                 ..Self::default()
@@ -90,6 +103,12 @@ impl Kustomization {
         scanner.result
     }
 
+    /// Returns whether the build needs Kustomize's load restrictions lifted, and every file that it
+    /// could then read is known to be in the repository.
+    pub fn may_lift_restrictions(&self) -> bool {
+        self.reads_outer_files && !self.has_ambiguous_reference && self.problems.is_empty()
+    }
+
     /// Returns the inputs that are not manifests on their own.
     pub fn fragments(&self) -> impl Iterator<Item = &String> {
         self.inputs.difference(&self.resources)
@@ -102,6 +121,7 @@ impl Kustomization {
 
 struct ReferenceScanner<'t> {
     tree: &'t FileTree,
+    generated: &'t BTreeMap<String, String>,
     result: Kustomization,
     visited: HashSet<(String, String)>,
     /// Texts to scan, each with the directory that its references are relative to.
@@ -118,10 +138,21 @@ impl ReferenceScanner<'_> {
                     split_path(&path).0
                 };
                 if self.visited.insert((path.clone(), directory.to_owned())) {
-                    self.pending.push((
-                        Source::new(&path, self.tree.read_lossy(&path)),
-                        directory.to_owned(),
-                    ));
+                    let generated = self.generated.get(&path).cloned();
+                    let text = generated.unwrap_or_else(|| self.tree.read_lossy(&path));
+                    self.pending
+                        .push((Source::new(&path, text), directory.to_owned()));
+                    let names = KUSTOMIZATION_FILE_NAMES
+                        .iter()
+                        .filter_map(|name| join_path(directory, name));
+                    let files: Vec<String> =
+                        names.filter(|file| self.tree.contains(file)).collect();
+                    if files.len() > 1 {
+                        self.result
+                            .problems
+                            .push(RenderError::SeveralKustomizations(path.clone()));
+                        self.result.inputs.extend(files);
+                    }
                 }
             }
             FileRole::Resource => {
@@ -169,6 +200,8 @@ impl ReferenceScanner<'_> {
 
     fn follow(&mut self, reference: &str, source: &Source, directory: &str, role: FileRole) {
         let is_inline = reference.trim().contains('\n') || reference.starts_with('{');
+        self.result.has_ambiguous_reference |=
+            is_inline && (reference.starts_with('/') || reference.contains("/.."));
         if is_inline && role == FileRole::Plugin {
             self.pending
                 .push((Source::new(source.name(), reference), directory.to_owned()));
@@ -190,17 +223,12 @@ impl ReferenceScanner<'_> {
         if lowercase.contains("file://") {
             return Err(outside());
         }
-        let is_git_address = role != FileRole::Data
-            && (lowercase.starts_with("github.com")
-                || lowercase
-                    .split('/')
-                    .next()
-                    .is_some_and(|host| host.contains('@')));
-        if lowercase.contains(':') || is_git_address {
+        if lowercase.contains(':') || role != FileRole::Data && is_remote_reference(reference) {
             return Err(RenderError::Remote(reference.to_owned()));
         }
         let path = join_path(directory, reference).ok_or_else(outside)?;
-        if self.tree.contains(&path) {
+        if self.tree.contains(&path) || self.generated.contains_key(&path) {
+            self.result.reads_outer_files |= !is_within(&path, directory);
             self.add_file(path, directory, role);
             return Ok(());
         }
@@ -214,6 +242,12 @@ impl ReferenceScanner<'_> {
             _ => Ok(()),
         }
     }
+}
+
+/// Returns whether Kustomize takes a resource for a URL or a git address.
+pub(super) fn is_remote_reference(reference: &str) -> bool {
+    let host = reference.split('/').next().unwrap_or_default();
+    reference.contains(':') || host.contains('@') || host.to_lowercase().starts_with("github.com")
 }
 
 /// Returns the nodes at `field`, flattening lists. Like Kustomize, it ignores the case of keys.

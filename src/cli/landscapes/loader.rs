@@ -1,7 +1,8 @@
 //! Reads and renders the sources of a landscape. Text that two revisions share is loaded once.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::Path;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use ignore::gitignore::Gitignore;
@@ -9,15 +10,23 @@ use ignore::gitignore::Gitignore;
 use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
-use crate::base::config::file::{LandscapeConfig, ManifestSource, NAME};
+use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource, NAME};
+use crate::base::deployment::ApplyMode;
 use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
 use crate::cli::inputs;
-use crate::cli::landscapes::error::{RenderError, SourceError};
-use crate::cli::landscapes::inventory::{SourceInventory, names_gardener_kind, top_level_value};
+use crate::cli::landscapes::content::contains_gardener_objects;
+use crate::cli::landscapes::error::RenderError;
+use crate::cli::landscapes::failures::SourceFailure;
+use crate::cli::landscapes::flux::{FluxWalk, LoadedSources};
+use crate::cli::landscapes::inventory::{SourceInventory, SummaryCache};
 use crate::cli::landscapes::render::{RenderJob, RenderOptions, Renderer, resolve_path};
-use crate::cli::landscapes::variables::substitute_variables;
+use crate::cli::landscapes::rendered::{object_label, split_documents, with_default_namespace};
+use crate::cli::landscapes::secrets::may_hold_secrets;
+use crate::cli::landscapes::variables::Variables;
 use crate::cli::paths::matches_patterns;
-use crate::cli::repository::{FileTree, SkipReason, is_manifest_name, is_within, split_path};
+use crate::cli::repository::{
+    FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
+};
 use crate::cli::settings::relative_path;
 
 pub(super) const UNRENDERED: &str = "input/not-rendered";
@@ -31,8 +40,8 @@ pub(in crate::cli) struct LandscapeManifests {
     pub old: Vec<InputFile>,
     pub new: Vec<InputFile>,
     pub gaps: Vec<InputGap>,
-    /// Whether Flux applies the manifests, which implies its apply mode.
-    pub uses_flux: bool,
+    /// The apply mode that the sources imply.
+    pub apply_mode: Option<ApplyMode>,
 }
 
 impl LandscapeManifests {
@@ -91,14 +100,28 @@ impl LandscapeManifests {
 pub(super) struct LoaderCache {
     /// Files by whether they belong to the newer revision, and by path.
     files: HashMap<(bool, String), Result<InputFile, SkipReason>>,
+    /// Inventories by revision and directory.
+    inventories: HashMap<(bool, String), Rc<SourceInventory>>,
+    summaries: SummaryCache,
     /// The paths that were read as plain manifests, and the targets of links among them.
-    pub loaded_paths: HashSet<String>,
+    pub loaded_paths: BTreeSet<String>,
     /// The paths that were passed to a renderer.
-    pub rendered_paths: HashSet<String>,
+    pub rendered_paths: BTreeSet<String>,
+    /// The paths that Helm read as values.
+    pub values_paths: HashSet<String>,
+    /// The paths that were read in order to follow Flux.
+    pub flux_paths: HashSet<String>,
+    /// For each input of a renderer, a kustomization or chart that it belongs to.
+    pub consumers: HashMap<String, String>,
+    /// The changed paths whose effect is unknown, with the reason.
+    pub unchecked: HashMap<String, String>,
+    pub failures: Vec<SourceFailure>,
     /// Rendered and substituted texts by path.
     generated: HashMap<String, Vec<InputFile>>,
-    /// The jobs that ran on the newer revision, with their landscape and output.
-    jobs: Vec<(RenderJob, String, Vec<InputFile>)>,
+    /// The output of each job, by revision and fingerprint.
+    outputs: HashMap<(bool, String), Rc<str>>,
+    /// The name of the landscape that is being loaded.
+    landscape: String,
     gaps: Vec<InputGap>,
     gap_positions: HashMap<String, usize>,
 }
@@ -138,11 +161,25 @@ impl<'a> ManifestLoader<'a> {
                 && matches_patterns(self.exclude, &self.head.root.join(path))
     }
 
-    pub fn inventory(&self, tree: &FileTree, directory: &str) -> SourceInventory {
-        SourceInventory::scan(tree, directory, &|path| self.is_excluded(path))
+    pub fn inventory(&mut self, tree: &FileTree, directory: &str) -> Rc<SourceInventory> {
+        let key = (self.is_head(tree), directory.to_owned());
+        if let Some(inventory) = self.cache.inventories.get(&key) {
+            return Rc::clone(inventory);
+        }
+        let mut summaries = std::mem::take(&mut self.cache.summaries);
+        let is_excluded = |path: &str| self.is_excluded(path);
+        let inventory = Rc::new(SourceInventory::scan(
+            tree,
+            directory,
+            &is_excluded,
+            &mut summaries,
+        ));
+        self.cache.summaries = summaries;
+        self.cache.inventories.insert(key, Rc::clone(&inventory));
+        inventory
     }
 
-    fn display_name(&self, tree: &FileTree, path: &str) -> String {
+    pub fn display_name(&self, tree: &FileTree, path: &str) -> String {
         let name = inputs::name(&relative_path(self.display_root, &tree.root.join(path)));
         match tree.label.as_ref().filter(|_| !self.is_head(tree)) {
             Some(revision) => format!("{revision}:{name}"),
@@ -189,26 +226,27 @@ impl<'a> ManifestLoader<'a> {
         match self.read(tree, path, false) {
             Ok(input) => (!is_baseline(self.sources.get(input.file).text())).then_some(input),
             Err(reason) => {
-                let is_changed = self.is_changed(path);
+                let problem = format!("was skipped: {reason}");
                 self.add_gap(
                     path,
                     SKIPPED,
-                    &format!("was skipped: {reason}"),
+                    &problem,
                     reason.help(),
-                )
-                .block_if(is_changed);
+                    self.is_changed(path),
+                );
                 None
             }
         }
     }
 
-    /// Records a non-blocking gap, unless `path` already has one.
+    /// Records a gap. Each path has at most one, and a blocking one replaces any other.
     pub fn add_gap(
         &mut self,
         path: &str,
         code: &'static str,
         problem: &str,
         help: &str,
+        is_blocking: bool,
     ) -> &mut InputGap {
         let next = self.cache.gaps.len();
         let position = *self
@@ -217,19 +255,25 @@ impl<'a> ManifestLoader<'a> {
             .entry(path.to_owned())
             .or_insert(next);
         if position == next {
-            let name = self.display_name(self.head, path);
-            let source = self.empty_source(name.clone(), path);
-            self.cache.gaps.push(InputGap {
-                file: self.sources.add(source),
-                code,
-                message: format!("{name} {problem}"),
-                help: format!("{help}. To ignore this file, add it to `exclude` in {NAME}"),
-                effect: GapEffect::MayHideUsers,
-                is_repeated: false,
-                unreliable_paths: Vec::new(),
-            });
+            self.add_note(path, code, String::new(), "");
         }
-        &mut self.cache.gaps[position]
+        let name = self.display_name(self.head, path);
+        let gap = &mut self.cache.gaps[position];
+        let effect = match is_blocking {
+            true => GapEffect::Blocking,
+            false => GapEffect::MayHideUsers,
+        };
+        if effect > gap.effect {
+            (gap.code, gap.effect) = (code, effect);
+            gap.message = format!("{name} {problem}");
+            gap.help = format!("{help}. To ignore this file, add it to `exclude` in {NAME}");
+            if is_blocking {
+                self.cache
+                    .unchecked
+                    .insert(path.to_owned(), problem.to_owned());
+            }
+        }
+        gap
     }
 
     /// Records a remark about `path` that does not affect the verdict.
@@ -251,46 +295,148 @@ impl<'a> ManifestLoader<'a> {
         std::mem::take(&mut self.cache.gaps)
     }
 
-    /// Loads a configured landscape. `directory` contains the configuration file. With
-    /// `allow_missing`, a source that does not exist in this revision is empty.
+    /// Loads one revision of a configured landscape, and records the sources that fail. `directory`
+    /// contains the configuration file. `is_adoption` is set for a base without landscapes.
     pub fn load_landscape(
         &mut self,
         tree: &FileTree,
         directory: &str,
         landscape: &LandscapeConfig,
-        allow_missing: bool,
-    ) -> Result<Vec<InputFile>, SourceError> {
-        let mut manifests = Vec::new();
+        is_adoption: bool,
+    ) -> LoadedSources {
+        self.cache.landscape.clone_from(&landscape.name);
+        let mut loaded = LoadedSources::default();
+        let mut variables = Variables::default();
+        variables.extend(landscape.variables.as_deref().unwrap_or_default());
         for source in &landscape.sources {
-            match self.load_source(tree, directory, source, &landscape.name) {
-                Ok(inputs) => manifests.extend(inputs),
-                Err(RenderError::Missing(_)) if allow_missing => {}
-                Err(error) => {
-                    return Err(source_error(
-                        format!("landscape `{}`", landscape.name),
-                        tree,
-                        error,
-                    ));
+            let manifests = match source {
+                ManifestSource::Helm(release) => {
+                    let job = self.helm_job(tree, directory, release, is_adoption);
+                    self.render(tree, job)
                 }
+                ManifestSource::Path(path)
+                | ManifestSource::Kustomize(path)
+                | ManifestSource::Flux(path) => {
+                    let Some(path) = self.find_source(tree, directory, path) else {
+                        continue;
+                    };
+                    if let ManifestSource::Flux(_) = source {
+                        loaded.extend(&FluxWalk::load(
+                            self,
+                            tree,
+                            &[path],
+                            landscape.variables.as_deref(),
+                        ));
+                        continue;
+                    }
+                    if let ManifestSource::Kustomize(_) = source {
+                        self.render(
+                            tree,
+                            RenderJob::kustomize(tree, &path, BTreeMap::new(), &self.options),
+                        )
+                    } else {
+                        let inventory = self.inventory(tree, &path);
+                        self.load_plain(tree, &path, &inventory.fragments)
+                    }
+                }
+            };
+            for manifest in manifests {
+                loaded.manifests.push(match landscape.variables {
+                    Some(_) => self.substitute(manifest, &variables),
+                    None => manifest,
+                });
             }
         }
-        let mut seen = HashSet::new();
-        manifests.retain(|input| seen.insert(input.file));
-        if let Some(variables) = &landscape.variables {
-            for input in manifests.iter_mut().filter(|input| input.fault.is_none()) {
-                let source = self.sources.get(input.file);
-                if source.text().contains("${") {
-                    let substituted =
-                        source.with_text(substitute_variables(source.text(), variables));
-                    *input = self.add_generated(match substituted.rendered_from() {
-                        Some(_) => substituted,
-                        None => substituted.rendered(Arc::new([])),
-                    });
-                }
+        loaded
+    }
+
+    /// Resolves the path of a source. git has no empty directories, so one revision may lack it.
+    fn find_source(&mut self, tree: &FileTree, directory: &str, path: &str) -> Option<String> {
+        let error = match resolve_path(directory, path) {
+            Ok(path) if self.trees().iter().any(|tree| tree.has_files_in(&path)) => {
+                return Some(path);
+            }
+            Ok(path) => RenderError::Missing(path),
+            Err(error) => error,
+        };
+        self.add_failure(tree, &join_path(directory, path).unwrap_or_default(), error);
+        None
+    }
+
+    /// When cpcap is adopted, values files that are new stand in for the values that the base was
+    /// deployed with, unless the base has others.
+    fn helm_job(
+        &mut self,
+        tree: &FileTree,
+        directory: &str,
+        release: &HelmRelease,
+        is_adoption: bool,
+    ) -> RenderJob {
+        if !is_adoption {
+            return RenderJob::helm(tree, directory, release);
+        }
+        let mut release = release.clone();
+        let is_new = |path: &mut String| {
+            join_path(directory, path).is_some_and(|path| !tree.contains(&path))
+        };
+        let new: Vec<String> = release.values.extract_if(.., is_new).collect();
+        let mut job = RenderJob::helm(tree, directory, &release);
+        for path in new.iter().filter_map(|path| join_path(directory, path)) {
+            if release.values.is_empty() && job.problem.is_none() {
+                job.add_values(self.head.read_lossy(&path));
+                let message = format!(
+                    "{} is new, and was also used to render the base",
+                    self.display_name(self.head, &path)
+                );
+                self.add_note(&path, UNRENDERED, message, "");
             }
         }
-        self.add_embedded(&mut manifests);
-        Ok(manifests)
+        job
+    }
+
+    /// Records that a source which is not a job cannot be loaded.
+    pub fn add_failure(&mut self, tree: &FileTree, path: &str, error: RenderError) {
+        self.cache.failures.push(SourceFailure {
+            fingerprint: path.to_owned(),
+            file: path.to_owned(),
+            is_head: self.is_head(tree),
+            is_changed: !matches!(error, RenderError::Missing(_)),
+            error,
+        });
+    }
+
+    pub fn substitute(&mut self, input: InputFile, variables: &Variables) -> InputFile {
+        let source = self.sources.get(input.file);
+        if input.fault.is_some() || !source.text().contains("${") {
+            return input;
+        }
+        let substituted = source.with_text(variables.substitute(source.text()));
+        self.add_generated(match substituted.rendered_from() {
+            Some(_) => substituted,
+            None => substituted.rendered(Arc::new([])),
+        })
+    }
+
+    /// Combines the newer and the older revision of a landscape.
+    pub fn assemble(
+        &mut self,
+        config: Option<LandscapeConfig>,
+        sides: [LoadedSources; 2],
+    ) -> LandscapeManifests {
+        let apply_mode = sides[0].apply_mode();
+        let [new, old] = sides.map(|LoadedSources { mut manifests, .. }| {
+            let mut seen = HashSet::new();
+            manifests.retain(|input| seen.insert(input.file));
+            self.add_embedded(&mut manifests);
+            manifests
+        });
+        LandscapeManifests {
+            config,
+            old,
+            new,
+            gaps: Vec::new(),
+            apply_mode,
+        }
     }
 
     /// Appends the manifests that are embedded in other objects.
@@ -306,36 +452,7 @@ impl<'a> ManifestLoader<'a> {
         }
     }
 
-    fn load_source(
-        &mut self,
-        tree: &FileTree,
-        directory: &str,
-        source: &ManifestSource,
-        landscape: &str,
-    ) -> Result<Vec<InputFile>, RenderError> {
-        let job = match source {
-            ManifestSource::Helm(release) => RenderJob::helm(tree, directory, release)?,
-            ManifestSource::Kustomize(path) => {
-                RenderJob::kustomize(tree, resolve_path(directory, path)?, &self.options)?
-            }
-            ManifestSource::Path(path) | ManifestSource::Flux(path) => {
-                let path = resolve_path(directory, path)?;
-                // git has no empty directories, so deleting the last manifest removes the source.
-                if self
-                    .trees()
-                    .iter()
-                    .all(|tree| tree.files_in(&path).is_empty())
-                {
-                    return Err(RenderError::Missing(path));
-                }
-                let fragments = self.inventory(tree, &path).fragments;
-                return Ok(self.load_plain(tree, &path, &fragments));
-            }
-        };
-        self.render(tree, job, landscape)
-    }
-
-    fn load_plain(
+    pub fn load_plain(
         &mut self,
         tree: &FileTree,
         directory: &str,
@@ -349,124 +466,104 @@ impl<'a> ManifestLoader<'a> {
             .collect()
     }
 
-    /// Builds each kustomization in `directory` that no other includes, and reads the other files.
-    pub fn discover(
-        &mut self,
-        tree: &FileTree,
-        directory: &str,
-    ) -> Result<Vec<InputFile>, SourceError> {
-        let SourceInventory {
-            mut kustomizations,
-            incomplete_kustomizations,
-            mut fragments,
-            ..
-        } = self.inventory(tree, directory);
-        for kustomization in incomplete_kustomizations {
-            match RenderJob::kustomize(tree, kustomization.directory().to_owned(), &self.options) {
-                Ok(_) => kustomizations.push(kustomization),
-                Err(error) => {
-                    let is_changed = kustomization.fragments().any(|path| self.is_changed(path));
-                    let problem = format!("was not built: {error}");
-                    self.add_gap(
-                        &kustomization.file,
-                        UNRENDERED,
-                        &problem,
-                        "add the referenced files to the repository",
-                    )
-                    .block_if(is_changed);
-                }
-            }
-        }
-        let mut manifests = Vec::new();
-        for kustomization in kustomizations {
-            let job =
-                RenderJob::kustomize(tree, kustomization.directory().to_owned(), &self.options);
-            let rendered = job.and_then(|job| self.render(tree, job, ""));
-            manifests
-                .extend(rendered.map_err(|error| source_error(kustomization.file, tree, error))?);
-            fragments.extend(kustomization.inputs);
-        }
-        // A file that was dropped from a kustomization is no longer deployed, even if it still exists.
-        if let Some(base) = self.base.filter(|_| self.is_head(tree)) {
-            let previous = self.inventory(base, directory).kustomizations.into_iter();
-            fragments.extend(
-                previous
-                    .filter(|root| tree.contains(&root.file))
-                    .flat_map(|root| root.inputs),
-            );
-        }
-        manifests.extend(self.load_plain(tree, directory, &fragments));
-        self.add_embedded(&mut manifests);
-        Ok(manifests)
-    }
-
-    /// Runs a renderer. Each object becomes a source of its own, so that both revisions share the
-    /// objects that did not change.
-    fn render(
-        &mut self,
-        tree: &FileTree,
-        job: RenderJob,
-        landscape: &str,
-    ) -> Result<Vec<InputFile>, RenderError> {
-        let cached = self
-            .cache
-            .jobs
-            .iter()
-            .find(|(known, name, _)| *known == job && name == landscape);
-        if let Some((.., manifests)) = cached
-            && (self.is_head(tree) || !job.inputs.iter().any(|input| self.is_changed(&input.path)))
-        {
-            return Ok(manifests.clone());
-        }
-        let output = job.run(tree, &self.options)?;
-        let mut paths = vec![&job.entry_file];
-        for input in &job.inputs {
+    /// Runs a renderer, or records why it failed. Each object becomes a source of its own, so that
+    /// both revisions share the objects that did not change.
+    pub fn render(&mut self, tree: &FileTree, mut job: RenderJob) -> Vec<InputFile> {
+        let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
+        for path in &paths {
+            let real_path = tree.real_path(path);
             self.cache
                 .rendered_paths
-                .extend([input.path.clone(), tree.real_path(&input.path).to_owned()]);
-            if input.path != job.entry_file
-                && (is_manifest_name(&input.path) || input.path.ends_with(".tpl"))
-            {
-                paths.push(&input.path);
-            }
+                .extend([path.as_str(), real_path].map(str::to_owned));
+            self.cache.consumers.extend(
+                [path.as_str(), real_path].map(|path| (path.to_owned(), job.target.clone())),
+            );
         }
-        let files: Arc<[FileId]> = paths
-            .into_iter()
-            .filter_map(|path| Some(self.read(tree, path, false).ok()?.file))
-            .collect();
-        if job.may_hold_secrets(tree) {
-            for file in files.iter() {
-                let mut source = self.sources.get(*file).clone();
-                source.is_confidential =
-                    !names_gardener_kind(source.text()) || job.renderer == Renderer::Helm;
-                self.sources.reuse(*file, source);
-            }
+        if job.renderer == Renderer::Helm {
+            self.cache
+                .values_paths
+                .extend(job.values_files.iter().cloned());
+            self.cache
+                .values_paths
+                .extend(join_path(&job.target, "values.yaml"));
         }
-        let suffix = match job.renderer {
-            Renderer::Helm => format!("@{landscape}"),
-            Renderer::Kustomize => String::new(),
+        // Archives that git ignores are in neither revision, and so count as unchanged.
+        let is_changed = paths.iter().any(|path| self.is_changed(path));
+        let key = (self.is_head(tree) || !is_changed, job.fingerprint());
+        let cached = self
+            .cache
+            .outputs
+            .get(&key)
+            .filter(|_| job.problem.is_none())
+            .cloned();
+        let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
+            Ok(output) => output,
+            Err(error) => {
+                self.cache.failures.push(SourceFailure {
+                    fingerprint: key.1,
+                    is_head: self.is_head(tree),
+                    is_changed: is_changed
+                        || job
+                            .definitions
+                            .iter()
+                            .any(|path| self.has_changed_data(path)),
+                    file: job.entry_file,
+                    error,
+                });
+                return Vec::new();
+            }
+        };
+        self.cache.outputs.insert(key, Rc::clone(&output));
+        paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));
+        let files = self.read_origins(tree, &job, &paths);
+        let suffix = match (job.renderer, self.cache.landscape.as_str()) {
+            (Renderer::Kustomize, _) | (_, "") => String::new(),
+            (Renderer::Helm, landscape) => format!("@{landscape}"),
         };
         let (target, mut manifests) = (self.display_name(tree, &job.target), Vec::new());
-        for document in output
-            .strip_prefix("---\n")
-            .unwrap_or(&output)
-            .split("\n---\n")
-            .filter(|text| !text.trim().is_empty())
-        {
-            let object = format!("{suffix}#{}", object_label(document));
-            let path = resolve_path(&job.target, &object.replace('/', "_"))?;
-            let text = format!("{}\n", document.strip_suffix('\n').unwrap_or(document));
-            let source = self
+        for mut text in split_documents(&output) {
+            if let Some(namespace) = &job.namespace {
+                text = with_default_namespace(&text, namespace);
+            }
+            let object = format!("{suffix}#{}", object_label(&text));
+            let path = join_path(&job.target, &object.replace('/', "_")).unwrap_or_default();
+            let mut source = self
                 .empty_source(format!("{target}{object}"), &path)
                 .with_text(text);
+            source.is_confidential = job.has_secret_values;
             manifests.push(self.add_generated(source.rendered(Arc::clone(&files))));
         }
-        if self.is_head(tree) {
-            self.cache
-                .jobs
-                .push((job, landscape.to_owned(), manifests.clone()));
+        manifests
+    }
+
+    /// Reads the files that rendered values can be traced to, starting with the job's entry file.
+    fn read_origins(
+        &mut self,
+        tree: &FileTree,
+        job: &RenderJob,
+        inputs: &[String],
+    ) -> Arc<[FileId]> {
+        let entry = Some(&job.entry_file).filter(|path| tree.contains(path));
+        let (mut seen, has_secrets) = (HashSet::new(), job.may_hold_secrets(tree));
+        let paths = entry.into_iter().chain(&job.definitions).chain(inputs);
+        let mut files = Vec::new();
+        for path in paths.filter(|path| seen.insert(*path)) {
+            let Ok(InputFile { file, .. }) = self.read(tree, path, false) else {
+                continue;
+            };
+            let source = self.sources.get(file);
+            if !source.is_confidential
+                && (has_secrets
+                    || job.definitions.contains(path) && may_hold_secrets(source.text()))
+                && (job.renderer == Renderer::Helm || !contains_gardener_objects(source.text()))
+            {
+                let mut source = source.clone();
+                source.is_confidential = true;
+                self.sources.reuse(file, source);
+            }
+            files.push(file);
         }
-        Ok(manifests)
+        files.into()
     }
 
     fn add_generated(&mut self, source: Source) -> InputFile {
@@ -488,42 +585,4 @@ impl<'a> ManifestLoader<'a> {
         known.push(input);
         input
     }
-}
-
-fn source_error(mut source: String, tree: &FileTree, error: RenderError) -> SourceError {
-    source.extend(tree.label.iter().map(|revision| format!(" at {revision}")));
-    SourceError { source, error }
-}
-
-/// Returns `Kind/namespace/name` for a rendered document, as far as its text shows them.
-fn object_label(document: &str) -> String {
-    let metadata = document
-        .split_once("\nmetadata:")
-        .map_or("", |(_, rest)| rest);
-    let block = metadata
-        .lines()
-        .skip(1)
-        .take_while(|line| line.is_empty() || line.starts_with(' '));
-    let flow = metadata
-        .lines()
-        .take(1)
-        .flat_map(|line| line.split(['{', ',', '}']))
-        .map(str::trim);
-    let fields: Vec<&str> = block
-        .filter_map(|line| line.strip_prefix("  "))
-        .chain(flow)
-        .collect();
-    let field = |key| fields.iter().find_map(|line| top_level_value(line, key));
-    let parts: Vec<&str> = [
-        top_level_value(document, "kind"),
-        field("namespace"),
-        field("name"),
-    ]
-    .into_iter()
-    .flatten()
-    .collect();
-    parts.join("/").replace(
-        |character: char| !character.is_alphanumeric() && !"/.-".contains(character),
-        "_",
-    )
 }

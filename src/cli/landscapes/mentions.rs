@@ -1,9 +1,11 @@
 //! Finds references to a profile entry in files that a plain directory search does not evaluate.
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use crate::cli::CliResult;
-use crate::cli::landscapes::inventory::{SourceInventory, names_gardener_kind};
+use crate::cli::landscapes::content::names_gardener_kind;
+use crate::cli::landscapes::inventory::{SourceInventory, SummaryCache};
 use crate::cli::landscapes::workspace::open_work_tree;
 use crate::cli::paths::matches_patterns;
 use crate::cli::paths::normalize_path;
@@ -23,23 +25,30 @@ pub(in crate::cli) fn find_unevaluated_mentions(
     let is_excluded = |path: &str| {
         !reader.exclude().is_empty() && matches_patterns(reader.exclude(), &tree.root.join(path))
     };
-    let inventory = SourceInventory::scan(&tree, &directory, &is_excluded);
+    let inventory =
+        SourceInventory::scan(&tree, &directory, &is_excluded, &mut SummaryCache::new());
     let mentions_name = |text: &str| {
         text.split(|character: char| character.is_whitespace() || "\"':,[]{}".contains(character))
             .any(|word| word == name)
     };
+    let roots = inventory.root_kustomizations();
+    let roots = roots.filter(|root| inventory.builds_gardener_objects(&tree, root));
+    let patches: HashSet<&str> = roots
+        .flat_map(|root| root.fragments())
+        .map(String::as_str)
+        .collect();
     let mut paths = tree.manifests_in(&directory);
     paths.retain(|path| {
         let is_hidden = !options.no_ignore
             && path[directory.len()..]
                 .split('/')
                 .any(|part| part.starts_with('.'));
-        let is_rendered = inventory.fragments.contains(*path)
-            && (inventory.is_in_chart(path)
-                || inventory
-                    .kustomizations
-                    .iter()
-                    .any(|root| root.fragments().any(|file| file == path)));
+        let is_rendered = inventory.is_in_gardener_chart(path)
+            || patches.contains(path)
+            || inventory
+                .deployers
+                .iter()
+                .any(|deployer| deployer.file == *path);
         (is_rendered || is_hidden && names_gardener_kind(&tree.read_lossy(path)))
             && !is_excluded(path)
             && mentions_name(&tree.read_lossy(path))

@@ -1,6 +1,13 @@
-//! Loads the manifests of each landscape from plain files, kustomizations and Helm charts.
+//! Loads the manifests of each landscape from plain files, kustomizations, Helm charts and Flux.
 
+mod content;
+mod deployer_gaps;
+mod deployers;
+mod discovery;
 mod error;
+mod failures;
+mod flux;
+mod flux_jobs;
 mod gaps;
 mod helm;
 mod inventory;
@@ -9,6 +16,8 @@ mod loader;
 mod mentions;
 mod proposal;
 mod render;
+mod rendered;
+mod review;
 mod secrets;
 mod sections;
 mod selection;

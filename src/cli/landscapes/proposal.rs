@@ -1,77 +1,356 @@
-//! Proposes a `landscapes` section from the charts, overlays and manifests in a directory.
+//! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
 
-use crate::cli::landscapes::inventory::{GardenerChart, SourceInventory, names_gardener_kind};
-use crate::cli::repository::{FileTree, is_within, join_path, split_path};
+use ignore::gitignore::Gitignore;
+
+use crate::analysis::messages::join_truncated;
+use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Sources;
+use crate::cli::Io;
+use crate::cli::landscapes::content::{ObjectIdentity, object_identities};
+use crate::cli::landscapes::discovery::{find_flux_roots, landscape_name};
+use crate::cli::landscapes::helm::GardenerChart;
+use crate::cli::landscapes::inventory::{SourceInventory, values_files};
+use crate::cli::landscapes::loader::{LoaderCache, ManifestLoader};
+use crate::cli::landscapes::render::RenderOptions;
+use crate::cli::repository::{FileTree, is_within, split_path};
 
 const MAX_FILE_SIZE: u64 = 64 << 20;
-const DEFAULT_NAME: &str = "default";
+/// Limits the values files that are tried with one chart, since each takes a run of Helm.
+const MAX_VALUES_FILES: usize = 50;
 
-/// Returns the section as YAML, or `None` if nothing in `directory` has to be rendered.
-pub(in crate::cli) fn propose_landscapes(directory: &Path) -> Option<String> {
+/// What `cpcap init` found.
+#[derive(Default)]
+pub(in crate::cli) struct Proposal {
+    /// The `landscapes` section as YAML, or `None` if nothing has to be rendered.
+    pub landscapes: Option<String>,
+    /// The value for `check.allow-missing`, if only profiles or only Shoots were found.
+    pub missing: Option<&'static str>,
+    /// Why sources were left out or could not be tried.
+    pub remarks: Vec<String>,
+}
+
+struct ProposedLandscape {
+    name: String,
+    sources: Vec<ManifestSource>,
+    objects: BTreeSet<ObjectIdentity>,
+}
+
+impl ProposedLandscape {
+    fn has(&self, kind: ObjectKind) -> bool {
+        self.objects.iter().any(|object| object.0 == kind)
+    }
+}
+
+/// The Gardener objects that a source renders.
+#[derive(PartialEq)]
+enum Trial {
+    Objects(BTreeSet<ObjectIdentity>, Vec<String>),
+    Empty,
+    Failed(String),
+    RendererMissing,
+}
+
+struct Proposer<'a> {
+    loader: ManifestLoader<'a>,
+    landscapes: Vec<ProposedLandscape>,
+    remarks: Vec<String>,
+}
+
+pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     let tree = FileTree::from_directory(directory, MAX_FILE_SIZE);
-    let inventory = SourceInventory::scan(&tree, "", &|_| false);
-    let mut sources = Vec::new();
-    for chart in &inventory.charts {
-        sources.extend(helm_sources(&tree, chart, &str::to_owned));
-    }
-    for kustomization in &inventory.kustomizations {
-        let directory = kustomization.directory();
-        sources.push((
-            landscape_name(split_path(directory).1),
-            format!("kustomize: {}", quote(directory)),
-        ));
-    }
-    let mut seen = HashSet::new();
-    let names: Vec<String> = sources
-        .iter()
-        .map(|(name, _)| name.clone())
-        .filter(|name| seen.insert(name.clone()))
-        .collect();
-    if names.is_empty() {
-        return None;
-    }
-    let plain = plain_sources(&tree, &inventory);
-    let mut section = "landscapes:\n".to_owned();
-    for name in &names {
-        section += &format!("- name: {name}\n  sources:\n");
-        for (_, source) in sources.iter().filter(|(owner, _)| owner == name) {
-            section += &format!("  - {source}\n");
+    let (mut sources, exclude) = (Sources::default(), Gitignore::empty());
+    let mut proposer = Proposer {
+        loader: ManifestLoader {
+            head: &tree,
+            base: None,
+            sources: &mut sources,
+            display_root: directory,
+            exclude: &exclude,
+            ignored: Vec::new(),
+            options: RenderOptions::new(None, MAX_FILE_SIZE, io),
+            cache: LoaderCache::default(),
+        },
+        landscapes: Vec::new(),
+        remarks: Vec::new(),
+    };
+    let inventory = proposer.loader.inventory(&tree, "");
+    for (root, entries) in find_flux_roots(&tree, &inventory) {
+        let name = landscape_name(split_path(&root).1);
+        // Flux applies a whole directory, so name single files only if it has other sources too.
+        let is_cluster = !root.is_empty()
+            && inventory.inputs_of(&tree, &root).iter().all(|file| {
+                !inventory.is_relevant(file) || entries.iter().any(|entry| entry == file)
+            })
+            && !inventory
+                .charts
+                .iter()
+                .any(|chart| is_within(&chart.file, &root));
+        for entry in if is_cluster { vec![root] } else { entries } {
+            proposer.consider(&name, ManifestSource::Flux(entry));
         }
-        let mut proposed: Vec<&str> = Vec::new();
-        for path in &plain {
-            // A path that names no landscape is shared by all of them.
-            let owner = path.split('/').find(|part| seen.contains(*part));
-            if owner.is_none_or(|owner| owner == name)
-                && !proposed.iter().any(|parent| is_within(path, parent))
+    }
+    let flux_paths = proposer.loader.cache.flux_paths.clone();
+    for chart in inventory
+        .charts
+        .iter()
+        .filter(|chart| !flux_paths.contains(&chart.file))
+    {
+        proposer.consider_chart(&inventory, chart);
+    }
+    let mut rendered: HashSet<&str> = flux_paths.iter().map(String::as_str).collect();
+    for root in inventory.root_kustomizations() {
+        if inventory.builds_gardener_objects(&tree, root) && !flux_paths.contains(&root.file) {
+            let name = landscape_name(split_path(root.directory()).1);
+            proposer.consider(
+                &name,
+                ManifestSource::Kustomize(root.directory().to_owned()),
+            );
+            rendered.extend(root.inputs.iter().map(String::as_str));
+        }
+    }
+    rendered.extend(inventory.fragments.iter().map(String::as_str));
+    let files = inventory.object_files.iter().map(String::as_str);
+    let plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
+    let Proposer {
+        mut loader,
+        mut landscapes,
+        remarks,
+    } = proposer;
+    let mut manifests = plain
+        .iter()
+        .filter_map(|path| loader.read_or_skip(&tree, path))
+        .collect();
+    loader.add_embedded(&mut manifests);
+    let plain_objects = loader.identities(&manifests);
+    let has = |kind| {
+        landscapes.iter().any(|landscape| landscape.has(kind))
+            || plain_objects.iter().any(|object| object.0 == kind)
+    };
+    let missing = match (has(ObjectKind::CloudProfile), has(ObjectKind::Shoot)) {
+        // A source that was not rendered may have the other half.
+        _ if !remarks.is_empty() => None,
+        (false, true) => Some("profiles"),
+        (true, false) => Some("shoots"),
+        (false, false) if has(ObjectKind::NamespacedCloudProfile) => Some("profiles, shoots"),
+        _ => None,
+    };
+    share_half(&mut landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
+    share_half(&mut landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
+    Proposal {
+        landscapes: (!landscapes.is_empty())
+            .then(|| format_section(&landscapes, &plain_sources(plain, &rendered))),
+        missing,
+        remarks,
+    }
+}
+
+impl Proposer<'_> {
+    fn render(&mut self, source: &ManifestSource) -> Trial {
+        let landscape = LandscapeConfig {
+            sources: vec![source.clone()],
+            ..LandscapeConfig::default()
+        };
+        let mut manifests = self
+            .loader
+            .load_landscape(self.loader.head, "", &landscape, false)
+            .manifests;
+        self.loader.add_embedded(&mut manifests);
+        if let Some(failure) = self.loader.cache.failures.drain(..).next() {
+            return match failure.error.is_not_installed() {
+                true => Trial::RendererMissing,
+                false => Trial::Failed(failure.error.to_string()),
+            };
+        }
+        let texts = manifests
+            .iter()
+            .map(|input| self.loader.sources.get(input.file).text());
+        let texts: Vec<String> = texts
+            .filter(|text| !object_identities(text).is_empty())
+            .map(str::to_owned)
+            .collect();
+        match texts.is_empty() {
+            true => Trial::Empty,
+            false => Trial::Objects(self.loader.identities(&manifests), texts),
+        }
+    }
+
+    fn consider(&mut self, name: &str, source: ManifestSource) {
+        let trial = self.render(&source);
+        self.record(name, source, trial);
+    }
+
+    fn record(&mut self, name: &str, source: ManifestSource, trial: Trial) {
+        let shown = format_source(&source);
+        let objects = match trial {
+            Trial::Objects(objects, _) => objects,
+            Trial::RendererMissing => {
+                self.remarks.push(format!(
+                    "`{shown}` was not tried, because its renderer is not installed"
+                ));
+                BTreeSet::new()
+            }
+            Trial::Failed(error) => {
+                return self
+                    .remarks
+                    .push(format!("`{shown}` was left out: {error}"));
+            }
+            Trial::Empty => {
+                let help = match source {
+                    ManifestSource::Helm(_) => "; add it with a `values` file that enables them",
+                    _ => "",
+                };
+                return self.remarks.push(format!(
+                    "`{shown}` was left out: it renders no Gardener objects{help}"
+                ));
+            }
+        };
+        // Two sources that define the same object are alternatives.
+        for number in 1.. {
+            let name = if number == 1 {
+                name.to_owned()
+            } else {
+                format!("{name}-{number}")
+            };
+            match self
+                .landscapes
+                .iter_mut()
+                .find(|landscape| landscape.name == name)
             {
-                section += &format!("  - path: {}\n", quote(path));
-                proposed.push(path);
+                Some(landscape) if !landscape.objects.is_disjoint(&objects) => {}
+                Some(landscape) => {
+                    landscape.sources.push(source);
+                    return landscape.objects.extend(objects);
+                }
+                None => {
+                    return self.landscapes.push(ProposedLandscape {
+                        name,
+                        sources: vec![source],
+                        objects,
+                    });
+                }
             }
         }
     }
-    Some(section)
+
+    /// Tries the values files that deployers pass to the chart, and those that look like its values.
+    fn consider_chart(&mut self, inventory: &SourceInventory, chart: &GardenerChart) {
+        let tree = self.loader.head;
+        let helm = |values: &[&str]| {
+            ManifestSource::Helm(HelmRelease {
+                chart: chart.directory().to_owned(),
+                values: values.iter().map(|path| (*path).to_owned()).collect(),
+                ..HelmRelease::default()
+            })
+        };
+        let mut candidates: Vec<Vec<&str>> = Vec::new();
+        for deployer in &inventory.deployers {
+            let files = values_files(tree, deployer);
+            let is_exact = deployer
+                .values_files
+                .iter()
+                .all(|pattern| !pattern.contains('*'));
+            if deployer.targets == [chart.directory()]
+                && is_exact
+                && !files.is_empty()
+                && !candidates.contains(&files)
+            {
+                candidates.push(files);
+            }
+        }
+        let referenced: HashSet<&str> = candidates.iter().flatten().copied().collect();
+        let mut files = tree.manifests_in("");
+        files.retain(|path| {
+            !referenced.contains(path)
+                && inventory.may_be_values(chart, path)
+                && chart.reads_values(path, &tree.read_lossy(path))
+        });
+        candidates.extend(files.into_iter().map(|path| vec![path]));
+        if candidates.len() > MAX_VALUES_FILES {
+            let skipped: Vec<String> = candidates
+                .split_off(MAX_VALUES_FILES)
+                .iter()
+                .map(|files| files.join("+"))
+                .collect();
+            self.remarks.push(format!(
+                "too many values files for `{}`; not tried: {}",
+                chart.directory(),
+                join_truncated(&skipped, 3, 3)
+            ));
+        }
+        let (defaults, mut is_used) = (self.render(&helm(&[])), false);
+        for values in candidates {
+            let (source, last) = (helm(&values), values[values.len() - 1]);
+            let trial = self.render(&source);
+            let is_own = is_within(last, chart.directory()) || referenced.contains(last);
+            let is_useful = match &trial {
+                Trial::Objects(..) => is_own || trial != defaults,
+                Trial::RendererMissing => true,
+                Trial::Failed(_) | Trial::Empty => false,
+            };
+            is_used |= is_useful;
+            if is_useful || referenced.contains(last) {
+                let (parent, file) = split_path(last);
+                let stem = file
+                    .split('.')
+                    .find(|part| *part != "values")
+                    .filter(|part| !file.ends_with(part));
+                let stem = stem.unwrap_or(split_path(parent).1).replace("values", "");
+                self.record(&landscape_name(&stem), source, trial);
+            }
+        }
+        if !is_used {
+            self.record(&landscape_name(""), helm(&[]), defaults);
+        }
+    }
+}
+
+/// Moves each landscape that has objects of `kind` but not of `other`, and that defines nothing which
+/// another defines, into the landscapes that lack `kind`.
+fn share_half(landscapes: &mut Vec<ProposedLandscape>, kind: ObjectKind, other: ObjectKind) {
+    let is_receiver = |landscape: &ProposedLandscape| landscape.has(other) && !landscape.has(kind);
+    let receivers: HashSet<String> = landscapes
+        .iter()
+        .filter(|landscape| is_receiver(landscape))
+        .map(|landscape| landscape.name.clone())
+        .collect();
+    let is_shared = |landscape: &ProposedLandscape| {
+        let overlaps = landscapes
+            .iter()
+            .filter(|known| !known.objects.is_disjoint(&landscape.objects));
+        !receivers.is_empty()
+            && landscape.has(kind)
+            && !landscape.has(other)
+            && overlaps.count() == 1
+    };
+    let names: HashSet<String> = landscapes
+        .iter()
+        .filter(|landscape| is_shared(landscape))
+        .map(|landscape| landscape.name.clone())
+        .collect();
+    let halves: Vec<_> = landscapes
+        .extract_if(.., |landscape| names.contains(&landscape.name))
+        .collect();
+    for landscape in landscapes
+        .iter_mut()
+        .filter(|landscape| receivers.contains(&landscape.name))
+    {
+        for half in &halves {
+            landscape.sources.extend_from_slice(&half.sources);
+            landscape.objects.extend(half.objects.iter().cloned());
+        }
+    }
 }
 
 /// Returns the directories of plain manifests, or single files where a directory holds more.
-fn plain_sources<'t>(tree: &'t FileTree, inventory: &SourceInventory) -> Vec<&'t str> {
-    let is_rendered = |path: &str| {
-        inventory.fragments.contains(path)
-            || inventory
-                .kustomizations
-                .iter()
-                .any(|root| root.inputs.contains(path))
-    };
-    let mut files = tree.manifests_in("");
-    let mixed: HashSet<&str> = files
+fn plain_sources<'t>(mut files: Vec<&'t str>, rendered: &HashSet<&str>) -> Vec<&'t str> {
+    let mixed: HashSet<&str> = rendered
         .iter()
-        .copied()
-        .filter(|path| is_rendered(path))
         .flat_map(|path| path.match_indices('/').map(move |(end, _)| &path[..end]))
         .collect();
-    files.retain(|path| !is_rendered(path) && names_gardener_kind(&tree.read_lossy(path)));
     for path in &mut files {
         let directory = split_path(path).0;
         if !directory.is_empty() && !mixed.contains(directory) {
@@ -83,55 +362,46 @@ fn plain_sources<'t>(tree: &'t FileTree, inventory: &SourceInventory) -> Vec<&'t
     files
 }
 
-/// Returns a landscape name and a `helm` source for each values file of `chart`.
-pub(super) fn helm_sources(
-    tree: &FileTree,
-    chart: &GardenerChart,
-    display: &dyn Fn(&str) -> String,
-) -> Vec<(String, String)> {
-    let directory = quote(&display(chart.directory()));
-    let defaults = join_path(chart.directory(), "values.yaml");
-    let mut sources = Vec::new();
-    for path in tree.manifests_in("") {
-        let (parent, file) = split_path(path);
-        let is_chart_content = defaults.as_deref() == Some(path)
-            || is_within(path, chart.directory()) && !path.contains("values");
-        if !is_chart_content && chart.reads_values(path, &tree.read_lossy(path)) {
-            let stem = file
-                .rsplit_once('.')
-                .map_or(file, |(stem, _)| stem)
-                .replace("values", "");
-            let name = landscape_name(if stem.is_empty() {
-                split_path(parent).1
-            } else {
-                &stem
-            });
-            sources.push((
-                name,
-                format!(
-                    "helm: {{chart: {directory}, values: [{}]}}",
-                    quote(&display(path))
-                ),
-            ));
+fn format_section(landscapes: &[ProposedLandscape], plain: &[&str]) -> String {
+    let mut section = "landscapes:\n".to_owned();
+    for ProposedLandscape { name, sources, .. } in landscapes {
+        section += &format!("- name: {}\n  sources:\n", quote(name));
+        for source in sources {
+            section += &format!("  - {}\n", format_source(source));
+        }
+        let mut proposed: Vec<&str> = Vec::new();
+        for path in plain {
+            // A path that names no landscape is shared by all of them.
+            let owner = path
+                .split('/')
+                .find(|part| landscapes.iter().any(|known| known.name == *part));
+            if owner.is_none_or(|owner| owner == name)
+                && !proposed.iter().any(|parent| is_within(path, parent))
+            {
+                section += &format!("  - path: {}\n", quote(path));
+                proposed.push(path);
+            }
         }
     }
-    if sources.is_empty() {
-        sources.push((
-            DEFAULT_NAME.to_owned(),
-            format!("helm: {{chart: {directory}}}"),
-        ));
-    }
-    sources
+    section
 }
 
-fn landscape_name(text: &str) -> String {
-    let name = text.replace(
-        |character: char| !character.is_ascii_alphanumeric() && character != '_',
-        "-",
-    );
-    match name.trim_matches(['-', '_']) {
-        "" => DEFAULT_NAME.to_owned(),
-        name => name.to_owned(),
+fn format_source(source: &ManifestSource) -> String {
+    match source {
+        ManifestSource::Path(path) => format!("path: {}", quote(path)),
+        ManifestSource::Kustomize(path) => format!("kustomize: {}", quote(path)),
+        ManifestSource::Flux(path) => format!("flux: {}", quote(path)),
+        ManifestSource::Helm(release) if release.values.is_empty() => {
+            format!("helm: {{chart: {}}}", quote(&release.chart))
+        }
+        ManifestSource::Helm(release) => {
+            let values: Vec<String> = release.values.iter().map(|path| quote(path)).collect();
+            format!(
+                "helm: {{chart: {}, values: [{}]}}",
+                quote(&release.chart),
+                values.join(", ")
+            )
+        }
     }
 }
 

@@ -2,17 +2,26 @@
 //!
 //! A renderer runs in a temporary directory that holds plain copies of its inputs and nothing else.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
+use std::time::Duration;
+
+use serde_json::{Value, json};
 
 use crate::base::config::file::HelmRelease;
+use crate::base::model::object::{API_VERSION, ObjectKind};
+use crate::cli::Io;
 use crate::cli::landscapes::error::RenderError;
-use crate::cli::landscapes::helm::{CHART_FILE, RenderInput, chart_inputs};
+use crate::cli::landscapes::helm::{CHART_FILE, ChartFiles, RenderInput, supported_kube_version};
 use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::secrets::{SecretWords, may_hold_secrets};
 use crate::cli::process::{ProcessError, ProcessLimits, capture_output};
 use crate::cli::repository::{FileTree, is_manifest_name, join_path, split_path};
+
+/// The time limit of a renderer, in seconds.
+const DEFAULT_TIMEOUT: u32 = 120;
 
 #[derive(Clone, Debug)]
 pub(in crate::cli) struct RenderOptions {
@@ -22,6 +31,20 @@ pub(in crate::cli) struct RenderOptions {
     pub search_path: Option<String>,
 }
 
+impl RenderOptions {
+    /// `timeout` is in seconds. Remote bases are not allowed.
+    pub fn new(timeout: Option<u32>, max_output: u64, io: &Io<'_>) -> Self {
+        Self {
+            allow_remote: false,
+            limits: ProcessLimits {
+                timeout: Duration::from_secs(timeout.unwrap_or(DEFAULT_TIMEOUT).into()),
+                max_output,
+            },
+            search_path: (io.env)("PATH"),
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Renderer {
     Kustomize,
@@ -29,7 +52,7 @@ pub(super) enum Renderer {
 }
 
 /// One invocation of a renderer.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug)]
 pub(super) struct RenderJob {
     pub renderer: Renderer,
     /// The kustomization directory or the chart.
@@ -37,6 +60,21 @@ pub(super) struct RenderJob {
     /// The file that represents the job in reports.
     pub entry_file: String,
     pub inputs: Vec<RenderInput>,
+    /// The inputs that are passed to Helm as values.
+    pub values_files: Vec<String>,
+    /// The files that define the job, or supply its generated files.
+    pub definitions: Vec<String>,
+    /// Files that replace or add to the inputs.
+    pub generated: BTreeMap<String, String>,
+    /// The namespace in which Helm installs objects that have none.
+    pub namespace: Option<String>,
+    /// Lists of Kustomize patches for the output.
+    pub post_renderers: Vec<Value>,
+    /// Whether the values come from a Secret.
+    pub has_secret_values: bool,
+    /// Why the job cannot run.
+    pub problem: Option<RenderError>,
+    missing_dependency: Option<String>,
     flags: Vec<String>,
 }
 
@@ -46,53 +84,87 @@ pub(super) fn resolve_path(directory: &str, path: &str) -> Result<String, Render
 }
 
 impl RenderJob {
+    fn new(renderer: Renderer, target: &str) -> Self {
+        Self {
+            renderer,
+            target: target.to_owned(),
+            entry_file: target.to_owned(),
+            inputs: Vec::new(),
+            values_files: Vec::new(),
+            definitions: Vec::new(),
+            generated: BTreeMap::new(),
+            namespace: None,
+            post_renderers: Vec::new(),
+            has_secret_values: false,
+            problem: None,
+            missing_dependency: None,
+            flags: Vec::new(),
+        }
+    }
+
+    /// Builds the kustomization in `target`, which may be one of the `generated` files.
     pub fn kustomize(
         tree: &FileTree,
-        target: String,
+        target: &str,
+        generated: BTreeMap<String, String>,
         options: &RenderOptions,
-    ) -> Result<Self, RenderError> {
-        let Some(entry_file) = Kustomization::find(tree, &target) else {
-            return Err(RenderError::Missing(resolve_path(
-                &target,
-                "kustomization.yaml",
-            )?));
-        };
-        let kustomization = Kustomization::scan(tree, &entry_file);
-        for problem in kustomization.problems {
-            if !(options.allow_remote
+    ) -> Self {
+        let mut job = Self::new(Renderer::Kustomize, target);
+        job.entry_file = Kustomization::entry_file(tree, target);
+        if !tree.contains(&job.entry_file) && !generated.contains_key(&job.entry_file) {
+            job.problem = Some(RenderError::Missing(job.entry_file.clone()));
+            return job;
+        }
+        let kustomization = Kustomization::scan(tree, &job.entry_file, &generated);
+        if kustomization.may_lift_restrictions() {
+            job.flags
+                .push("--load-restrictor=LoadRestrictionsNone".to_owned());
+        }
+        let inputs = kustomization
+            .inputs
+            .iter()
+            .filter(|path| tree.contains(path));
+        job.inputs = inputs.map(|path| RenderInput::in_place(path)).collect();
+        job.problem = kustomization.problems.into_iter().find(|problem| {
+            !(options.allow_remote
                 && matches!(
                     problem,
                     RenderError::Remote(_) | RenderError::GeneratedPlugin(_)
                 ))
-            {
-                return Err(problem);
-            }
-        }
-        Ok(Self {
-            renderer: Renderer::Kustomize,
-            target,
-            entry_file,
-            inputs: kustomization
-                .inputs
-                .iter()
-                .map(|path| RenderInput::in_place(path))
-                .collect(),
-            flags: Vec::new(),
-        })
+        });
+        job.generated = generated;
+        job
     }
 
-    pub fn helm(
+    /// Renders `release`, whose paths are relative to `directory`.
+    pub fn helm(tree: &FileTree, directory: &str, release: &HelmRelease) -> Self {
+        let mut job = Self::new(Renderer::Helm, "");
+        if let Err(problem) = job.add_release(tree, directory, release) {
+            job.problem.get_or_insert(problem);
+        }
+        job
+    }
+
+    fn add_release(
+        &mut self,
         tree: &FileTree,
         directory: &str,
         release: &HelmRelease,
-    ) -> Result<Self, RenderError> {
-        let target = resolve_path(directory, &release.chart)?;
-        let mut inputs = chart_inputs(tree, &target)?;
-        let mut entry_file = match tree.contains(&target) {
-            true => target.clone(),
-            false => resolve_path(&target, CHART_FILE)?,
+    ) -> Result<(), RenderError> {
+        self.target = resolve_path(directory, &release.chart)?;
+        let files = ChartFiles::collect(tree, &self.target);
+        (self.inputs, self.problem) = (files.inputs, files.problem);
+        self.missing_dependency = files.missing_dependency;
+        self.entry_file = match tree.contains(&self.target) {
+            true => self.target.clone(),
+            false => resolve_path(&self.target, CHART_FILE)?,
         };
-        let mut flags = vec![
+        self.namespace.clone_from(&release.namespace);
+        // The chart is installed in a garden cluster.
+        let mut api_versions = vec![API_VERSION.to_owned()];
+        api_versions.extend(ObjectKind::ALL.map(|kind| format!("{API_VERSION}/{}", kind.as_str())));
+        api_versions.extend_from_slice(&release.api_versions);
+        self.flags = vec![
             format!(
                 "--name-template={}",
                 release.release.as_deref().unwrap_or("release-name")
@@ -104,7 +176,11 @@ impl RenderJob {
             "--skip-tests".to_owned(),
             // A values schema can refer to URLs and to files outside the chart.
             "--skip-schema-validation".to_owned(),
+            format!("--api-versions={}", api_versions.join(",")),
         ];
+        let kube_version = release.kube_version.iter();
+        self.flags
+            .extend(kube_version.map(|version| format!("--kube-version={version}")));
         for values in &release.values {
             let path = resolve_path(directory, values)?;
             // Helm parses the flag as CSV, so a comma would start a second path.
@@ -114,24 +190,86 @@ impl RenderJob {
             if !tree.contains(&path) {
                 return Err(RenderError::Missing(path));
             }
-            flags.push(format!("--values=./{path}"));
+            self.flags.push(format!("--values=./{path}"));
             let input = RenderInput::in_place(&path);
-            if !inputs.contains(&input) {
-                inputs.push(input);
+            if !self.inputs.contains(&input) {
+                self.inputs.push(input);
             }
-            entry_file = path;
+            self.values_files.push(path.clone());
+            self.entry_file = path;
         }
-        Ok(Self {
-            renderer: Renderer::Helm,
+        Ok(())
+    }
+
+    /// Adds Helm values that take precedence over the earlier ones.
+    pub fn add_values(&mut self, text: String) {
+        let path = format!(".cpcap-values-{}.yaml", self.generated.len());
+        self.flags.push(format!("--values=./{path}"));
+        self.generated.insert(path, text);
+    }
+
+    pub fn set_value(&mut self, path: &str, value: &str) {
+        self.flags.push(format!("--set={path}={value}"));
+    }
+
+    /// Identifies the job by everything but the contents of its inputs.
+    pub fn fingerprint(&self) -> String {
+        let Self {
             target,
-            entry_file,
             inputs,
+            generated,
+            post_renderers,
             flags,
-        })
+            ..
+        } = self;
+        format!("{:?}", (target, inputs, generated, post_renderers, flags))
     }
 
     /// Returns the rendered manifests.
-    pub fn run(&self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
+    pub fn run(&mut self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
+        self.problem.take().map_or(Ok(()), Err)?;
+        let mut output = self.invoke(tree, options);
+        // The cluster meets the chart's `kubeVersion`, even if the default of this Helm does not.
+        if let Err(RenderError::Renderer(_, ProcessError::Failed(message))) = &output
+            && message.contains("chart requires kubeVersion")
+            && !self
+                .flags
+                .iter()
+                .any(|flag| flag.starts_with("--kube-version="))
+            && let Some(version) = supported_kube_version(tree, &self.target)
+        {
+            self.flags.push(format!("--kube-version={version}"));
+            output = self.invoke(tree, options);
+        }
+        for patches in &self.post_renderers {
+            let text = output?;
+            let kustomization = json!({"resources": ["rendered.yaml"], "patches": patches});
+            let files = [
+                ("kustomization.yaml", kustomization.to_string()),
+                ("rendered.yaml", text),
+            ];
+            let generated =
+                files.map(|(name, text)| (format!(".cpcap-post-renderer/{name}"), text));
+            output = Self::kustomize(tree, ".cpcap-post-renderer", generated.into(), options)
+                .run(tree, options);
+        }
+        output.map_err(|error| match (error, self.missing_dependency.take()) {
+            (RenderError::Renderer(_, ProcessError::Failed(message)), Some(dependency))
+                if message.contains("missing in charts/") =>
+            {
+                RenderError::MissingDependency(dependency)
+            }
+            (RenderError::Renderer(program, ProcessError::Failed(message)), _) => {
+                RenderError::Renderer(
+                    program,
+                    ProcessError::Failed(self.secret_words(tree).mask(&message)),
+                )
+            }
+            (error, _) => error,
+        })
+    }
+
+    fn invoke(&self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
         let temporary = tempfile::Builder::new()
             .prefix("cpcap-")
             .tempdir()
@@ -181,19 +319,18 @@ impl RenderJob {
                 {
                     *message = message.replace(&*real.to_string_lossy(), ".");
                 }
-                if let ProcessError::Failed(message) = &mut error {
-                    *message = self.secret_words(tree).mask(message);
-                }
                 Err(RenderError::Renderer(program, error))
             }
         }
     }
 
-    /// Returns whether the job may produce a Secret. A packaged chart cannot be inspected.
+    /// Returns whether the job may handle secrets. A packaged chart cannot be inspected.
     pub fn may_hold_secrets(&self, tree: &FileTree) -> bool {
-        self.inputs.iter().any(|input| {
-            input.path.ends_with(".tgz") || may_hold_secrets(&tree.read_lossy(&input.path))
-        })
+        self.has_secret_values
+            || self.generated.values().any(|text| may_hold_secrets(text))
+            || self.inputs.iter().any(|input| {
+                input.path.ends_with(".tgz") || may_hold_secrets(&tree.read_lossy(&input.path))
+            })
     }
 
     fn secret_words(&self, tree: &FileTree) -> SecretWords {
@@ -201,8 +338,15 @@ impl RenderJob {
         if !self.may_hold_secrets(tree) {
             return words;
         }
-        for RenderInput { path, .. } in &self.inputs {
-            let text = tree.read_lossy(path);
+        let inputs = self
+            .inputs
+            .iter()
+            .map(|input| (&input.path, tree.read_lossy(&input.path)));
+        for (path, text) in inputs.chain(
+            self.generated
+                .iter()
+                .map(|(path, text)| (path, text.clone())),
+        ) {
             let is_public = match self.renderer {
                 Renderer::Helm => {
                     path.ends_with(".md")
@@ -210,12 +354,19 @@ impl RenderJob {
                         || path.split('/').any(|part| part == "templates")
                 }
                 Renderer::Kustomize => {
-                    is_manifest_name(path) && text.contains("kind:") && !may_hold_secrets(&text)
+                    is_manifest_name(path) && text.contains("kind") && !may_hold_secrets(&text)
                 }
             };
             if !is_public {
                 words.add_file(&text);
             }
+        }
+        for assignment in self
+            .flags
+            .iter()
+            .filter_map(|flag| flag.strip_prefix("--set="))
+        {
+            words.add_file(assignment);
         }
         for input in &self.inputs {
             words.allow(split_path(&input.path).1);
@@ -224,6 +375,12 @@ impl RenderJob {
     }
 
     fn export(&self, tree: &FileTree, directory: &Path) -> Result<(), RenderError> {
+        let write = |destination: &str, bytes: &[u8]| {
+            let file = directory.join(resolve_path("", destination)?);
+            fs::create_dir_all(file.parent().unwrap_or(directory))
+                .and_then(|()| fs::write(&file, bytes))
+                .map_err(RenderError::Export)
+        };
         for RenderInput { path, destination } in &self.inputs {
             let bytes = match tree.contains(path) {
                 true => tree
@@ -233,11 +390,10 @@ impl RenderJob {
                     .read_ignored(path)
                     .ok_or_else(|| RenderError::OutsideRepository(path.clone()))?,
             };
-            let file = directory.join(resolve_path("", destination)?);
-            fs::create_dir_all(file.parent().unwrap_or(directory))
-                .and_then(|()| fs::write(&file, bytes))
-                .map_err(RenderError::Export)?;
+            write(destination, &bytes)?;
         }
-        Ok(())
+        self.generated
+            .iter()
+            .try_for_each(|(path, text)| write(path, text.as_bytes()))
     }
 }

@@ -46,6 +46,7 @@ pub(super) struct SecretWords(BTreeSet<String>);
 
 impl SecretWords {
     pub fn add_file(&mut self, text: &str) {
+        let text = text.replace("\\n", " ");
         for line in text.lines().filter(|line| !line.trim().starts_with('#')) {
             let mut previous = "";
             for word in line.split(is_delimiter).filter(|word| !word.is_empty()) {

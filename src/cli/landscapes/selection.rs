@@ -77,7 +77,8 @@ pub(in crate::cli) fn select_landscapes(
     if selected.is_empty() && !is_explicit {
         return Ok(None);
     }
-    for gap in landscapes.iter().flat_map(|landscape| &landscape.gaps) {
+    let gaps = landscapes.iter().flat_map(|landscape| &landscape.gaps);
+    for gap in gaps.filter(|gap| !gap.is_repeated) {
         if gap.code == SKIPPED {
             return Err(CliError::input(format!("{}; {}", gap.message, gap.help)));
         }

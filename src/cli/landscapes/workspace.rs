@@ -1,25 +1,25 @@
 //! Decides what to load from one or two revisions, based on the flags and the configuration file.
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages::pluralize;
 use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource, NAME};
-use crate::base::source::{InputGap, Source, Sources};
+use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::cli::flags::InputArgs;
+use crate::cli::landscapes::content::{contains_gardener_objects, names_gardener_kind};
 use crate::cli::landscapes::error::RenderError;
+use crate::cli::landscapes::flux::LoadedSources;
 use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
-use crate::cli::landscapes::inventory::names_gardener_kind;
 use crate::cli::landscapes::loader::{LandscapeManifests, LoaderCache, ManifestLoader, SKIPPED};
 use crate::cli::landscapes::render::RenderOptions;
+use crate::cli::landscapes::review::find_added_suppressions;
 use crate::cli::paths::normalize_path;
-use crate::cli::process::ProcessLimits;
 use crate::cli::reader::InputReader;
-use crate::cli::repository::{FileTree, Repository, is_within};
+use crate::cli::repository::{FileTree, Repository, is_within, join_path, split_path};
 use crate::cli::{CliError, CliResult, Io, settings};
-
-const DEFAULT_RENDER_TIMEOUT: u32 = 120;
+use crate::ops::changed_files::{ChangeReview, PolicyChange};
 
 /// Lists the git work tree that contains `directory`, or else `directory` itself.
 pub(in crate::cli) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
@@ -45,6 +45,10 @@ pub(in crate::cli) struct Workspace<'a> {
     landscapes: &'a [LandscapeConfig],
     /// The directory of the configuration file, or the root if the file is outside the tree.
     config_directory: String,
+    /// The paths of the configuration file in the base and in the newer revision.
+    config_files: [Option<String>; 2],
+    /// The former and the current name of each renamed landscape.
+    renames: Vec<[String; 2]>,
     /// The configuration file as of the base revision, with its text.
     pub base_config: Option<(Configuration, String)>,
 }
@@ -64,18 +68,15 @@ impl<'a> Workspace<'a> {
             None => (!args.file.no_config).then(|| NAME.to_owned()),
         };
         let exports = reader.exports().paths().iter();
+        // The change may add or remove a configuration file that hides one further up.
+        let is_searched = args.file.config.is_none() && config_file.is_some();
+        let base_file = match (base, head.relative_path(&io.cwd)) {
+            (Some(base), Some(cwd)) if is_searched => find_config(base, &cwd),
+            _ => config_file.clone(),
+        };
         let options = RenderOptions {
             allow_remote: args.landscapes.allow_remote,
-            limits: ProcessLimits {
-                timeout: Duration::from_secs(
-                    args.landscapes
-                        .render_timeout
-                        .unwrap_or(DEFAULT_RENDER_TIMEOUT)
-                        .into(),
-                ),
-                max_output: args.max_file_size,
-            },
-            search_path: (io.env)("PATH"),
+            ..RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io)
         };
         Self {
             loader: ManifestLoader {
@@ -96,36 +97,100 @@ impl<'a> Workspace<'a> {
                 .and_then(|config| head.relative_path(&normalize_path(&config.dir)))
                 .unwrap_or_default(),
             base_config: base
-                .zip(config_file)
-                .map(|(base, path)| parse_config(base.read_lossy(&path))),
+                .zip(base_file.as_ref().or(config_file.as_ref()))
+                .map(|(base, path)| parse_config(base.read_lossy(path))),
+            config_files: [base_file, config_file.filter(|_| config.is_some())],
+            renames: Vec::new(),
         }
     }
 
     /// Loads the configured landscapes or, without any, what it finds in `directories`.
     pub fn load_rendered(&mut self, directories: &[String]) -> CliResult<Vec<LandscapeManifests>> {
-        if let Some(name) = &self.args.landscapes.landscape {
-            return Ok(vec![self.load_named(name)?]);
-        }
-        if self.landscapes.is_empty() {
-            return Ok(vec![self.discover(directories)?]);
-        }
-        let mut loaded = Vec::new();
-        for landscape in self.landscapes {
-            loaded.push(self.load_landscape(landscape)?);
-        }
-        // If the base has no landscapes, all of its files counted, including those that are now gone.
-        let is_new_section = self
-            .base_config
-            .as_ref()
-            .is_none_or(|(config, _)| config.landscapes.is_empty());
+        let selected = self.args.landscapes.landscape.as_ref();
         let directory = self.config_directory.clone();
-        for tree in self.loader.trees() {
-            if is_new_section || self.loader.is_head(tree) {
-                self.find_gaps(tree, LoadMode::Configured, &directory, &[]);
+        let mut loaded = Vec::new();
+        if self.landscapes.is_empty() {
+            loaded = self
+                .loader
+                .discover(directories)
+                .map_err(CliError::operation)?;
+            if let Some(name) = selected {
+                loaded.retain(|landscape| landscape.name() == Some(name));
+                if loaded.is_empty() {
+                    self.find_landscape(name)?;
+                }
             }
+            for directory in directories {
+                self.find_gaps(LoadMode::Discovered, directory, &[]);
+            }
+        } else if let Some(name) = selected {
+            loaded.push(self.load_named(name)?);
+            let mode = match self.landscapes {
+                [_] if self.loader.base.is_some() => LoadMode::Configured,
+                _ => LoadMode::Selected,
+            };
+            self.find_gaps(mode, &directory, &[]);
+        } else {
+            for landscape in self.landscapes {
+                loaded.push(self.load_landscape(landscape)?);
+            }
+            self.find_gaps(LoadMode::Configured, &directory, &[]);
         }
-        loaded[0].gaps.extend(self.loader.take_gaps());
+        // A file outside the landscapes may hide a user in any of them.
+        for gap in self.loader.take_gaps() {
+            for landscape in loaded
+                .iter_mut()
+                .skip(1)
+                .filter(|_| gap.effect == GapEffect::MayHideUsers)
+            {
+                landscape.gaps.push(InputGap {
+                    is_repeated: true,
+                    ..gap.clone()
+                });
+            }
+            loaded[0].gaps.push(gap);
+        }
         Ok(loaded)
+    }
+
+    /// Accounts for the changed files, after `landscapes` have been loaded.
+    pub fn review_change(&mut self, landscapes: &[LandscapeManifests]) -> ChangeReview {
+        let [old, new] = &self.config_files;
+        let mut policy_changes = self
+            .loader
+            .find_nested_configs([old.as_deref(), new.as_deref()]);
+        let file = self
+            .loader
+            .display_name(self.loader.head, new.as_deref().unwrap_or(NAME));
+        policy_changes.extend(self.renames.iter().map(|[old, new]| PolicyChange {
+            file: file.clone(),
+            description: format!(
+                "the landscape `{old}` was renamed to `{new}`, and is compared with it"
+            ),
+        }));
+        let selected = self.args.landscapes.landscape.as_deref();
+        let removed = self
+            .removed_landscapes()
+            .into_iter()
+            .filter(|_| selected.is_none());
+        policy_changes.extend(removed.map(|landscape| PolicyChange {
+            file: file.clone(),
+            description: format!(
+                "the landscape `{}` was removed, and its objects are not compared",
+                landscape.name
+            ),
+        }));
+        let mut seen = HashSet::new();
+        for landscape in landscapes {
+            let added = find_added_suppressions(landscape, self.loader.sources).into_iter();
+            policy_changes.extend(added.filter(|change| seen.insert(change.clone())));
+        }
+        ChangeReview {
+            files: self
+                .loader
+                .account_for_files(selected.filter(|_| self.landscapes.len() > 1)),
+            policy_changes,
+        }
     }
 
     /// Loads one configured landscape.
@@ -155,60 +220,107 @@ impl<'a> Workspace<'a> {
     }
 
     fn load_landscape(&mut self, landscape: &LandscapeConfig) -> CliResult<LandscapeManifests> {
-        let (loader, directory) = (&mut self.loader, &self.config_directory);
-        let new = loader
-            .load_landscape(loader.head, directory, landscape, false)
-            .map_err(CliError::operation)?;
+        let head = self.loader.head;
+        let new = self
+            .loader
+            .load_landscape(head, &self.config_directory, landscape, false);
         // The base is rendered as it was defined then, because a changed source list is a change too.
-        let mut previous = self
-            .base_config
+        let previous = self.find_previous(landscape, &new);
+        let old = self.loader.base.map(|base| match &previous {
+            Some(previous) => self.load_previous(base, previous),
+            None => {
+                let is_adoption = self.base_landscapes().is_empty();
+                self.loader
+                    .load_landscape(base, &self.config_directory, landscape, is_adoption)
+            }
+        });
+        let loader = &mut self.loader;
+        loader
+            .resolve_failures(Some(&landscape.name), previous.is_none())
+            .map_err(CliError::operation)?;
+        let mut manifests =
+            loader.assemble(Some(landscape.clone()), [new, old.unwrap_or_default()]);
+        let mut texts = manifests
+            .new
             .iter()
-            .flat_map(|(config, _)| &config.landscapes);
-        let previous = previous.find(|previous| previous.name == landscape.name);
-        let old = match loader.base {
-            Some(base) => loader
-                .load_landscape(
-                    base,
-                    directory,
-                    previous.unwrap_or(landscape),
-                    previous.is_none(),
-                )
-                .map_err(CliError::operation)?,
-            None => Vec::new(),
-        };
-        Ok(LandscapeManifests {
-            config: Some(landscape.clone()),
-            old,
-            new,
-            gaps: loader.take_gaps(),
-            uses_flux: landscape
-                .sources
-                .iter()
-                .any(|source| matches!(source, ManifestSource::Flux(_))),
-        })
+            .chain(&manifests.old)
+            .map(|input| loader.sources.get(input.file).text());
+        if loader.base.is_some() && !texts.any(contains_gardener_objects) {
+            let message = format!(
+                "the landscape `{}` has no CloudProfile, NamespacedCloudProfile or Shoot",
+                landscape.name
+            );
+            loader.add_note(
+                self.config_files[1].as_deref().unwrap_or(NAME),
+                "input/empty-landscape",
+                message,
+                "",
+            );
+        }
+        manifests.gaps = loader.take_gaps();
+        Ok(manifests)
     }
 
-    fn discover(&mut self, directories: &[String]) -> CliResult<LandscapeManifests> {
-        let mut manifests = LandscapeManifests::default();
-        for (tree, inputs) in self
-            .loader
-            .trees()
-            .into_iter()
-            .zip([&mut manifests.new, &mut manifests.old])
+    fn load_previous(&mut self, base: &FileTree, landscape: &LandscapeConfig) -> LoadedSources {
+        let directory = self.config_files[0]
+            .as_deref()
+            .map_or("", |file| split_path(file).0);
+        self.loader
+            .load_landscape(base, directory, landscape, false)
+    }
+
+    fn base_landscapes(&self) -> &[LandscapeConfig] {
+        self.base_config
+            .as_ref()
+            .map_or(&[], |(config, _)| &config.landscapes)
+    }
+
+    fn removed_landscapes(&self) -> Vec<LandscapeConfig> {
+        let is_kept =
+            |old: &LandscapeConfig| self.landscapes.iter().any(|new| new.name == old.name);
+        self.base_landscapes()
+            .iter()
+            .filter(|old| !is_kept(old) && !self.landscapes.is_empty())
+            .cloned()
+            .collect()
+    }
+
+    /// Returns the base's definition of a landscape: the one with the same name, or else the removed
+    /// one that shares the most objects with it.
+    fn find_previous(
+        &mut self,
+        landscape: &LandscapeConfig,
+        new: &LoadedSources,
+    ) -> Option<LandscapeConfig> {
+        let base = self.loader.base?;
+        if let Some(previous) = self
+            .base_landscapes()
+            .iter()
+            .find(|old| old.name == landscape.name)
         {
-            for directory in directories {
-                inputs.extend(
-                    self.loader
-                        .discover(tree, directory)
-                        .map_err(CliError::operation)?,
-                );
-                self.find_gaps(tree, LoadMode::Discovered, directory, &[]);
-            }
-            let mut seen = std::collections::HashSet::new();
-            inputs.retain(|input| seen.insert(input.file));
+            return Some(previous.clone());
         }
-        manifests.gaps = self.loader.take_gaps();
-        Ok(manifests)
+        let (objects, failures) = (
+            self.loader.identities(&new.manifests),
+            self.loader.cache.failures.len(),
+        );
+        let mut overlaps = Vec::new();
+        for removed in self.removed_landscapes() {
+            let old = self.load_previous(base, &removed);
+            let overlap = self
+                .loader
+                .identities(&old.manifests)
+                .intersection(&objects)
+                .count();
+            overlaps.extend((overlap > 0).then_some((overlap, removed.name)));
+        }
+        self.loader.cache.failures.truncate(failures);
+        let (_, name) = overlaps.into_iter().max()?;
+        let mut definitions = self.base_config.as_mut()?.0.landscapes.iter_mut();
+        let previous = definitions.find(|old| old.name == name)?;
+        previous.name.clone_from(&landscape.name);
+        self.renames.push([name, landscape.name.clone()]);
+        Some(previous.clone())
     }
 
     /// Reads all manifests without rendering. Hidden directories are read only if they are `selected`.
@@ -244,21 +356,20 @@ impl<'a> Workspace<'a> {
                         CliError::operation(RenderError::Unavailable(path.to_owned(), reason))
                     })?);
                 } else if loader.is_excluded(path)
-                    || inventory.is_in_chart(path) && tree.read_lossy(path).contains("{{")
+                    || inventory.is_in_gardener_chart(path) && tree.read_lossy(path).contains("{{")
                 {
                     // A template is reported with its chart.
                 } else if is_visible(path) {
                     inputs.extend(loader.read_or_skip(tree, path));
                 } else if names_gardener_kind(&tree.read_lossy(path)) {
                     let is_blocking = selected.is_empty() && loader.is_changed(path);
-                    loader
-                        .add_gap(
-                            path,
-                            SKIPPED,
-                            "was skipped: it is hidden",
-                            "use --no-ignore",
-                        )
-                        .block_if(is_blocking);
+                    loader.add_gap(
+                        path,
+                        SKIPPED,
+                        "was skipped: it is hidden",
+                        "use --no-ignore",
+                        is_blocking,
+                    );
                 }
             }
             loader.add_embedded(inputs);
@@ -269,23 +380,30 @@ impl<'a> Workspace<'a> {
 
     /// Finds the patches, kustomizations, charts and values files that a plain comparison misses.
     pub fn unrendered_files(&mut self, selected: &[String]) -> Vec<InputGap> {
-        for tree in self.loader.trees() {
-            self.find_gaps(tree, LoadMode::Plain, "", selected);
-        }
+        self.find_gaps(LoadMode::Plain, "", selected);
         self.loader.take_gaps()
     }
 
-    fn find_gaps(&mut self, tree: &FileTree, mode: LoadMode, directory: &str, selected: &[String]) {
-        let config_directory = &self.config_directory;
-        self.loader.find_gaps(
-            tree,
-            GapSearch {
-                mode,
-                directory,
-                config_directory,
-                selected,
-            },
-        );
+    fn find_gaps(&mut self, mode: LoadMode, directory: &str, selected: &[String]) {
+        let search = GapSearch {
+            mode,
+            directory,
+            config_directory: &self.config_directory,
+            selected,
+        };
+        let mut sources = self
+            .landscapes
+            .iter()
+            .flat_map(|landscape| &landscape.sources);
+        let has_flux = sources.any(|source| matches!(source, ManifestSource::Flux(_)));
+        // If the base has no landscapes, all of its files counted, including those that are now gone.
+        let searches_base = mode != LoadMode::Configured || self.base_landscapes().is_empty();
+        self.loader.find_deployer_gaps(search, has_flux);
+        for tree in self.loader.trees() {
+            if mode != LoadMode::Selected && (searches_base || self.loader.is_head(tree)) {
+                self.loader.find_gaps(tree, search);
+            }
+        }
     }
 
     /// Notes that the target branch has moved. Call it before the landscapes are loaded.
@@ -322,6 +440,14 @@ impl<'a> Workspace<'a> {
             let path = path.filter(|path| !loader.head.manifests_in(path).is_empty());
             path.map(|path| found.push(path)).is_none()
         });
+        // The other paths are read from disk, and may be separate checkouts.
+        let others = paths.iter().map(|path| normalize_path(&cwd.join(path)));
+        let others: Vec<String> = others
+            .filter_map(|path| loader.head.relative_path(&path))
+            .collect();
+        loader
+            .ignored
+            .extend(others.into_iter().filter(|path| !path.is_empty()));
         let mut context = LandscapeManifests::default();
         for (tree, inputs) in loader
             .trees()
@@ -343,6 +469,16 @@ impl<'a> Workspace<'a> {
             }
         }
         Ok(context)
+    }
+}
+
+/// Returns the configuration file that applies in `directory`.
+fn find_config(tree: &FileTree, mut directory: &str) -> Option<String> {
+    loop {
+        match join_path(directory, NAME).filter(|path| tree.contains(path)) {
+            None if !directory.is_empty() => directory = split_path(directory).0,
+            found => return found,
+        }
     }
 }
 

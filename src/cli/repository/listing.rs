@@ -87,6 +87,7 @@ impl TreeBuilder {
                 root: root.to_owned(),
                 label: None,
                 max_file_size,
+                nested_checkouts: Vec::new(),
                 entries: BTreeMap::new(),
             },
             links: Vec::new(),
@@ -169,7 +170,10 @@ impl TreeBuilder {
         }
         let untracked = repository.text(&["ls-files", "--others", "--exclude-standard", "-z"])?;
         for name in untracked.split_terminator('\0') {
-            self.add_from_disk(&format!("{prefix}{name}"), None);
+            match name.strip_suffix('/') {
+                Some(name) => self.tree.nested_checkouts.push(format!("{prefix}{name}")),
+                None => drop(self.add_from_disk(&format!("{prefix}{name}"), None)),
+            }
         }
         self.mark_filtered(repository, &index, prefix)
     }

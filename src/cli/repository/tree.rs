@@ -99,6 +99,8 @@ pub(in crate::cli) struct FileTree {
     /// The name of the revision. `None` for files on disk.
     pub label: Option<String>,
     pub max_file_size: u64,
+    /// Untracked git repositories in the work tree, whose files are not listed.
+    pub nested_checkouts: Vec<String>,
     pub(super) entries: BTreeMap<String, TreeEntry>,
 }
 
@@ -150,6 +152,36 @@ impl FileTree {
             }
             _ => false,
         }
+    }
+
+    /// Returns whether `path` is a file, or a directory with files.
+    pub fn has_files_in(&self, path: &str) -> bool {
+        let prefix = format!("{path}/");
+        let mut following = self.entries.range(prefix.clone()..);
+        path.is_empty() && !self.entries.is_empty()
+            || self.contains(path)
+            || following
+                .next()
+                .is_some_and(|(file, _)| file.starts_with(&prefix))
+    }
+
+    /// Returns the git object ID of a file, unless it is untracked or modified.
+    pub fn object_id(&self, path: &str) -> Option<&str> {
+        self.entries.get(path)?.id.as_deref()
+    }
+
+    /// Lists the files that were added, modified or deleted since `base`, in order.
+    pub fn changed_files<'t>(&'t self, base: &'t Self) -> Vec<&'t str> {
+        let deleted = base.entries.keys().filter(|path| !self.contains(path));
+        let mut paths: Vec<&str> = self
+            .entries
+            .keys()
+            .chain(deleted)
+            .map(String::as_str)
+            .collect();
+        paths.retain(|path| !base.is_unchanged(self, path));
+        paths.sort_unstable();
+        paths
     }
 
     pub fn contains(&self, path: &str) -> bool {

@@ -148,6 +148,7 @@ impl<'a> Loader<'a> {
                 ..shared.clone()
             };
             loaded.select_landscape(manifests.name());
+            loaded.imply_apply_mode(manifests);
             loaded.sources.gaps.clone_from(&manifests.gaps);
             let files = loaded.all();
             settings::mark_create_only(self.reader.config(), &files, &mut loaded.sources);

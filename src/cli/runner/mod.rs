@@ -128,8 +128,20 @@ impl LoadedInputs<'_> {
         self.sources.deployment_mut().is_one_landscape = name.is_some();
     }
 
+    /// Uses the apply mode of the landscape's sources, unless a flag or setting chose one.
+    fn imply_apply_mode(&mut self, manifests: &LandscapeManifests) {
+        let deployment = self.sources.deployment_mut();
+        if let Some(mode) = manifests
+            .apply_mode
+            .filter(|_| deployment.is_apply_mode_assumed)
+        {
+            (deployment.apply_mode, deployment.is_apply_mode_assumed) = (mode, false);
+        }
+    }
+
     fn add_landscape(&mut self, manifests: &LandscapeManifests, selected: &HashSet<FileId>) {
         self.select_landscape(manifests.name());
+        self.imply_apply_mode(manifests);
         self.context = manifests.additional_context(&self.context, &self.sources);
         for input in &manifests.new {
             match selected.contains(&input.file) {

@@ -10,8 +10,8 @@ use crate::cli::settings::args::SettingsArgs;
 
 /// Check a branch before it is merged.
 ///
-/// Lints and compares the manifests in the merge base and the work tree. Helm charts and Kustomize
-/// overlays are rendered first. Fails if the API server would reject the change, if it adds an
+/// Lints and compares the manifests in the merge base and the work tree. Helm charts, Kustomize
+/// overlays and Flux objects are rendered first. Fails if the API server would reject the change, if it adds an
 /// error, if it harms an existing Shoot, or if the result is unknown. Problems that the base
 /// already has do not fail the check.
 #[derive(Debug, Args)]
@@ -40,6 +40,11 @@ pub(in crate::cli) struct CheckArgs {
     /// Do not truncate lists.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
+    /// List each changed file as checked, unrelated or unchecked.
+    ///
+    /// Applies to the human format. JSON always has this list.
+    #[arg(long, short = 'v', help_heading = "Output")]
+    pub verbose: bool,
     /// Show at most N items per section, worst first.
     ///
     /// Applies to the human format. Use 0 for no limit.

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::base::config::Gates;
 use crate::base::config::file::{Configuration, NAME};
-use crate::base::source::Sources;
+use crate::base::source::{GapEffect, Sources};
 use crate::cli::destination::resolve_destinations;
 use crate::cli::landscapes::Workspace;
 use crate::cli::paths::normalize_path;
@@ -54,6 +54,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     workspace.ignore_files(args.settings.context.with.iter().chain(outputs), &cwd);
     workspace.note_newer_commits(revision.newer_commits);
     revisions.landscapes = workspace.load_rendered(&[String::new()])?;
+    let review = workspace.review_change(&revisions.landscapes);
     let base_config = workspace.base_config.take();
     output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
     let mut landscapes = loader.load_revisions(revisions, io)?;
@@ -69,6 +70,8 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let policy = reader.config().map(|config| &config.file.policy);
     let deny = settings::failing_severity(&args.settings, reader.config());
     let base_settings = base_config.as_ref().filter(|(_, text)| !text.is_empty());
+    // One of several landscapes may be empty, and a source that does not render may have objects.
+    let mut has_input = args.input.landscapes.landscape.is_some() && reader.landscapes().len() > 1;
     for loaded in &mut landscapes {
         let base_settings = base_settings.map(|(config, _)| config);
         let base_gates = configure_base(args, reader, base_settings, loaded);
@@ -85,15 +88,23 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
         check_change(request, |comparison, lint| {
             let diff = &comparison.diff;
-            let is_empty =
-                !diff.has_objects && diff.unchecked.is_empty() && diff.unreadable.is_empty();
-            if lint.objects == 0 && is_empty {
-                return Err(nothing_to_check(loaded.landscape()));
-            }
-            Ok(report.add_landscape(&lint.assess(comparison, policy), sources)?)
+            has_input |= lint.objects > 0
+                || diff.has_objects
+                || !diff.unreadable.is_empty()
+                || sources.gaps.iter().any(|gap| gap.effect != GapEffect::Note);
+            report.add_landscape(&lint.assess(comparison, policy), sources)
         })?;
     }
+    if !has_input {
+        return Err(nothing_to_check(
+            landscapes[0].landscape().filter(|_| landscapes.len() == 1),
+        ));
+    }
     let mut sources = landscapes.swap_remove(0).sources;
+    report.files = review.files;
+    for change in review.policy_changes {
+        report.add_policy_change(&change.file, change.description, &mut sources);
+    }
     if let Some((_, old_text)) = &base_config {
         report_config_changes(old_text, reader, &mut report, &mut sources);
     }

@@ -102,12 +102,15 @@ fn format_report(
                 only_impacts: false,
             };
             let look = io.render_options(io.color(is_terminal, args.display.color));
-            return Ok(report
+            let mut text = report
                 .change_report()
                 .document(extent)
                 .quiet(quiet)
-                .text(look)
-                .into_bytes());
+                .text(look);
+            if args.verbose {
+                text += &report.files_text();
+            }
+            return Ok(text.into_bytes());
         }
         CheckFormat::Markdown => return Ok(report.change_report().markdown().into_bytes()),
         CheckFormat::Json => return Ok(json::text(&report.json(sources))?.into_bytes()),

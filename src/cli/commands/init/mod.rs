@@ -4,6 +4,7 @@ pub(in crate::cli) mod args;
 
 use std::io;
 
+use crate::analysis::messages::pluralize;
 use crate::base::config::file::NAME;
 use crate::cli::disk;
 use crate::cli::landscapes::propose_landscapes;
@@ -11,21 +12,34 @@ use crate::cli::{CliError, CliResult, Exit, Io};
 
 use args::InitArgs;
 
+const MAX_REMARKS: usize = 10;
 const TEMPLATE: &str = include_str!("template.yaml");
 
 pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
-    let proposal = propose_landscapes(&io.cwd);
+    let exists = || {
+        CliError::usage(format!(
+            "{NAME} already exists; run `cpcap config` to see its settings"
+        ))
+    };
+    if io.cwd.join(NAME).symlink_metadata().is_ok() {
+        return Err(exists());
+    }
+    let proposal = propose_landscapes(&io.cwd, io);
+    let mut settings = proposal.landscapes.unwrap_or_default();
+    if let Some(missing) = proposal.missing {
+        settings += &format!(
+            "# Only part of a landscape is here, so `cpcap check` lists what it cannot check.\n\
+             # For a complete check, name an export of the live objects instead: `stored: live.yaml`.\n\
+             check:\n  allow-missing: [{missing}]\n"
+        );
+    }
     let mut text = TEMPLATE.to_owned();
-    text.extend(proposal.iter().map(|section| {
-        format!("\n# Proposed from the charts and overlays in this directory.\n{section}")
-    }));
+    if !settings.is_empty() {
+        text += &format!("\n# Proposed from the contents of this directory.\n{settings}");
+    }
     match disk::create_new(&io.cwd.join(NAME), text.as_bytes()) {
         Ok(()) => {}
-        Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
-            return Err(CliError::usage(format!(
-                "{NAME} already exists; run `cpcap config` to see its settings"
-            )));
-        }
+        Err(error) if error.kind() == io::ErrorKind::AlreadyExists => return Err(exists()),
         Err(error) => {
             return Err(CliError::usage(format!(
                 "cannot write {NAME}: {}",
@@ -35,8 +49,17 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     }
     if !args.quiet {
         writeln!(io.stdout, "wrote {NAME}")?;
-        if let Some(section) = proposal {
-            write!(io.stdout, "\nReview the proposed landscapes:\n\n{section}")?;
+        if !settings.is_empty() {
+            write!(io.stdout, "\nReview the proposed settings:\n\n{settings}")?;
+        }
+        for remark in proposal.remarks.iter().take(MAX_REMARKS) {
+            io.complain(&format!("note: {remark}"));
+        }
+        if let Some(more @ 1..) = proposal.remarks.len().checked_sub(MAX_REMARKS) {
+            io.complain(&format!(
+                "note: the same applies to {}",
+                pluralize(more, "more source")
+            ));
         }
     }
     Ok(Exit::Success)

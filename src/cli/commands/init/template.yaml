@@ -61,4 +61,5 @@
 #  sources:
 #  - helm: {chart: chart, values: [live/values.yaml]}
 #  - kustomize: overlays/live
+#  - flux: clusters/live
 #  - path: live/projects

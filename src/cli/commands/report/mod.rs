@@ -16,6 +16,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::check::lint::{describe_uncertainty, lint_snapshot};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
+use crate::cli::repository::Confinement;
 use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, progress, settings};
 use crate::ops::maintain::build_calendar;
@@ -126,7 +127,11 @@ fn execute(
     let files = pages::report(contents, sources, options);
     let name = args.output.display().to_string();
     let name = name.trim_end_matches('/');
-    site::write(&io.cwd.join(&args.output), name, &files)?;
+    let directory = io.cwd.join(&args.output);
+    Confinement::new(&io.cwd)
+        .check(&directory)
+        .map_err(|error| CliError::write(name, std::io::Error::other(error)))?;
+    site::write(&directory, name, &files)?;
     if !args.quiet {
         let pages = pluralize(pages, "profile");
         drop(writeln!(io.stderr, "{}", summary(&outcome.summary)));

@@ -6,6 +6,7 @@ use serde::Serialize;
 use super::CheckReport;
 use crate::base::source::Sources;
 use crate::ops::assessment::Verdict;
+use crate::ops::changed_files::ChangedFile;
 use crate::output::views::diff::{DiffReport, FindingJson};
 
 const SCHEMA_VERSION: u32 = 1;
@@ -27,6 +28,8 @@ pub(crate) struct CheckJson<'a> {
     findings: Vec<FindingJson>,
     /// The landscapes that were checked.
     landscapes: &'a [LandscapeJson],
+    /// The files that the change adds, modifies or deletes.
+    files: &'a [ChangedFile],
 }
 
 /// The overall result.
@@ -68,6 +71,7 @@ impl CheckReport {
                 .map(|finding| finding.json(sources))
                 .collect(),
             landscapes: &self.landscapes,
+            files: &self.files,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The report of `cpcap check`, which combines the assessments of all landscapes.
 
+mod files;
 mod json;
 mod summary;
 
@@ -7,6 +8,7 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::LintOutcome;
 use crate::ops::assessment::{Assessment, Category, Summary};
+use crate::ops::changed_files::ChangedFile;
 use crate::output::views::diff::{
     self, ChangeMatrix, ChangeReport, DiffReport, ReportEntry, ReportFinding,
 };
@@ -19,6 +21,8 @@ pub(crate) struct CheckReport {
     /// The name of the base revision.
     pub base: String,
     pub summary: Summary,
+    /// What was done with each changed file.
+    pub files: Vec<ChangedFile>,
     expand: bool,
     has_json: bool,
     findings: Vec<ReportFinding>,

@@ -1,9 +1,10 @@
-//! Applies the changes in `testdata/check/changes.yaml` to one repository in three layouts.
+//! Applies the changes in `testdata/check/changes.yaml` to one repository in four layouts.
 
 use std::collections::BTreeSet;
 
 use serde::Deserialize;
 
+use super::sources::{flux_kustomization, helm_release};
 use super::{commit, failures, fixture};
 use crate::common::Dir;
 
@@ -22,6 +23,8 @@ enum Layout {
     Plain,
     Kustomize,
     Helm,
+    /// `canary` gets its profile from a HelmRelease, and `live` from a patch in a Flux Kustomization.
+    Flux,
 }
 
 const HELM_LANDSCAPES: &str = "\
@@ -35,6 +38,20 @@ landscapes:
   - helm: {chart: chart, values: [live/values.yaml]}
   - path: live/projects
 ";
+
+/// Writes a chart that renders a profile, and returns the values for `profile`.
+fn write_chart(dir: &Dir, profile: &str) -> String {
+    let (header, spec) = profile.split_once("spec:\n").unwrap();
+    dir.write(
+        "chart/Chart.yaml",
+        "apiVersion: v2\nname: profiles\nversion: 1.0.0\n",
+    );
+    dir.write(
+        "chart/templates/profile.yaml",
+        [header, "spec: {{- toYaml .Values.profile | nindent 2 }}\n"].concat(),
+    );
+    format!("profile:\n{spec}")
+}
 
 impl Layout {
     fn write(self, dir: &Dir, change: &Change) {
@@ -74,20 +91,26 @@ impl Layout {
                 );
             }
             Self::Helm => {
-                let (header, spec) = profile.split_once("spec:\n").unwrap();
                 dir.write(".cpcap.yaml", HELM_LANDSCAPES);
                 dir.write(
-                    "chart/Chart.yaml",
-                    "apiVersion: v2\nname: profiles\nversion: 1.0.0\n",
-                );
-                dir.write(
-                    "chart/templates/profile.yaml",
-                    [header, "spec: {{- toYaml .Values.profile | nindent 2 }}\n"].concat(),
-                );
-                dir.write(
                     &format!("{landscape}/values.yaml"),
-                    format!("profile:\n{spec}"),
+                    write_chart(dir, profile),
                 );
+            }
+            Self::Flux => {
+                let indent = |text: &str| text.replace('\n', "\n      ");
+                let source = if landscape == "canary" {
+                    let values = format!("values:\n      {}", indent(&write_chart(dir, profile)));
+                    helm_release("profiles", "./chart", &values)
+                } else {
+                    dir.write("base/profile.yaml", fixture("profile.yaml"));
+                    let patches = format!("patches:\n  - patch: |\n      {}", indent(profile));
+                    flux_kustomization("profiles", "./base", &patches)
+                };
+                let projects =
+                    flux_kustomization("projects", &format!("./{landscape}/projects"), "");
+                dir.write(&format!("clusters/{landscape}/profiles.yaml"), source);
+                dir.write(&format!("clusters/{landscape}/projects.yaml"), projects);
             }
         }
     }
@@ -128,4 +151,5 @@ fn all_layouts_get_the_same_verdicts() {
     let plain = Layout::Plain.check_changes();
     assert_eq!(Layout::Kustomize.check_changes(), plain);
     assert_eq!(Layout::Helm.check_changes(), plain);
+    assert_eq!(Layout::Flux.check_changes(), plain);
 }

@@ -2,10 +2,14 @@
 
 mod formats;
 #[cfg(unix)]
+mod confinement;
+mod flux;
+#[cfg(unix)]
 mod git_trees;
 mod layouts;
 #[cfg(unix)]
 mod renderers;
+mod sources;
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -105,7 +109,13 @@ fn diff_names_an_unrendered_patch_in_every_format() {
 #[test]
 #[ignore = "requires helm and kustomize"]
 fn transcripts_with_real_renderers() {
-    for page in ["dropped-resource.md", "helm.md", "kustomize.md"] {
+    for page in [
+        "dropped-resource.md",
+        "flux.md",
+        "helm.md",
+        "init.md",
+        "kustomize.md",
+    ] {
         crate::common::cases::run_page(&root().join("testdata/check").join(page));
     }
 }

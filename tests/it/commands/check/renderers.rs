@@ -64,7 +64,9 @@ fn helm_gets_a_fixed_argument_list() {
         (
             "a.yaml",
             "`helm` failed: template ./--chart --name-template=release-name --namespace=default \
-         --skip-tests --skip-schema-validation --values=./a.yaml",
+         --skip-tests --skip-schema-validation --api-versions=core.gardener.cloud/v1beta1,\
+         core.gardener.cloud/v1beta1/CloudProfile,core.gardener.cloud/v1beta1/NamespacedCloudProfile,\
+         core.gardener.cloud/v1beta1/Shoot,example.com/v1 --kube-version=1.33.0 --values=./a.yaml",
         ),
         (
             "a,b.yaml",
@@ -75,7 +77,7 @@ fn helm_gets_a_fixed_argument_list() {
             "`../a.yaml` is absolute or outside the repository",
         ),
     ] {
-        dir.write(".cpcap.yaml", format!("landscapes:\n- name: live\n  sources:\n  - helm: {{chart: --chart, values: ['{values}']}}\n"));
+        dir.write(".cpcap.yaml", format!("landscapes:\n- name: live\n  sources:\n  - helm: {{chart: --chart, values: ['{values}'], kube-version: 1.33.0, api-versions: [example.com/v1]}}\n"));
         assert_eq!(load_error(&dir, ("helm", PRINT_ARGUMENTS), &[]), expected);
     }
 }

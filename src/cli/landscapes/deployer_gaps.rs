@@ -1,0 +1,167 @@
+//! Finds the Flux, Argo CD and helmfile definitions whose effect on Gardener objects is unknown.
+
+use crate::cli::landscapes::deployers::{Deployer, DeployerKind};
+use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
+use crate::cli::landscapes::inventory::{SourceInventory, has_file_in, values_files};
+use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
+use crate::cli::repository::{FileTree, is_within, split_path};
+
+impl ManifestLoader<'_> {
+    /// `skips_flux` is set if a landscape that was not loaded may have followed Flux.
+    pub fn find_deployer_gaps(&mut self, search: GapSearch<'_>, skips_flux: bool) {
+        let trees = self.trees();
+        let inventories: Vec<_> = trees.iter().map(|tree| self.inventory(tree, "")).collect();
+        for (side, (tree, inventory)) in trees.iter().zip(&inventories).enumerate() {
+            let other = trees.get(1 - side).zip(inventories.get(1 - side));
+            let other = other.map(|(tree, inventory)| (*tree, &**inventory));
+            for deployer in &inventory.deployers {
+                let is_read = self.cache.flux_paths.contains(&deployer.file);
+                let has_inputs = |target: &String| {
+                    has_file_in(&self.cache.loaded_paths, target)
+                        || has_file_in(&self.cache.rendered_paths, target)
+                };
+                let is_in_scope = is_read
+                    || search.mode != LoadMode::Selected
+                    || deployer.targets.iter().any(has_inputs)
+                        && !(skips_flux && deployer.kind.is_flux());
+                if !is_in_scope || !is_within(&deployer.file, search.directory) {
+                    continue;
+                }
+                if side == 1 && !deployer.targets.is_empty() {
+                    self.find_lost_target(deployer, &inventories[0], search);
+                }
+                if !(is_read && deployer.kind.is_flux() && !deployer.targets.is_empty()) {
+                    self.add_deployer_gaps(deployer, (tree, inventory), other, search);
+                }
+            }
+        }
+    }
+
+    /// A misspelled path would otherwise look like the removal of everything that it contained.
+    fn find_lost_target(
+        &mut self,
+        previous: &Deployer,
+        head: &SourceInventory,
+        search: GapSearch<'_>,
+    ) {
+        let key = (previous.kind, previous.name.clone(), previous.file.clone());
+        if let Some(target) = head.missing_targets.get(&key) {
+            let problem = format!(
+                "has the {} `{}`, whose path `{target}` is not in the repository",
+                previous.kind.label(),
+                previous.name
+            );
+            self.add_gap(
+                &previous.file,
+                UNRENDERED,
+                &problem,
+                "correct the path",
+                search.selects(&previous.file),
+            );
+        }
+    }
+
+    fn add_deployer_gaps(
+        &mut self,
+        deployer: &Deployer,
+        (tree, inventory): (&FileTree, &SourceInventory),
+        other: Option<(&FileTree, &SourceInventory)>,
+        search: GapSearch<'_>,
+    ) {
+        let subject = format!("the {} `{}`", deployer.kind.label(), deployer.name);
+        let help = advice(deployer, tree, inventory, search);
+        let is_chart = deployer
+            .targets
+            .iter()
+            .any(|target| inventory.chart_directories.contains(target));
+        let modifies = !deployer.overrides.is_null() || deployer.targets.is_empty();
+        let is_changed = other.is_some_and(|(other_tree, other)| {
+            // A definition may move to another file.
+            let counterparts: Vec<&Deployer> = other
+                .deployers_named(deployer.kind, &deployer.name)
+                .filter(|known| known.file == deployer.file || !other_tree.contains(&deployer.file))
+                .collect();
+            let only_points = !modifies && !is_chart && deployer.settings["postBuild"].is_null();
+            let is_gone = |target: &String| !other_tree.has_files_in(target);
+            match counterparts.is_empty() && only_points {
+                true => !self.is_head(tree) && !deployer.targets.iter().all(is_gone),
+                false => !counterparts.iter().any(|known| {
+                    known.overrides == deployer.overrides && known.settings == deployer.settings
+                }),
+            }
+        }) && self.is_changed(&deployer.file);
+        if is_changed || modifies && self.is_head(tree) {
+            let problem = match deployer.targets.first() {
+                Some(target) => format!(
+                    "deploys `{}` with {subject}, which was not rendered",
+                    search.config_path(tree, target)
+                ),
+                None => format!(
+                    "may deploy Gardener objects from outside the repository with {subject}"
+                ),
+            };
+            self.add_gap(
+                &deployer.file,
+                UNRENDERED,
+                &problem,
+                &help,
+                is_changed && search.selects(&deployer.file),
+            );
+        }
+        let mut files = values_files(tree, deployer);
+        files.retain(|file| {
+            !self.cache.values_paths.contains(*file) && search.mode != LoadMode::Selected
+        });
+        let count = files.len();
+        files.extend(inventory.value_object_files(deployer).map(String::as_str));
+        for (index, file) in files.into_iter().enumerate() {
+            let is_changed = self.base.is_some() && self.has_changed_data(file);
+            if !self.is_excluded(file) && (is_changed || index < count) {
+                let problem = format!("has values for {subject}, which was not rendered");
+                self.add_gap(
+                    file,
+                    UNRENDERED,
+                    &problem,
+                    &help,
+                    is_changed && search.selects(file),
+                );
+            }
+        }
+    }
+}
+
+fn advice(
+    deployer: &Deployer,
+    tree: &FileTree,
+    inventory: &SourceInventory,
+    search: GapSearch<'_>,
+) -> String {
+    let Some(target) = deployer.targets.first() else {
+        return "copy the chart or base into the repository (`helm pull --untar`) and deploy that copy, \
+                or commit the rendered manifests"
+            .to_owned();
+    };
+    let path = search.config_path(tree, target);
+    match deployer.kind {
+        kind if kind.is_flux() && search.mode == LoadMode::Plain => {
+            "use --render or `cpcap check`".to_owned()
+        }
+        DeployerKind::FluxKustomization | DeployerKind::FluxHelmRelease => {
+            let directory = split_path(&deployer.file).0;
+            let entry = if is_within(target, directory) {
+                &deployer.file
+            } else {
+                directory
+            };
+            format!(
+                "add `- flux: {}` to the sources of a landscape, in place of any source for `{path}`",
+                search.config_path(tree, entry)
+            )
+        }
+        _ if inventory.chart_directories.contains(target) => format!(
+            "move inline values to a values file, and add `- helm: {{chart: {path}, values: [FILE]}}` to the sources of a landscape"
+        ),
+        _ => "move its overrides to a kustomization, and make that a source of a landscape"
+            .to_owned(),
+    }
+}

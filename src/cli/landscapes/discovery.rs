@@ -1,0 +1,233 @@
+//! Finds the sources of a repository that has no `landscapes` section.
+
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use crate::analysis::landscape::InputFile;
+use crate::base::config::file::LandscapeConfig;
+use crate::cli::landscapes::content::{ObjectIdentity, object_identities};
+use crate::cli::landscapes::deployers::DeployerKind;
+use crate::cli::landscapes::error::{RenderError, SourceError};
+use crate::cli::landscapes::flux::{FluxWalk, LoadedSources};
+use crate::cli::landscapes::inventory::SourceInventory;
+use crate::cli::landscapes::kustomize::Kustomization;
+use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader};
+use crate::cli::landscapes::render::RenderJob;
+use crate::cli::repository::{FileTree, is_within, split_path};
+
+/// Returns where Flux starts: by directory, either that directory or some of its files.
+pub(super) fn find_flux_roots(
+    tree: &FileTree,
+    inventory: &SourceInventory,
+) -> BTreeMap<String, Vec<String>> {
+    let mut deployers: Vec<_> = inventory.deployers.iter().collect();
+    deployers.retain(|deployer| {
+        deployer.kind.is_flux()
+            && !deployer.targets.is_empty()
+            && !inventory.fragments.contains(&deployer.file)
+    });
+    let (mut roots, mut deployed) = (BTreeMap::<String, Vec<String>>::new(), HashSet::new());
+    for deployer in deployers
+        .iter()
+        .filter(|deployer| deployer.kind == DeployerKind::FluxKustomization)
+    {
+        for target in &deployer.targets {
+            let inputs = inventory.inputs_of(tree, target);
+            if inputs.contains(&deployer.file.as_str()) {
+                roots.insert(target.clone(), vec![target.clone()]);
+            }
+            deployed.extend(inputs);
+        }
+    }
+    let mut files: BTreeSet<&String> = deployers.iter().map(|deployer| &deployer.file).collect();
+    files.retain(|file| !deployed.contains(file.as_str()));
+    let mut included = HashSet::new();
+    for root in inventory
+        .root_kustomizations()
+        .filter(|root| !deployed.contains(root.file.as_str()))
+    {
+        if root.inputs.iter().any(|path| files.contains(path)) {
+            roots.insert(
+                root.directory().to_owned(),
+                vec![root.directory().to_owned()],
+            );
+            included.extend(&root.inputs);
+        }
+    }
+    for file in files.into_iter().filter(|file| !included.contains(file)) {
+        let directory = split_path(file).0;
+        // A file that the kustomization beside it does not list is not deployed.
+        let entries = roots.entry(directory.to_owned()).or_default();
+        if entries.first().is_none_or(|entry| entry != directory) {
+            entries.push(file.clone());
+        }
+    }
+    roots
+}
+
+/// Derives a landscape name from the name of a file or directory.
+pub(super) fn landscape_name(text: &str) -> String {
+    let name = text.replace(
+        |character: char| !character.is_ascii_alphanumeric() && character != '_',
+        "-",
+    );
+    match name.trim_matches(['-', '_']) {
+        "" => "default".to_owned(),
+        name => name.to_owned(),
+    }
+}
+
+impl ManifestLoader<'_> {
+    /// Follows Flux, builds each kustomization that no other includes, and reads the other files.
+    ///
+    /// The result is one landscape, unless several Flux roots define the same object.
+    pub fn discover(
+        &mut self,
+        directories: &[String],
+    ) -> Result<Vec<LandscapeManifests>, SourceError> {
+        let trees = self.trees();
+        let mut roots: BTreeMap<String, [LoadedSources; 2]> = BTreeMap::new();
+        let mut flux_paths = [BTreeSet::new(), BTreeSet::new()];
+        for (side, tree) in trees.iter().enumerate() {
+            for (root, entries) in find_flux_roots(tree, &self.inventory(tree, "")) {
+                if directories
+                    .iter()
+                    .any(|directory| is_within(&root, directory))
+                {
+                    let loaded = FluxWalk::load(self, tree, &entries, None);
+                    flux_paths[side].extend(loaded.flux_paths.iter().cloned());
+                    roots.entry(root).or_default()[side] = loaded;
+                }
+            }
+        }
+        let mut shared = [LoadedSources::default(), LoadedSources::default()];
+        for (side, tree) in trees.iter().enumerate() {
+            // A file that Flux reads in only one revision is not deployed in the other.
+            let skipped = flux_paths
+                .iter()
+                .flatten()
+                .filter(|_| !flux_paths[side].is_empty());
+            let skipped: HashSet<String> = skipped.cloned().collect();
+            for directory in directories {
+                let manifests = self.discover_manifests(tree, directory, skipped.clone());
+                shared[side].manifests.extend(manifests);
+            }
+        }
+        self.resolve_failures(None, false)?;
+        let clusters = self.find_conflicting(&roots);
+        for (_, loaded) in roots
+            .iter()
+            .filter(|(root, _)| !clusters.contains_key(*root))
+        {
+            shared
+                .iter_mut()
+                .zip(loaded)
+                .for_each(|(all, part)| all.extend(part));
+        }
+        if clusters.is_empty() {
+            return Ok(vec![self.assemble(None, shared)]);
+        }
+        let mut landscapes = Vec::new();
+        for (root, name) in &clusters {
+            let mut sides = roots.remove(root).unwrap_or_default();
+            for (side, shared) in sides.iter_mut().zip(&shared) {
+                let own = side.manifests.len();
+                side.extend(shared);
+                // A path that names no landscape is shared by all of them.
+                let others = side.manifests.split_off(own).into_iter().filter(|input| {
+                    let mut parts = self.sources.get(input.file).place().split('/');
+                    let owner = parts.find(|part| clusters.values().any(|name| name == part));
+                    owner.is_none_or(|owner| owner == name)
+                });
+                side.manifests.extend(others);
+            }
+            let config = LandscapeConfig {
+                name: name.clone(),
+                ..LandscapeConfig::default()
+            };
+            landscapes.push(self.assemble(Some(config), sides));
+        }
+        Ok(landscapes)
+    }
+
+    /// Returns the roots that define an object which another defines too, each with a unique name.
+    fn find_conflicting(
+        &self,
+        roots: &BTreeMap<String, [LoadedSources; 2]>,
+    ) -> BTreeMap<String, String> {
+        let mut owners: BTreeMap<(usize, ObjectIdentity), BTreeSet<&str>> = BTreeMap::new();
+        for (root, sides) in roots.iter().filter(|_| roots.len() > 1) {
+            for (side, loaded) in sides.iter().enumerate() {
+                for identity in self.identities(&loaded.manifests) {
+                    owners.entry((side, identity)).or_default().insert(root);
+                }
+            }
+        }
+        let conflicting: BTreeSet<&str> = owners
+            .into_values()
+            .filter(|roots| roots.len() > 1)
+            .flatten()
+            .collect();
+        let name = |root: &str| {
+            let last = split_path(root).1;
+            let is_unique = conflicting
+                .iter()
+                .filter(|other| split_path(other).1 == last)
+                .count()
+                == 1;
+            landscape_name(if is_unique { last } else { root })
+        };
+        conflicting
+            .iter()
+            .map(|root| ((*root).to_owned(), name(root)))
+            .collect()
+    }
+
+    pub fn identities(&self, manifests: &[InputFile]) -> BTreeSet<ObjectIdentity> {
+        let texts = manifests
+            .iter()
+            .map(|input| self.sources.get(input.file).text());
+        texts.flat_map(object_identities).collect()
+    }
+
+    fn discover_manifests(
+        &mut self,
+        tree: &FileTree,
+        directory: &str,
+        mut skipped: HashSet<String>,
+    ) -> Vec<InputFile> {
+        let trees = self.trees();
+        let inventories: Vec<_> = trees
+            .iter()
+            .map(|tree| self.inventory(tree, directory))
+            .collect();
+        let inventory = self.inventory(tree, directory);
+        // A kustomization that had Gardener objects in either revision is built in both.
+        let is_built = |root: &&Kustomization| {
+            let is_remote = |problem: &RenderError| matches!(problem, RenderError::Remote(_));
+            !skipped.contains(&root.file)
+                && (self.options.allow_remote && root.problems.iter().any(is_remote)
+                    || trees.iter().zip(&inventories).any(|(tree, inventory)| {
+                        let root = inventory.kustomizations.get(root.directory());
+                        root.is_some_and(|root| inventory.builds_gardener_objects(tree, root))
+                    }))
+        };
+        let roots: Vec<&Kustomization> = inventory.root_kustomizations().filter(is_built).collect();
+        let mut manifests = Vec::new();
+        for root in roots {
+            let job = RenderJob::kustomize(tree, root.directory(), BTreeMap::new(), &self.options);
+            manifests.extend(self.render(tree, job));
+            skipped.extend(root.inputs.iter().cloned());
+            // A file that was dropped from a kustomization is no longer deployed, even if it still exists.
+            let previous = inventories.get(1).filter(|_| self.is_head(tree));
+            let previous = previous.and_then(|base| base.kustomizations.get(root.directory()));
+            skipped.extend(
+                previous
+                    .into_iter()
+                    .flat_map(|root| root.inputs.iter().cloned()),
+            );
+        }
+        skipped.extend(inventory.fragments.iter().cloned());
+        manifests.extend(self.load_plain(tree, directory, &skipped));
+        manifests
+    }
+}

@@ -1,0 +1,91 @@
+//! Decides what a source that does not render means for a comparison.
+
+use std::collections::HashSet;
+
+use crate::cli::landscapes::error::{RenderError, SourceError};
+use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
+
+/// A source that could not be rendered in one revision.
+pub(super) struct SourceFailure {
+    /// Equal in both revisions if the source is defined alike.
+    pub fingerprint: String,
+    /// The file that represents the source.
+    pub file: String,
+    pub is_head: bool,
+    /// Whether the change touches one of its inputs.
+    pub is_changed: bool,
+    pub error: RenderError,
+}
+
+impl ManifestLoader<'_> {
+    /// Turns the recorded failures into gaps. Fails if the change breaks or touches a failing source.
+    /// `is_new` is whether the base lacks the definition of `landscape`.
+    pub fn resolve_failures(
+        &mut self,
+        landscape: Option<&str>,
+        is_new: bool,
+    ) -> Result<(), SourceError> {
+        let (head, base): (Vec<_>, Vec<_>) = std::mem::take(&mut self.cache.failures)
+            .into_iter()
+            .partition(|failure| failure.is_head);
+        let fingerprints = |failures: &[SourceFailure]| -> HashSet<String> {
+            failures
+                .iter()
+                .map(|failure| failure.fingerprint.clone())
+                .collect()
+        };
+        let (in_head, in_base) = (fingerprints(&head), fingerprints(&base));
+        let fatal = |failure: SourceFailure, revision: Option<&String>| {
+            let mut source = landscape.map_or(failure.file, |name| format!("landscape `{name}`"));
+            source.extend(revision.map(|revision| format!(" at {revision}")));
+            SourceError {
+                source,
+                error: failure.error,
+            }
+        };
+        for failure in head {
+            // A new landscape can also name a source that exists in neither revision.
+            let is_misspelled = is_new && matches!(failure.error, RenderError::Missing(_));
+            if failure.is_changed || is_misspelled || !in_base.contains(&failure.fingerprint) {
+                return Err(fatal(failure, self.head.label.as_ref()));
+            }
+            let problem = format!("is unchanged and was not rendered: {}", failure.error);
+            self.add_gap(
+                &failure.file,
+                UNRENDERED,
+                &problem,
+                "make it render from the files in git",
+                false,
+            );
+        }
+        let label = self.base.and_then(|base| base.label.as_ref());
+        let revision = label.map_or("the base", String::as_str);
+        for failure in base {
+            let SourceFailure { file, error, .. } = &failure;
+            if in_head.contains(&failure.fingerprint)
+                || is_new && matches!(error, RenderError::Missing(_))
+            {
+                continue;
+            }
+            if error.is_defect() {
+                let message = format!(
+                    "{} does not render at {revision}, so its objects were validated as new: {error}",
+                    self.display_name(self.head, file)
+                );
+                self.add_note(file, UNRENDERED, message, "");
+            } else if matches!(error, RenderError::MissingDependency(_)) {
+                let problem = format!("was not rendered at {revision}: {error}");
+                self.add_gap(
+                    file,
+                    UNRENDERED,
+                    &problem,
+                    "put the archives of both versions into `charts/`",
+                    true,
+                );
+            } else {
+                return Err(fatal(failure, label));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,41 @@
+//! How `cpcap check` accounts for the files that a change touches.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+/// What the check did with a changed file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum FileDecision {
+    /// It may affect a Gardener object, but its effect is unknown.
+    Unchecked,
+    /// It is an input of a checked source, or of the check itself.
+    Checked,
+    /// Nothing connects it to a Gardener object.
+    Unrelated,
+}
+
+/// A file that was added, modified or deleted.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+pub(crate) struct ChangedFile {
+    /// The path, relative to the working directory.
+    pub path: String,
+    /// What the check did with it.
+    pub decision: FileDecision,
+    /// The reason for the decision.
+    pub reason: String,
+}
+
+/// A change that can weaken the check.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct PolicyChange {
+    pub file: String,
+    pub description: String,
+}
+
+/// What a change does to the repository, apart from its effect on Gardener objects.
+#[derive(Debug, Default)]
+pub(crate) struct ChangeReview {
+    pub files: Vec<ChangedFile>,
+    pub policy_changes: Vec<PolicyChange>,
+}

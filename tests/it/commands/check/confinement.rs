@@ -1,0 +1,116 @@
+//! A pull request can neither reach files outside the repository nor get Secret values printed.
+
+use std::os::unix::fs::symlink;
+
+use super::sources::{chart_repository, repository, shoot};
+use crate::common::Dir;
+
+#[test]
+fn links_do_not_lead_out_of_the_repository() {
+    let contents = shoot("outside-text");
+    let outside = Dir::with(&[("file.yaml", &contents)]);
+    let check = ["check", "--base", "main"];
+    for (link, target, config, args) in [
+        (".cpcap.yaml", "file.yaml", "", &check[..]),
+        (
+            "data/link.yaml",
+            "file.yaml",
+            "with: ['d*']\nexclude: [data]",
+            &check,
+        ),
+        (
+            "base.json",
+            "file.yaml",
+            "baseline: base.json",
+            &["lint", "garden"],
+        ),
+        ("garden/link.yaml", "file.yaml", "", &["lint", "garden"]),
+        (
+            "note.md",
+            "file.yaml",
+            "",
+            &["check", "--base", "main", "-f", "markdown=note.md"],
+        ),
+        (
+            "note.md",
+            "new.md",
+            "",
+            &["check", "--base", "main", "-o", "note.md"],
+        ),
+        ("out", "", "", &["lint", "garden", "-o", "out/new.md"]),
+        ("out", "", "", &["report", "garden", "-o", "out/site"]),
+    ] {
+        let dir = repository(&[("data/README", "")]);
+        symlink(outside.path().join(target), dir.path().join(link)).unwrap();
+        if !config.is_empty() {
+            dir.write(".cpcap.yaml", config);
+        }
+        let ran = dir.run(args);
+        let output = ran.stdout + &ran.stderr;
+        assert_eq!(ran.exit.code(), 2, "{link}: {output}");
+        assert!(
+            output.contains("a symbolic link leads out of the repository"),
+            "{output}"
+        );
+        assert!(!output.contains("outside-text"), "{output}");
+        assert_eq!(std::fs::read_dir(outside.path()).unwrap().count(), 1);
+        assert_eq!(
+            std::fs::read_to_string(outside.path().join("file.yaml")).unwrap(),
+            contents
+        );
+    }
+}
+
+#[test]
+fn a_report_cannot_overwrite_the_git_directory() {
+    let dir = repository(&[]);
+    symlink(".git/config", dir.path().join("note.md")).unwrap();
+    assert_eq!(
+        dir.run(&["check", "--base", "main", "-o", "note.md"])
+            .exit
+            .code(),
+        2
+    );
+}
+
+#[test]
+#[ignore = "requires helm and kustomize"]
+fn secret_values_are_masked_in_excerpts_and_renderer_errors() {
+    let config = "landscapes: [{name: live, sources: [{path: garden}, {helm: {chart: chart, values: [live.yaml]}}]}]";
+    let secret =
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {a: {{ .Values.login }}}\n";
+    let failing = "{{ fail (print \"invalid login \" .Values.login) }}";
+    let generator =
+        "resources: [web.yaml]\nsecretGenerator: [{name: a, literals: [key=hunter2, oops]}]\n";
+    let chart = |file: (&str, &str)| {
+        let values = ("live.yaml", "login: hunter2\nversion: 1.33.9\n");
+        chart_repository(&[
+            (".cpcap.yaml", config),
+            ("chart/templates/secret.yaml", secret),
+            values,
+            file,
+        ])
+    };
+    for (dir, expected) in [
+        (chart(("README", "")), "login: *******"),
+        (
+            chart(("live.yaml", "login: a\nversion: 1.33.9 # hunter2\n")),
+            "version: 1.33.9*",
+        ),
+        (
+            chart(("chart/templates/fail.yaml", failing)),
+            "invalid login ***",
+        ),
+        (
+            repository(&[("garden/kustomization.yaml", generator)]),
+            "invalid literal source ***",
+        ),
+    ] {
+        let ran = dir.run(&["lint", "--render"]);
+        let output = ran.stdout + &ran.stderr;
+        assert!(
+            output.contains(expected) && !output.contains("hunter2"),
+            "{output}"
+        );
+    }
+}
