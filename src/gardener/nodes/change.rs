@@ -21,6 +21,8 @@ pub(crate) enum NodeAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum NodeTiming {
     Immediate,
+    /// When the unchanged manifest is applied again.
+    NextApply,
     NextReconciliation,
     MaintenanceWindow,
 }

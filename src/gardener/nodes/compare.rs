@@ -43,6 +43,7 @@ pub(crate) fn compare_pools<'a>(
         Some(true) if hibernated[0] == hibernated[1] && !operations.reconciles => {
             NodeTiming::MaintenanceWindow
         }
+        _ if scope == ComparisonScope::Profile => NodeTiming::NextApply,
         _ => NodeTiming::Immediate,
     };
     let (old_pools, new_pools) = (list_pools(old), list_pools(new));

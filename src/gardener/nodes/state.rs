@@ -30,6 +30,16 @@ impl NodeRange {
         }
     }
 
+    /// `3–9 nodes`, `up to 5 nodes` or `1 node`.
+    pub fn describe(self) -> String {
+        let noun = if self.maximum == 1 { "node" } else { "nodes" };
+        match (self.minimum, self.maximum) {
+            (_, 0) => "no nodes".to_owned(),
+            (0, maximum) => format!("up to {maximum} {noun}"),
+            _ => format!("{self} {noun}"),
+        }
+    }
+
     fn read(worker: &Worker<'_>) -> Self {
         let count = |value: Option<i64>| value.and_then(|value| u64::try_from(value).ok());
         Self {
@@ -175,7 +185,7 @@ impl<'a> ShootState<'a> {
     }
 
     pub fn is_hibernated(&self) -> bool {
-        self.spec("hibernation.enabled").boolean().unwrap_or(false)
+        is_hibernated(self.object)
     }
 
     /// Whether the API server would allow this Shoot to be deleted.
@@ -230,6 +240,10 @@ impl<'a> ProfileNodeSettings<'a> {
 }
 
 pub(super) const FAULT_DOMAINS: &str = "providerConfig.countFaultDomains";
+
+pub(crate) fn is_hibernated(shoot: Cursor<'_>) -> bool {
+    *descend(shoot, "spec.hibernation.enabled").boolean() == Some(true)
+}
 
 /// Follows a dotted path.
 pub(super) fn descend<'a>(cursor: Cursor<'a>, path: &str) -> Cursor<'a> {

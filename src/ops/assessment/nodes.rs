@@ -7,7 +7,7 @@ use crate::analysis::impact::{AffectedPool, Risk};
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
 use crate::base::source::Place;
-use crate::ops::diff::{NodeRisk, PlannedPool};
+use crate::ops::diff::{NodeRisk, PlannedPool, ShootEvent};
 
 pub(crate) struct AssessedNodeRisk<'a> {
     pub risk: NodeRisk<'a>,
@@ -19,7 +19,9 @@ impl<'a> Assessment<'a> {
     /// Returns the Shoots with a node risk that is not accepted.
     pub(super) fn add_nodes(&mut self, denied: &mut BTreeSet<DeniedKind>) -> HashSet<Place> {
         let plan = &self.comparison.nodes;
-        self.summary.nodes = plan.pools().collect();
+        // The headline counts deleted Shoots instead of their nodes.
+        let stays = |pool: &PlannedPool<'_>| !matches!(pool.shoot.event, ShootEvent::Deleted { .. });
+        self.summary.nodes = plan.pools().filter(stays).collect();
         let (steps, mut risks) = plan.arrange();
         let is_denied = self.exit.denies_risk(RiskKind::NodesReplaced).is_some();
         let needs_approval = |pool: &PlannedPool<'_>| {

@@ -208,7 +208,7 @@ pub(crate) fn compare<T>(
         .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
     let (mut objects, mut details) = landscapes.compare(&jobs, &matchers, sides.as_ref());
     let [_, after] = &landscapes.snapshots;
-    let nodes = NodePlan::new(&all, &landscapes, &refused);
+    let nodes = NodePlan::new(&all, &landscapes, &exports, &refused);
     nodes.mark_explained(&mut objects, &mut details, after);
     notes.extend(
         (objects.iter().zip(&details))

@@ -66,6 +66,7 @@ impl<'a> NodePlan<'a> {
     pub(super) fn new(
         pairs: &[ObjectPair<'a>],
         revisions: &'a ComparedRevisions<'a>,
+        exports: &'a [DecodedObject<'a>],
         rejections: &[Finding],
     ) -> Self {
         let rejected: HashSet<_> = rejections
@@ -73,7 +74,7 @@ impl<'a> NodePlan<'a> {
             .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
             .map(|finding| (finding.place.file, finding.subject.qualified()))
             .collect();
-        let shoots = planner::plan_shoots(pairs, revisions, &rejected);
+        let shoots = planner::plan_shoots(pairs, revisions, exports, &rejected);
         let mut plan = Self {
             renamed_shoots: renames::find_renamed_shoots(&shoots, revisions.sources),
             shoots,

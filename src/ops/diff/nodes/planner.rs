@@ -1,6 +1,6 @@
 //! Selects the Shoots whose nodes a change can affect, and compares their states.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::{ShootEvent, ShootPlan};
 use crate::analysis::landscape::DecodedObject;
@@ -12,7 +12,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::FileId;
 use crate::base::threads;
-use crate::gardener::apply::{ShootVersions, VersionField};
+use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
 use crate::gardener::nodes::{
     ComparisonScope, PoolState, ProfileNodeSettings, ShootState, compare_pools, create_pools,
     delete_pools,
@@ -53,9 +53,11 @@ type Catalogs<'m> = HashMap<ObjectId<'m>, ProfileCatalog<'m>>;
 pub(super) fn plan_shoots<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &'a ComparedRevisions<'a>,
+    exports: &'a [DecodedObject<'a>],
     rejected: &HashSet<(FileId, String)>,
 ) -> Vec<ShootPlan<'a>> {
     let mut candidates = changed_shoots(pairs, revisions);
+    use_exports_of_deleted(&mut candidates, exports);
     let changed_profiles: ChangedProfiles<'a> = pairs
         .iter()
         .filter(|pair| pair.asked && pair.state == ChangeState::Changed)
@@ -169,6 +171,19 @@ fn changed_shoots<'a>(
     candidates
 }
 
+/// The stored Shoot decides which pools a deletion removes, and whether it is confirmed.
+fn use_exports_of_deleted<'a>(candidates: &mut [Candidate<'a>], exports: &'a [DecodedObject<'a>]) {
+    let deleted = candidates.iter_mut().filter(|shoot| shoot.new.is_none());
+    let mut deleted: BTreeMap<_, _> = deleted
+        .filter_map(|shoot| Some((shoot.item.key(), shoot.old.as_mut()?)))
+        .collect();
+    for export in exports {
+        if let Some(old) = deleted.get_mut(&export.key()) {
+            old.content = export;
+        }
+    }
+}
+
 /// The unchanged Shoots that may get other node settings or versions from a changed profile.
 fn reached_shoots<'a>(
     pairs: &[ObjectPair<'a>],
@@ -180,8 +195,9 @@ fn reached_shoots<'a>(
         .any(|[old, new]| node_settings(old, None).differs_from(&node_settings(new, None)));
     let is_reapplied = revisions.sources.deployment().apply_mode != ApplyMode::Replace;
     let resolves_again = |shoot: &DecodedObject<'_>| {
-        let versions = is_reapplied.then(|| ShootVersions::read(shoot.cursor()));
-        versions.is_some_and(|versions| versions.fields.iter().any(VersionField::is_partial))
+        is_reapplied
+            && has_unresolved_versions(shoot.cursor())
+            && (ShootVersions::read(shoot.cursor()).fields.iter()).any(VersionField::is_partial)
     };
     let unchanged = pairs.iter().filter(|pair| pair.state == ChangeState::Same);
     let unchanged = unchanged.filter_map(|pair| pair.old.zip(pair.new));

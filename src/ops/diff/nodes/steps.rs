@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use super::{NodePlan, ShootEvent, ShootPlan};
 use crate::analysis::impact::AffectedPool;
 use crate::base::config::risk::RiskKind;
-use crate::gardener::nodes::{CauseKind, NodeAction, NodeRange, PoolChange};
+use crate::gardener::nodes::{CauseKind, NodeAction, NodeRange, NodeTiming, PoolChange};
 
 /// From this number of Shoots on, the same edit in each of them is one step.
 const FLEET_SIZE: usize = 4;
@@ -150,7 +150,7 @@ impl<'a> NodePlan<'a> {
             );
             if !first.is_caused_by_profile() {
                 steps.push(NodeStep::FleetAction(pools));
-            } else if first.change.updates_nodes()
+            } else if first.change.updates_nodes() && first.change.timing != NodeTiming::MaintenanceWindow
                 && pools.iter().any(|pool| pool.may_replace_nodes())
             {
                 risks.push(NodeRisk::ProfileRollout(pools));

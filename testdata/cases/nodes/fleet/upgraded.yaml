@@ -9,6 +9,7 @@ spec:
   networking: {type: calico, nodes: 10.250.0.0/16}
   region: eu
   kubernetes: {version: 1.34.1}
+  maintenance: {autoUpdate: {kubernetesVersion: false, machineImageVersion: false}}
   provider:
     type: example
     workers:
@@ -29,6 +30,7 @@ spec:
   networking: {type: calico, nodes: 10.250.0.0/16}
   region: eu
   kubernetes: {version: 1.34.1}
+  maintenance: {autoUpdate: {kubernetesVersion: false, machineImageVersion: false}}
   provider:
     type: example
     workers:
@@ -49,6 +51,7 @@ spec:
   networking: {type: calico, nodes: 10.250.0.0/16}
   region: eu
   kubernetes: {version: 1.34.1}
+  maintenance: {autoUpdate: {kubernetesVersion: false, machineImageVersion: false}}
   provider:
     type: example
     workers:
@@ -69,6 +72,7 @@ spec:
   networking: {type: calico, nodes: 10.250.0.0/16}
   region: eu
   kubernetes: {version: 1.34.1}
+  maintenance: {autoUpdate: {kubernetesVersion: false, machineImageVersion: false}}
   provider:
     type: example
     workers:

@@ -9,6 +9,7 @@ spec:
   networking: {type: calico, nodes: 10.250.0.0/16}
   region: eu
   kubernetes: {version: 1.33.5}
+  maintenance: {autoUpdate: {kubernetesVersion: false, machineImageVersion: false}}
   provider:
     type: example
     workers:

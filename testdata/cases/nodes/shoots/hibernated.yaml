@@ -10,6 +10,7 @@ spec:
   region: eu
   kubernetes: {version: 1.33.4}
   hibernation: {enabled: true}
+  maintenance: {autoUpdate: {kubernetesVersion: false, machineImageVersion: false}}
   provider:
     type: example
     workers:

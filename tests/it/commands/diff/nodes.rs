@@ -216,7 +216,7 @@ fn a_new_image_version_reaches_only_the_pools_with_a_partial_version() {
     let versions = json!([{"version": "3.0.0"}, {"version": "2.0.0"}, {"version": "1.1.0"}, {"version": "1.0.0"}]);
     assert_eq!(
         old.plan_for("profile/spec/machineImages/0/versions", versions),
-        ["a roll immediate machine.image.version"]
+        ["a roll nextApply machine.image.version"]
     );
 }
 

@@ -4,19 +4,6 @@ use crate::analysis::messages::{join_with_and, pluralize};
 use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming, PoolChange};
 use crate::ops::diff::{NodeTotals, ShootEvent, ShootPlan};
 
-/// `3–9 nodes`, `up to 5 nodes`, `1 node`.
-fn count_nodes(range: NodeRange) -> String {
-    let noun = if range.maximum == 1 { "node" } else { "nodes" };
-    match range {
-        NodeRange { maximum: 0, .. } => "no nodes".to_owned(),
-        NodeRange {
-            minimum: 0,
-            maximum,
-        } => format!("up to {maximum} {noun}"),
-        _ => format!("{range} {noun}"),
-    }
-}
-
 /// The clauses for the headline, such as `replaces 3–9 nodes`.
 pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec<String> {
     let clauses = [
@@ -27,7 +14,7 @@ pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec
     let mut clauses: Vec<String> = clauses
         .into_iter()
         .filter(|(_, nodes, _)| nodes.maximum > 0)
-        .map(|(verb, nodes, suffix)| format!("{verb} {}{suffix}", count_nodes(nodes)))
+        .map(|(verb, nodes, suffix)| format!("{verb} {}{suffix}", nodes.describe()))
         .collect();
     if totals.unknown_pools > 0 {
         let pools = pluralize(totals.unknown_pools, "pool");
@@ -49,6 +36,7 @@ pub(super) fn describe_timing(shoot: &ShootPlan<'_>, timing: NodeTiming, owner: 
             "once the annotation `confirmation.gardener.cloud/deletion` allows it".to_owned()
         }
         NodeTiming::Immediate => "immediately".to_owned(),
+        NodeTiming::NextApply => format!("at {owner} next apply"),
         NodeTiming::NextReconciliation => format!("at {owner} next reconciliation"),
         NodeTiming::MaintenanceWindow => format!("in {owner} next maintenance window"),
     }
@@ -61,7 +49,7 @@ pub(super) fn shoot_heading(shoot: &ShootPlan<'_>, timing: NodeTiming) -> String
 
 /// The symbol and the predicate for an action on `nodes`.
 pub(super) fn describe_action(change: &PoolChange, nodes: NodeRange) -> (&'static str, String) {
-    let count = count_nodes(nodes);
+    let count = nodes.describe();
     match change.action {
         NodeAction::Create => ("+", format!("creates {count}")),
         NodeAction::Delete if nodes.maximum > 1 => {
@@ -97,24 +85,24 @@ pub(super) fn describe_resize(change: &PoolChange) -> (&'static str, String) {
         return match added {
             0 if before == after => (
                 "~",
-                format!("spreads {} over more zones", count_nodes(after)),
+                format!("spreads {} over more zones", after.describe()),
             ),
             0 => (symbol, format!("changes its size ({before} → {after})")),
             _ => (
                 "+",
                 format!(
                     "adds at least {} ({before} → {after})",
-                    count_nodes(NodeRange::exactly(added))
+                    NodeRange::exactly(added).describe()
                 ),
             ),
         };
     }
     let amount = match removed.minimum {
-        _ if after.maximum == 0 => return ("-", format!("removes {}", count_nodes(before))),
-        0 => format!("may remove {}", count_nodes(removed)),
+        _ if after.maximum == 0 => return ("-", format!("removes {}", before.describe())),
+        0 => format!("may remove {}", removed.describe()),
         least => format!(
             "removes at least {}",
-            count_nodes(NodeRange::exactly(least))
+            NodeRange::exactly(least).describe()
         ),
     };
     let zones = change.zones.iter();

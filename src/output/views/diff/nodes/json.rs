@@ -20,6 +20,7 @@ codes!(NodeAction {
 
 codes!(NodeTiming {
     Self::Immediate => "immediate",
+    Self::NextApply => "nextApply",
     Self::NextReconciliation => "nextReconciliation",
     Self::MaintenanceWindow => "maintenanceWindow",
 });
