@@ -7,6 +7,7 @@ mod comparison;
 mod findings;
 mod inherited;
 mod missing_shoots;
+mod node_planner;
 mod nodes;
 mod objects;
 mod open_questions;

@@ -83,7 +83,7 @@ impl<'a> FromIterator<PlannedPool<'a>> for NodeTotals {
 
 impl<'a> PlannedPool<'a> {
     /// Whether the action would not happen without the change of the profile.
-    pub(super) fn is_caused_by_profile(self) -> bool {
+    pub fn is_caused_by_profile(self) -> bool {
         let mut causes = self.change.action_causes().peekable();
         self.shoot.changed_profile.is_some()
             && causes.peek().is_some()

@@ -68,7 +68,7 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
     let up_to_date = SHOOT.replace("1592.9.0", "1877.2.0");
     let fine = diff(
         &up_to_date,
-        &up_to_date.replace("maximum: 6", "maximum: 5"),
+        &up_to_date.replace("maximum: 6", "maximum: 7"),
         &[("profile.yaml", PROFILE)],
         &["-f", "markdown"],
     );

@@ -9,7 +9,7 @@ pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec
     let clauses = [
         ("replaces", totals.replaced, ""),
         ("updates", totals.updated_in_place, " in place"),
-        ("removes", totals.removed, ""),
+        (if totals.removed.minimum > 0 { "removes" } else { "may remove" }, totals.removed, ""),
     ];
     let mut clauses: Vec<String> = clauses
         .into_iter()

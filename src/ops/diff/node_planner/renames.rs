@@ -3,10 +3,10 @@
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::hash::Hash;
 
-use super::{ShootEvent, ShootPlan};
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Sources;
 use crate::gardener::nodes::ShootState;
+use crate::ops::diff::{ShootEvent, ShootPlan};
 
 /// Pairs each removed pool with an added one of the same machine type. Returns their names.
 pub(super) fn find_renamed_pools<'a>(

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use super::{ShootEvent, ShootPlan};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
@@ -20,7 +19,7 @@ use crate::gardener::nodes::{
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
-use crate::ops::diff::ChangeState;
+use crate::ops::diff::{ChangeState, ShootEvent, ShootPlan};
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 
 /// Fewer Shoots than this are not worth a thread.
