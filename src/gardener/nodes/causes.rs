@@ -111,6 +111,7 @@ impl<'a> CauseCollector<'_, 'a> {
 
     pub fn compare_triggers(&mut self) {
         let pair = self.pair;
+        let switches_kubelet = pair.old.has_own_kubelet() != pair.new.has_own_kubelet();
         for trigger in TRIGGERS.iter().filter(|trigger| (trigger.applies)(&pair)) {
             let [old, new] = [pair.old, pair.new].map(|pool| {
                 let section = match trigger.section {
@@ -118,13 +119,20 @@ impl<'a> CauseCollector<'_, 'a> {
                     Section::Pool => pool.worker,
                     Section::Kubelet => pool.kubelet(),
                 };
-                let field = match trigger.path {
+                match trigger.path {
                     "" => section,
                     path => descend(section, path),
-                };
-                (field, (trigger.value)(field, &pool))
+                }
             });
-            self.compare_values(trigger, trigger.path, [old.0, new.0], [&old.1, &new.1]);
+            // Most fields are unset, and their defaults depend only on the kubelet section in use.
+            if !old.is_set() && !new.is_set() && !switches_kubelet {
+                continue;
+            }
+            let values = [
+                (trigger.value)(old, &pair.old),
+                (trigger.value)(new, &pair.new),
+            ];
+            self.compare_values(trigger, trigger.path, [old, new], values.each_ref());
         }
     }
 

@@ -20,7 +20,8 @@ impl<'a> Assessment<'a> {
     pub(super) fn add_nodes(&mut self, denied: &mut BTreeSet<DeniedKind>) -> HashSet<Place> {
         let plan = &self.comparison.nodes;
         // The headline counts deleted Shoots instead of their nodes.
-        let stays = |pool: &PlannedPool<'_>| !matches!(pool.shoot.event, ShootEvent::Deleted { .. });
+        let stays =
+            |pool: &PlannedPool<'_>| !matches!(pool.shoot.event, ShootEvent::Deleted { .. });
         self.summary.nodes = plan.pools().filter(stays).collect();
         let (steps, mut risks) = plan.arrange();
         let is_denied = self.exit.denies_risk(RiskKind::NodesReplaced).is_some();

@@ -19,8 +19,8 @@ use crate::gardener::nodes::{
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
-use crate::ops::diff::{ChangeState, ShootEvent, ShootPlan};
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
+use crate::ops::diff::{ChangeState, ShootEvent, ShootPlan};
 
 /// Fewer Shoots than this are not worth a thread.
 const SHOOTS_PER_TASK: usize = 256;
@@ -299,7 +299,6 @@ fn updated_states<'m>(
     let [stored, sent] = [old, new].map(|side| Shoot::read(side.content.cursor()));
     let profiles = [old.catalog(&catalogs[0]), new.catalog(&catalogs[1])];
     let keeps_omitted = revisions.sources.deployment().apply_mode != ApplyMode::Replace;
-    let stored_state = || old.state(&default_shoot(&stored, profiles[0]).shoot);
     let apply = |profile: ProfileAvailability<'_, 'm>| {
         if has_full_versions(&sent) {
             return new.state(&sent);
@@ -318,7 +317,8 @@ fn updated_states<'m>(
         new.state(&admit_shoot(&sent, request).shoot)
     };
     let before = match scope {
-        ComparisonScope::Everything => stored_state(),
+        ComparisonScope::Everything if has_full_versions(&stored) => old.state(&stored),
+        ComparisonScope::Everything => old.state(&default_shoot(&stored, profiles[0]).shoot),
         // What the next apply does even without the profile change is not its effect.
         ComparisonScope::Profile => ShootState {
             profile: old

@@ -150,7 +150,8 @@ impl<'a> NodePlan<'a> {
             );
             if !first.is_caused_by_profile() {
                 steps.push(NodeStep::FleetAction(pools));
-            } else if first.change.updates_nodes() && first.change.timing != NodeTiming::MaintenanceWindow
+            } else if first.change.updates_nodes()
+                && first.change.timing != NodeTiming::MaintenanceWindow
                 && pools.iter().any(|pool| pool.may_replace_nodes())
             {
                 risks.push(NodeRisk::ProfileRollout(pools));

@@ -9,7 +9,15 @@ pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec
     let clauses = [
         ("replaces", totals.replaced, ""),
         ("updates", totals.updated_in_place, " in place"),
-        (if totals.removed.minimum > 0 { "removes" } else { "may remove" }, totals.removed, ""),
+        (
+            if totals.removed.minimum > 0 {
+                "removes"
+            } else {
+                "may remove"
+            },
+            totals.removed,
+            "",
+        ),
     ];
     let mut clauses: Vec<String> = clauses
         .into_iter()
@@ -83,10 +91,7 @@ pub(super) fn describe_resize(change: &PoolChange) -> (&'static str, String) {
             })
             .fold(0, u64::saturating_add);
         return match added {
-            0 if before == after => (
-                "~",
-                format!("spreads {} over more zones", after.describe()),
-            ),
+            0 if before == after => ("~", format!("spreads {} over more zones", after.describe())),
             0 => (symbol, format!("changes its size ({before} → {after})")),
             _ => (
                 "+",
@@ -100,10 +105,7 @@ pub(super) fn describe_resize(change: &PoolChange) -> (&'static str, String) {
     let amount = match removed.minimum {
         _ if after.maximum == 0 => return ("-", format!("removes {}", before.describe())),
         0 => format!("may remove {}", removed.describe()),
-        least => format!(
-            "removes at least {}",
-            NodeRange::exactly(least).describe()
-        ),
+        least => format!("removes at least {}", NodeRange::exactly(least).describe()),
     };
     let zones = change.zones.iter();
     let zones: Vec<String> = zones
