@@ -33,6 +33,7 @@ mod reader;
 mod repository;
 mod runner;
 mod settings;
+mod shoot_selection;
 mod shoots;
 mod values;
 

@@ -136,12 +136,25 @@ pub(super) fn with_snapshot(
     io: &mut Io<'_>,
     body: impl FnOnce(&Snapshot<'_>, &mut ProblemReporter<'_>, &mut Io<'_>) -> CliResult,
 ) -> CliResult {
+    with_selected_snapshot((command, preview), loaded, |_| true, io, body)
+}
+
+/// Like [`with_snapshot`], after `narrow` has removed objects. If it returns `false`, nothing of
+/// interest is left and `body` is skipped.
+pub(super) fn with_selected_snapshot(
+    (command, preview): (AnalysisCommand, Preview),
+    loaded: &LoadedInputs<'_>,
+    narrow: impl FnOnce(&mut Manifests<'_>) -> bool,
+    io: &mut Io<'_>,
+    body: impl FnOnce(&Snapshot<'_>, &mut ProblemReporter<'_>, &mut Io<'_>) -> CliResult,
+) -> CliResult {
     let sources = &loaded.sources;
     let (input, context) = (
         parse_files(sources, &loaded.primary),
         parse_files(sources, &loaded.context),
     );
-    let manifests = Manifests::with_preview(&input, &context, preview);
+    let mut manifests = Manifests::with_preview(&input, &context, preview);
+    let has_selection = narrow(&mut manifests);
     let snapshot = manifests.snapshot(sources, &loaded.settings.provider_rules);
     let mut problems = ProblemReporter {
         command,
@@ -152,7 +165,11 @@ pub(super) fn with_snapshot(
         messages: Vec::new(),
         failed: false,
     };
-    let result = body(&snapshot, &mut problems, io);
+    let result = if has_selection {
+        body(&snapshot, &mut problems, io)
+    } else {
+        Ok(Exit::Success)
+    };
     let failed = problems.finish(io);
     result.map(|exit| if failed { Exit::Failure } else { exit })
 }

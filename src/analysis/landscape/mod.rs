@@ -11,6 +11,7 @@ pub mod kustomize;
 mod offsets;
 pub mod pairing;
 pub mod rejected_fields;
+mod selection;
 pub mod separators;
 mod templates;
 pub mod unreadable_fields;

@@ -60,6 +60,7 @@ pub struct ResolvedShoot<'v> {
     pub admitted: AdmissionResult,
     /// The admission errors.
     pub refusals: Vec<ShootRejection>,
+    pub(crate) region: &'v str,
     /// Indices into `refusals`, by pool.
     by_pool: BTreeMap<Option<usize>, Vec<usize>>,
     /// One entry per pool.

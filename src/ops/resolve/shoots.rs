@@ -219,6 +219,7 @@ fn resolve_shoot<'v>(
         profile: profile.usable.name(),
         profile_place: place(profile.usable.item),
         now: settings.now,
+        region: *shoot.region,
         kubernetes: rules.of(None, KUBERNETES, *stored.kubernetes_version),
         admitted,
         fallbacks: super::FlavorFallback::for_pools(profile, &stored, &pools),

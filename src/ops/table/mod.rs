@@ -4,10 +4,12 @@
 
 mod availability;
 mod compatibility;
+mod distinctions;
 mod filter;
 mod images;
 mod regions;
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -16,8 +18,9 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileNa
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
-use crate::gardener::matching::Matcher;
+use crate::gardener::matching::{Matcher, NamePattern};
 
+pub(crate) use distinctions::Distinctions;
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
 pub use regions::{ArtifactAvailability, RegionRowDetails, RegionalArtifact, sheet as regions};
 
@@ -89,6 +92,7 @@ pub struct ProfileTable<'t> {
     pub columns: Vec<TableColumn<'t>>,
     /// The distinct flavors of the columns. Used only by [`TableKind::Flavors`].
     pub flavors: Vec<FlavorText<'t>>,
+    pub(crate) distinctions: Distinctions<'t>,
     /// The cells, indexed by row key and column key.
     pub(crate) marks: Vec<CellValue<'t>>,
     /// The number of column keys.
@@ -224,6 +228,12 @@ pub fn build_core_table<'t>(
             });
         }
     };
+    if matches!(
+        options.kind,
+        TableKind::Versions | TableKind::Flavors | TableKind::Images
+    ) {
+        sheet.distinctions = Distinctions::new(&matcher, &sheet);
+    }
     sheet.subject = subject;
     Ok(sheet)
 }
@@ -238,18 +248,44 @@ pub fn build_table<'t>(
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, TableError> {
+    build_regional_table(profile, subject, (filters, &[]), options)
+}
+
+/// Like [`build_table`], with only the regions that match a pattern. No patterns match all.
+pub(crate) fn build_regional_table<'t>(
+    profile: &EffectiveProfile<'t>,
+    subject: TableSubject<'t>,
+    (filters, patterns): (&TableFilters, &[NamePattern]),
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, TableError> {
+    let mut core = Cow::Borrowed(&profile.profile);
+    if !patterns.is_empty() {
+        let regions = &mut core.to_mut().regions.value;
+        regions.retain(|region| patterns.iter().any(|pattern| pattern.matches(*region.name)));
+        if regions.is_empty() {
+            let flags = patterns
+                .iter()
+                .map(|pattern| format!("--region '{}'", pattern.text()));
+            return Err(TableError::Empty(EmptyTable {
+                what: "region",
+                flags: flags.collect(),
+            }));
+        }
+    }
     if options.kind != TableKind::Regions {
-        return build_core_table(&profile.profile, subject, filters, options)
-            .map_err(TableError::Empty);
+        return build_core_table(&core, subject, filters, options).map_err(TableError::Empty);
     }
     if let Some(why) = artifacts::describe_unavailable_lookup(profile) {
         return Err(TableError::UnknownArtifacts(why));
     }
-    let is_there = profile
+    let references = profile
         .artifacts
         .as_ref()
-        .is_some_and(|mapping| mapping.is_there);
-    let catalog = profile.catalog().filter(|_| is_there);
+        .filter(|references| references.is_there);
+    let catalog = profile
+        .catalog()
+        .and(references)
+        .map(|references| references.catalog(&core));
     let catalog = catalog.ok_or(TableError::NoProviderConfig)?;
     regions(&catalog, subject, filters, options).map_err(TableError::Empty)
 }
@@ -273,6 +309,7 @@ fn empty_table<'t>(
         rows,
         columns,
         flavors: Vec::new(),
+        distinctions: Distinctions::default(),
         marks: Vec::new(),
         keys: 0,
     }

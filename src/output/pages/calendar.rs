@@ -1,7 +1,7 @@
 //! Draws the version calendar of a profile as an SVG timeline, with the same dates as tables.
 //! Horizontal positions are percentages, so zooming only changes the SVG's width.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 use maud::{Markup, html};
 
@@ -226,7 +226,8 @@ fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
     };
     let used = uses
         .and_then(|uses| uses.listed(key))
-        .map_or(0, EntryUsage::objects);
+        .map(describe_users)
+        .unwrap_or_default();
     html! {
         div.cal-name title=(escape_name(life.version)) {
             @if let Some(fate) = life.fate { (change_symbol(fate)) " " }
@@ -234,10 +235,28 @@ fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
                 b.red title="expires with no upgrade path" { "✕" } " "
             }
             (escape_name(life.version))
-            @if used > 0 { " " small { (pluralize(used, "reference")) } }
+            @if !used.is_empty() { " " small { (used) } }
             @if let Some(fate) = life.fate { " " small { (fate.as_str()) } }
         }
     }
+}
+
+/// Counts the Shoots and the NamespacedCloudProfiles that use an entry.
+fn describe_users(entry: &EntryUsage<'_>) -> String {
+    let children = entry
+        .users
+        .iter()
+        .filter(|user| user.item.body.profile().is_some());
+    let children: HashSet<_> = children.map(|user| user.item.standing()).collect();
+    let counts = [
+        (entry.objects() - children.len(), "Shoot"),
+        (children.len(), "override"),
+    ];
+    let counts = counts.into_iter().filter(|(count, _)| *count > 0);
+    counts
+        .map(|(count, noun)| pluralize(count, noun))
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 /// The time range of the horizontal axis.

@@ -108,7 +108,7 @@ fn color(severity: Severity) -> &'static str {
 pub(super) fn describe_hidden(hidden: FilteredCounts) -> Vec<String> {
     [
         (hidden.silenced, "suppressed"),
-        (hidden.not_shown, "hidden"),
+        (hidden.not_shown, "below the displayed level"),
     ]
     .into_iter()
     .filter(|(some, _)| *some > 0)

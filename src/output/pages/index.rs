@@ -276,7 +276,7 @@ fn index(
         findings::summarize_counts(&all, outcome.answers.hidden),
     );
     render_page_with_parent(
-        "Profiles",
+        "Profile report",
         &lead,
         None,
         &sections,

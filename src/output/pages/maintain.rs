@@ -1,4 +1,4 @@
-//! The HTML page of `cpcap maintain`: maintenance results per Shoot, and version calendars.
+//! The HTML page of `cpcap maintain`: a summary, the results per Shoot, and version calendars.
 
 use maud::{Markup, html};
 
@@ -12,12 +12,16 @@ use crate::base::sanitize::escape_name;
 use crate::base::source::Sources;
 use crate::ops::maintain::{MaintainReport, ShootForecast, UpdateOutcome, VersionCalendar};
 use crate::output::Document;
-use crate::output::pages::{PageSection, calendar, render_page};
+use crate::output::pages::{PageSection, calendar, fleet_chart, render_page};
+use crate::output::views::maintain::{MaintenanceSummary, list_updates};
 use crate::output::views::uses::{UsageFilter, UsesView};
 
 /// The level of detail.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct MaintainPageOptions {
+pub(crate) struct MaintainPageOptions<'a> {
+    pub summary: &'a MaintenanceSummary<'a>,
+    /// Whether to show the windows of each Shoot.
+    pub lists_shoots: bool,
     /// List all names, and explain why each version is not a target.
     pub explain: bool,
     /// Omit legends and explanations.
@@ -31,10 +35,29 @@ pub(crate) fn maintain(
     uses: &UsageIndex<'_>,
     sources: &Sources,
     now: Time,
-    MaintainPageOptions { explain, quiet }: MaintainPageOptions,
+    options: MaintainPageOptions<'_>,
 ) -> String {
+    let MaintainPageOptions {
+        summary,
+        explain,
+        quiet,
+        ..
+    } = options;
     let mut sections = Vec::new();
-    if !report.shoots.is_empty() {
+    if report.shoots.len() > usize::from(options.lists_shoots) {
+        let updates: Vec<_> = report.shoots.iter().map(list_updates).collect();
+        let body = html! {
+            div.headline { (summary.headline().html()) }
+            (fleet_chart::draw(&updates, now))
+            (summary.tables(false).quiet(quiet).html())
+        };
+        sections.push(PageSection::new("summary", "Summary", body));
+    }
+    if let Some(projects) = &summary.projects {
+        let body = projects.document().quiet(quiet).html();
+        sections.push(PageSection::new("projects", "Projects", body));
+    }
+    if options.lists_shoots && !report.shoots.is_empty() {
         let body = shoots(&report.shoots, explain, quiet);
         sections.push(PageSection::new("shoots", "Shoots", body));
     }
@@ -97,27 +120,38 @@ fn shoots(all: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
         shoot.text(explain, &mut out);
         out.quiet(quiet).html()
     };
-    let steps = [
-        (UpdateOutcome::Fails, "red", "failing"),
-        (UpdateOutcome::Forced, "yellow", "force-updated"),
-        (UpdateOutcome::Automatic, "green", "auto-updated"),
-        (UpdateOutcome::Stays, "dim", "unchanged"),
-    ];
-    let number = |step: UpdateOutcome| sorted.iter().filter(|(worst, _)| *worst == step).count();
-    let there: Vec<_> = steps
-        .iter()
-        .filter(|(step, ..)| number(*step) > 0)
-        .collect();
     html! {
-        @if all.len() > 1 {
-            p {
-                "Maintenance of " (pluralize(all.len(), "Shoot")) ":"
-                @for (at, (step, class, what)) in there.iter().enumerate() {
-                    @if at > 0 { "," }
-                    " " b.(class) { (number(*step)) " " (what) }
+        div.shoots {
+            @for (worst, shoot) in &sorted {
+                details.shoot open[all.len() == 1] {
+                    summary { (describe_shoot(shoot, *worst)) }
+                    (text(shoot))
                 }
             }
         }
-        div.shoots { @for (_, shoot) in &sorted { div.shoot { (text(shoot)) } } }
+    }
+}
+
+/// The line that stands for a collapsed Shoot: its name, and its first update of the worst kind.
+fn describe_shoot(shoot: &ShootForecast<'_>, worst: UpdateOutcome) -> Markup {
+    let series = fleet_chart::SERIES
+        .into_iter()
+        .find(|(outcome, ..)| *outcome == worst);
+    let (_, class, label) = series.unwrap_or((worst, "dim", "unchanged"));
+    let updates = list_updates(shoot);
+    let name = qualified_name(shoot.namespace.unwrap_or_default(), shoot.name);
+    html! {
+        span.name { (escape_name(&name)) } " " b.(class) { (label) }
+        @if let Some(update) = updates.iter().find(|update| update.outcome == worst) {
+            " " span.dim {
+                (escape_name(update.component())) " " (escape_name(update.from))
+                @if let Some(to) = update.to { " → " (escape_name(to)) }
+                @match update.date {
+                    Some(date) => { " after " (date.date()) },
+                    None => " in the next window",
+                }
+                @if updates.len() > 1 { ", and " (updates.len() - 1) " more" }
+            }
+        }
     }
 }

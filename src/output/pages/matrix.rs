@@ -4,12 +4,12 @@ use maud::{Markup, html};
 
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::ops::table::{
-    ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
+    ArtifactAvailability, CellValue, FlavorText, ProfileTable, TableColumn, TableKind, TableRow,
 };
 use crate::output::Document;
 use crate::output::html::prose;
 use crate::output::views::table::{
-    CellTone, TableNotation, cell_tone, group_of, listed_names, notes,
+    CellTone, TableNotation, cell_tone, group_of, label_lines, listed_names, notes,
 };
 
 /// Renders a table with its caption and legend. `at` is its index on the page.
@@ -56,22 +56,22 @@ fn table(sheet: &ProfileTable<'_>, at: usize, words: &TableNotation) -> Markup {
                             }
                         }
                     } @else {
-                        @for column in &sheet.columns { (heading(sheet, words, column)) }
+                        @for column in 0..sheet.columns.len() { (heading(sheet, words, column)) }
                     }
                 }
                 @if grouped {
-                    tr { @for column in &sheet.columns { (heading(sheet, words, column)) } }
+                    tr { @for column in 0..sheet.columns.len() { (heading(sheet, words, column)) } }
                 }
             }
             tbody {
-                @for row in &sheet.rows {
+                @for (index, row) in sheet.rows.iter().enumerate() {
                     tr {
-                        (row_heading(words, row))
+                        (row_heading(words, row, sheet.distinctions.rows.get(index)))
                         @if second.is_some() {
                             td.arch { (second_cell(row, listed.next())) }
                         }
                         (count(count_of_row(sheet, row)))
-                        @for column in &sheet.columns { (cell(sheet, words, row, column)) }
+                        @for column in 0..sheet.columns.len() { (cell(sheet, words, row, column)) }
                     }
                 }
             }
@@ -87,7 +87,26 @@ fn table(sheet: &ProfileTable<'_>, at: usize, words: &TableNotation) -> Markup {
     }
 }
 
-fn heading(sheet: &ProfileTable<'_>, words: &TableNotation, column: &TableColumn<'_>) -> Markup {
+/// The capabilities that distinguish a flavor from the others of its column's versions.
+fn flavor_label(sheet: &ProfileTable<'_>, column: usize, flavor: usize) -> Option<Markup> {
+    let capabilities = sheet.distinctions.flavors.get(column)?.get(flavor)?;
+    (!capabilities.is_empty()).then(|| {
+        html! {
+            span.flavor {
+                @for (index, line) in label_lines(capabilities).iter().enumerate() {
+                    @if index > 0 { br; }
+                    (line)
+                }
+            }
+        }
+    })
+}
+
+fn heading(sheet: &ProfileTable<'_>, words: &TableNotation, index: usize) -> Markup {
+    let column = &sheet.columns[index];
+    let label = column
+        .flavor
+        .and_then(|(flavor, _)| flavor_label(sheet, index, flavor));
     let names = match sheet.kind {
         TableKind::Images => vec![group_of(column)],
         TableKind::Regions => words.regions(sheet, column),
@@ -100,13 +119,19 @@ fn heading(sheet: &ProfileTable<'_>, words: &TableNotation, column: &TableColumn
             @if let Some(classification) = TableNotation::classification(column) {
                 " " small class=(note_class(column.classification)) { (prose(&classification)) }
             }
+            @if let Some(label) = label { " " (label) }
             @if let Some(flavor) = TableNotation::flavor(column) { " " small { (flavor) } }
         }
     }
 }
 
-fn row_heading(words: &TableNotation, row: &TableRow<'_>) -> Markup {
+fn row_heading(
+    words: &TableNotation,
+    row: &TableRow<'_>,
+    capabilities: Option<&FlavorText<'_>>,
+) -> Markup {
     let note = TableNotation::note(row);
+    let label = capabilities.map(|capabilities| label_lines(capabilities).join("; "));
     html! {
         th scope="row" {
             @if let Some(listed) = &row.listed {
@@ -116,6 +141,9 @@ fn row_heading(words: &TableNotation, row: &TableRow<'_>) -> Markup {
             @if !note.is_empty() {
                 @let classification = row.listed.as_ref().map(|listed| listed.classification);
                 " " small class=(note_class(classification)) { (prose(&note)) }
+            }
+            @if let Some(label) = label.filter(|label| !label.is_empty()) {
+                " " small.capabilities { (label) }
             }
         }
     }
@@ -144,9 +172,14 @@ fn cell(
     sheet: &ProfileTable<'_>,
     words: &TableNotation,
     row: &TableRow<'_>,
-    column: &TableColumn<'_>,
+    column: usize,
 ) -> Markup {
-    let mark = sheet.mark(row, column);
+    let mark = sheet.mark(row, &sheet.columns[column]);
+    let labeled = match mark {
+        CellValue::Flavor { taken, documented } => flavor_label(sheet, column, *taken)
+            .map(|label| (label, words.selected_flavor(*taken, documented))),
+        _ => None,
+    };
     let lines = words.cell(mark);
     let class = match cell_tone(mark) {
         _ if *mark == CellValue::Unavailable => "hole",
@@ -157,9 +190,13 @@ fn cell(
     };
     html! {
         td class=(class) data-counts=[(!counts_as_match(mark)).then_some("0")] {
-            @for (at, line) in lines.iter().enumerate() {
-                @if at > 0 { br; }
-                (line)
+            @if let Some((label, flavor)) = labeled {
+                (words.yes) " " (label) " " small { (flavor) }
+            } @else {
+                @for (at, line) in lines.iter().enumerate() {
+                    @if at > 0 { br; }
+                    (line)
+                }
             }
         }
     }

@@ -5,6 +5,7 @@ mod calendar;
 mod data;
 mod diff;
 mod findings;
+mod fleet_chart;
 mod index;
 mod maintain;
 mod matrix;

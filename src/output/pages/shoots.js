@@ -23,6 +23,10 @@
       }
       status.textContent = `Shown: ${shown} of ${shoots.length}`;
     };
+    // A printed page cannot be expanded.
+    addEventListener("beforeprint", () => {
+      for (const shoot of shoots) shoot.open = true;
+    });
     form.addEventListener("submit", (event) => event.preventDefault());
     input.addEventListener("input", () => {
       urlState.save({ shoot: input.value });

@@ -76,6 +76,29 @@ fn offered(dir: &Dir, line: &[&str], env: &[(&str, &str)]) -> Vec<String> {
 }
 
 #[test]
+fn completes_shoots_and_landscapes() {
+    let fleet = include_str!("../../../testdata/cases/views/fleet/fleet.yaml");
+    let config = "landscapes:\n- {name: live, sources: [{path: live}]}\n- {name: canary, sources: [{path: canary}]}\n";
+    let dir = Dir::with(&[("live/fleet.yaml", fleet), (".cpcap.yaml", config)]);
+    assert_eq!(
+        offered(&dir, &["resolve", "--shoot", "garden-s"], &[]),
+        ["garden-shop/api", "garden-shop/web"]
+    );
+    assert_eq!(
+        offered(
+            &dir,
+            &["maintain", "live/fleet.yaml", "--shoot", "garden-l"],
+            &[]
+        ),
+        ["garden-lab/idle", "garden-lab/web"]
+    );
+    assert_eq!(
+        offered(&dir, &["check", "--landscape", ""], &[]),
+        ["canary", "live"]
+    );
+}
+
+#[test]
 fn completes_names_from_the_profile() {
     let other = PROFILE.replace("general-medium", "special-medium");
     let dir = Dir::with(&[

@@ -88,7 +88,7 @@ fn hiding_findings_does_not_change_the_status() {
     run(&["--baseline", "base.json", "--level", "warning"]);
     let state = state_of("bad");
     assert!(
-        state.contains("suppressed") && state.contains("hidden"),
+        state.contains("suppressed") && state.contains("below the displayed level"),
         "{state}"
     );
 }
@@ -230,8 +230,8 @@ fn calendars_show_usage_for_each_list_item() {
         let found = pattern.find(&ran.stdout);
         text(found.unwrap_or_else(|| panic!("{}", ran.stderr)).as_str())
     };
-    assert!(!calendar(1).contains("1 reference"), "{}", calendar(1));
-    assert!(calendar(2).contains("1 reference"), "{}", calendar(2));
+    assert!(!calendar(1).contains("1 Shoot"), "{}", calendar(1));
+    assert!(calendar(2).contains("1 Shoot"), "{}", calendar(2));
 }
 
 #[test]

@@ -53,8 +53,10 @@ fn cells(page: &str, sheet: usize) -> Vec<Vec<(String, String)>> {
     let table =
         format!(r#"(?s)<table class="sheet" data-sheet="{sheet}"[^>]*>.*?<tbody>(.*?)</tbody>"#);
     let cell = Regex::new(r#"(?s)<td class="(yes|mixed|no|wrong|hole)"[^>]*>(.*?)</td>"#).unwrap();
+    let label = Regex::new(r#"<span class="flavor">.*?</span>"#).unwrap();
     let row = |row: &str| {
-        let cells = cell.captures_iter(row);
+        let row = label.replace_all(row, "");
+        let cells = cell.captures_iter(&row);
         cells
             .map(|found| (found[1].to_owned(), unescaped(&found[2])))
             .collect()
@@ -316,6 +318,7 @@ fn only_known_elements(page: &str) {
         "id",
         "lang",
         "name",
+        "open",
         "role",
         "rowspan",
         "scope",
@@ -876,7 +879,10 @@ fn a_report_includes_every_lint_finding() {
             assert!(pages.iter().any(|(_, text)| text.contains(&message)));
             of_others += 1;
         } else {
-            let (_, index) = pages.iter().find(|(title, _)| title == "Profiles").unwrap();
+            let (_, index) = pages
+                .iter()
+                .find(|(title, _)| title == "Profile report")
+                .unwrap();
             assert!(index.contains(&message), "{finding:#}");
             of_others += 1;
         }

@@ -128,7 +128,7 @@ fn shoots_are_sorted_by_severity() {
     assert!(ran.stderr.is_empty(), "{}", ran.stderr);
     let page = text(&ran.stdout);
     assert!(
-        page.contains("Maintenance of 3 Shoots: 1 force-updated , 2 unchanged"),
+        page.contains("3 Shoots, by worst outcome: 0 failing, 1 force-updated, 0 updated automatically, 2 unchanged"),
         "{page}"
     );
     let at = |name: &str| page.find(&format!("garden-x/{name} ")).unwrap();
@@ -155,4 +155,38 @@ fn a_page_of_many_profiles_starts_with_a_list_of_them() {
     let ran = dir.run(&["table", "in", "--format", "html", "--expand"]);
     assert_eq!(ran.exit.code(), 2);
     assert!(ran.stderr.contains("--expand has no effect here"));
+}
+
+/// Runs a command on a fleet of four Shoots and returns its page.
+fn fleet_page(command: &str) -> String {
+    let fleet = include_str!("../../../testdata/cases/views/fleet/fleet.yaml");
+    let args: Vec<&str> = command.split(' ').chain(["-f", "html"]).collect();
+    Dir::with(&[("fleet.yaml", fleet)]).run(&args).stdout
+}
+
+#[test]
+fn the_fleet_page_starts_with_the_summary_and_a_chart() {
+    let page = fleet_page("maintain --until 120d");
+    let positions = [
+        "4 Shoots, by worst outcome: 0 failing, 2 force-updated, 1 updated automatically, 1 unchanged",
+        r#"aria-label="next window: 1 updated automatically; 2027-01-08: 2 force-updated; 2027-03-19: 1 force-updated""#,
+        "<h3>Forced updates</h3>",
+        r#"<details class="shoot"><summary>"#,
+    ]
+    .map(|part| page.find(part).unwrap_or_else(|| panic!("{part}: {}", text(&page))));
+    assert!(positions.is_sorted(), "{positions:?}");
+    assert_eq!(page.matches(r#"<details class="shoot">"#).count(), 4);
+    let one = fleet_page("maintain --shoot garden-shop/web");
+    assert!(one.contains(r#"<details class="shoot" open>"#) && !one.contains(r#"id="summary""#));
+}
+
+#[test]
+fn a_table_page_shows_what_distinguishes_flavors_and_rows() {
+    let page = text(&fleet_page("table"));
+    for row in [
+        "m5.large amd64 2 of 2 ✓ amd64 bootMode uefi flavor 0",
+        "m4.large bootMode bios amd64 2 of 2 ✓ amd64 bootMode bios flavor 1",
+    ] {
+        assert!(page.contains(row), "{row}: {page}");
+    }
 }

@@ -21,8 +21,12 @@ pub(crate) fn report_removal(
         let message = format!("`{name}` cannot be removed (was {})", quoted(stored));
         FindingBuilder::new(at, field.path, message)
     } else {
+        let usual = match field.populator {
+            Populator::SeedRange(range) => format!(", usually {}", quoted(range)),
+            _ => String::new(),
+        };
         let message = format!(
-            "`{name}` is immutable (was {}), and removing it from the manifest resets it to {}",
+            "`{name}` is immutable (was {}), and removing it from the manifest resets it to {}{usual}",
             quoted(stored),
             field.describe_default()
         );

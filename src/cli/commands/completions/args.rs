@@ -6,9 +6,9 @@ use crate::cli::flags::IgnoredQuietArgs;
 
 /// Print a shell completion script.
 ///
-/// Completes commands, options and rule names, as well as the machine types, images, versions and
-/// regions of your profile. The profile is taken from the command line, from CPCAP_PROFILE, or from
-/// the current directory.
+/// Completes commands, options, rule names, landscapes and Shoots, as well as the machine types,
+/// images, versions and regions of your profile. The profile is taken from the command line, from
+/// CPCAP_PROFILE, or from the current directory.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct CompletionsArgs {

@@ -53,6 +53,8 @@ pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_
             }
             Some("like") => arg.add(from_line(profile_names::complete_existing_versions)),
             Some("region") => arg.add(from_line(profile_names::complete_regions)),
+            Some("shoot") => arg.add(from_line(profile_names::complete_shoots)),
+            Some("landscape") => arg.add(from_line(profile_names::complete_landscapes)),
             Some("select" | "ignore") => arg.add(from_line(|_| complete_selectors())),
             Some("severity") => arg.add(ArgValueCompleter::new(complete_severities)),
             Some("format") if is_lint => arg.add(ArgValueCompleter::new(destination_completer(

@@ -1,8 +1,9 @@
-//! Completes machine types, images, versions and regions from the user's profiles.
+//! Completes names from the user's profiles, Shoots and configuration file.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::ffi::OsStr;
 use std::io;
+use std::path::PathBuf;
 
 use clap::{Args, Command, FromArgMatches};
 use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
@@ -19,6 +20,7 @@ use crate::gardener::matching::NamePattern;
 
 /// Larger files are skipped, because the user is waiting.
 const MAX_FILE_SIZE: u64 = 8 << 20;
+const MAX_EXPORT_SIZE: u64 = 32 << 20;
 
 /// The list of a profile that supplies the candidates.
 enum ProfileList {
@@ -147,17 +149,69 @@ fn complete_image_reference(line: &CommandLine, paths: &[String]) -> Vec<Complet
         .collect()
 }
 
-/// Reads the profiles and returns the distinct names in `list`. Errors are ignored.
-fn load_candidates(
+/// Completes `NAMESPACE/NAME` from the input paths and the exports.
+pub(super) fn complete_shoots(line: &CommandLine) -> Vec<CompletionCandidate> {
+    with_reader(line, MAX_EXPORT_SIZE, |reader, io| {
+        let mut paths = line.profile_paths(&line.positionals);
+        // `--stored` may start with the name of a landscape.
+        let exports = line
+            .values("stored")
+            .into_iter()
+            .filter_map(|value| value.rsplit('=').next());
+        paths.extend(exports.map(PathBuf::from));
+        if let Some(config) = reader.config() {
+            let landscapes = config
+                .file
+                .landscapes
+                .iter()
+                .flat_map(|landscape| &landscape.stored);
+            let exports = config.file.stored.iter().chain(landscapes);
+            paths.extend(exports.map(|path| config.dir.join(&path.value)));
+        }
+        let mut sources = Sources::default();
+        let (inputs, _) = reader.read(&paths, &mut sources, io);
+        let files = parse_files(&sources, &inputs);
+        let landscape = Landscape::new(&files);
+        let shoots = landscape
+            .items
+            .iter()
+            .filter(|item| item.body.profile().is_none());
+        to_candidates(shoots.map(|shoot| shoot.object.qualified()).collect())
+    })
+}
+
+pub(super) fn complete_landscapes(line: &CommandLine) -> Vec<CompletionCandidate> {
+    with_reader(line, MAX_FILE_SIZE, |reader, _| {
+        let landscapes = reader
+            .config()
+            .into_iter()
+            .flat_map(|config| &config.file.landscapes);
+        to_candidates(landscapes.map(|landscape| landscape.name.clone()).collect())
+    })
+}
+
+fn to_candidates(names: BTreeSet<String>) -> Vec<CompletionCandidate> {
+    let names = names.into_iter().filter(|name| is_insertable(name));
+    names.map(CompletionCandidate::new).collect()
+}
+
+/// Control characters separate candidates in the completion protocols.
+fn is_insertable(name: &str) -> bool {
+    !name.is_empty() && !name.contains(char::is_control)
+}
+
+/// Runs `read` with the configuration that the command line selects. Errors are ignored.
+fn with_reader(
     line: &CommandLine,
-    paths: &[String],
-    list: &ProfileList,
+    max_file_size: u64,
+    read: impl FnOnce(&InputReader<'_>, &mut Io<'_>) -> Vec<CompletionCandidate>,
 ) -> Vec<CompletionCandidate> {
     let defaults = InputArgs::augment_args(Command::new("cpcap")).try_get_matches_from(["cpcap"]);
     let Ok(mut options) = defaults.and_then(|matches| InputArgs::from_arg_matches(&matches)) else {
         return Vec::new();
     };
-    options.max_file_size = MAX_FILE_SIZE;
+    options.max_file_size = max_file_size;
+    options.file.config = line.values("config").last().map(PathBuf::from);
     let mut io = Io {
         stdin: &mut io::empty(),
         stdout: &mut io::sink(),
@@ -169,13 +223,28 @@ fn load_candidates(
         stderr_terminal: false,
         width: None,
     };
-    let Ok(reader) = InputReader::new(&options, &mut io) else {
-        return Vec::new();
-    };
-    let mut sources = Sources::default();
-    let (inputs, _) = reader.read(&line.profile_paths(paths), &mut sources, &mut io);
-    let files = parse_files(&sources, &inputs);
-    let landscape = Landscape::new(&files);
+    InputReader::new(&options, &mut io).map_or_else(|_| Vec::new(), |reader| read(&reader, &mut io))
+}
+
+/// Reads the profiles and returns the distinct names in `list`.
+fn load_candidates(
+    line: &CommandLine,
+    paths: &[String],
+    list: &ProfileList,
+) -> Vec<CompletionCandidate> {
+    with_reader(line, MAX_FILE_SIZE, |reader, io| {
+        let mut sources = Sources::default();
+        let (inputs, _) = reader.read(&line.profile_paths(paths), &mut sources, io);
+        let files = parse_files(&sources, &inputs);
+        list_names(line, &Landscape::new(&files), list)
+    })
+}
+
+fn list_names(
+    line: &CommandLine,
+    landscape: &Landscape<'_>,
+    list: &ProfileList,
+) -> Vec<CompletionCandidate> {
     let selected = line.values("profile");
     let is_selected =
         |item: &DecodedObject<'_>| selected.iter().any(|name| *name == *item.object.meta.name);
@@ -192,8 +261,7 @@ fn load_candidates(
             ObjectSpec::Shoot(_) => continue,
         };
         for (name, description) in names {
-            // Control characters separate candidates in the completion protocols.
-            if !name.is_empty() && !name.contains(char::is_control) && seen.insert(name) {
+            if is_insertable(name) && seen.insert(name) {
                 let is_safe = !description.is_empty() && description.chars().all(is_plain);
                 candidates.push(
                     CompletionCandidate::new(name)

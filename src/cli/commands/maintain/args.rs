@@ -4,8 +4,10 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, ValueEnum};
 
+use crate::cli::commands::retire::args::GroupBy;
 use crate::cli::flags::{ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs};
 use crate::cli::settings::args::ReleaseArgs;
+use crate::cli::shoot_selection::ShootArgs;
 use crate::cli::values::{self, TimeArg};
 
 /// Simulate automatic and forced Shoot upgrades.
@@ -64,6 +66,8 @@ pub(in crate::cli) struct MaintainArgs {
     #[command(flatten)]
     pub profile: ProfileArgs,
     #[command(flatten)]
+    pub shoots: ShootArgs,
+    #[command(flatten)]
     pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
@@ -83,14 +87,20 @@ pub(in crate::cli) struct MaintainArgs {
     pub format: MaintainFormat,
     /// Group the updates of all Shoots by version and date.
     ///
-    /// Shows failures first. Supports the table, Markdown and JSON formats (see `cpcap schema
-    /// maintain-summary`).
+    /// Shows failures first. CSV has one row per Shoot and update, with its project and owner. For
+    /// JSON, see `cpcap schema maintain-summary`.
     #[arg(long, help_heading = "Output")]
     pub summary: bool,
+    /// Summarize the updates by project.
+    ///
+    /// Shows each project's owner if its Project is in the input, and each Shoot's creator if it has
+    /// the annotation `gardener.cloud/created-by`. Implies `--summary`.
+    #[arg(long, value_enum, value_name = "KEY", help_heading = "Output")]
+    pub group_by: Option<GroupBy>,
     /// Explain why other versions were not selected.
     ///
-    /// JSON always includes the explanations.
-    #[arg(long, help_heading = "Output")]
+    /// Also shows long lists in full. JSON always includes the explanations.
+    #[arg(long, visible_alias = "expand", help_heading = "Output")]
     pub explain: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
@@ -108,6 +118,7 @@ Exit codes:
 Examples:
   cpcap maintain shoot.yaml --profile profile.yaml
   cpcap maintain landscape/ --summary --until 90d
+  cpcap maintain landscape/ --group-by project --until 90d      # Whom to notify
   cpcap maintain shoots/ --with landscape/ --now 2027-01-01
   cpcap maintain shoot.yaml -p profile.yaml --until 2028-01-01  # Show a timeline
   cpcap maintain shoot.yaml -p profile.yaml --settle            # Show the final versions
@@ -123,7 +134,7 @@ pub(in crate::cli) enum MaintainFormat {
     Table,
     /// Markdown tables.
     Markdown,
-    /// An HTML report that includes a version calendar for each profile.
+    /// An HTML report with a summary, a chart, and a version calendar for each profile.
     Html,
     /// CSV with one row per maintenance window and Shoot component.
     Csv,
@@ -139,6 +150,12 @@ impl MaintainArgs {
             && !self.profile.profiles.is_empty()
             && stored.stored.is_empty()
             && !stored.live
+            && !self.shoots.is_set()
+    }
+
+    /// Whether the updates of all Shoots are grouped.
+    pub fn is_summary(&self) -> bool {
+        self.summary || self.group_by.is_some()
     }
 
     /// Whether a timeline was requested.

@@ -7,29 +7,26 @@ use std::io;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::Landscape;
 use crate::analysis::messages;
+use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::analysis::uses::collect_in_full;
 use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
+use crate::cli::commands::retire::args::GroupBy;
+use crate::cli::problems::{AnalysisCommand, ProblemReporter};
+use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
 use crate::ops::maintain::{
     self, ForecastOptions, MaintenanceForecast, ShootForecast, build_calendar,
 };
 use crate::output::pages::{self, MaintainPageOptions};
-use crate::output::views::maintain as table;
+use crate::output::views::maintain::{self as table, MaintenanceSummary, ProjectUpdates};
 
 use args::{MaintainArgs, MaintainFormat};
 
 pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
-    if args.summary && matches!(args.format, MaintainFormat::Html | MaintainFormat::Csv) {
-        return Err(CliError::usage(
-            "--summary supports the table, markdown and json formats",
-        ));
-    }
     let start = TimeArg::or_now(args.from.or(args.at), io.now);
     let resolved = |when: Option<TimeArg>| when.map(|when| when.resolve(io.now));
     if let Some(until) = resolved(args.until).filter(|until| *until < start) {
@@ -57,16 +54,12 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.display.quiet && !args.has_only_profiles(),
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| {
-        loaded.selection.warn_about_shared_file(io);
-        with_snapshot(
-            AnalysisCommand::Maintain,
-            loaded,
-            Preview::default(),
-            io,
-            |snapshot, problems, io| execute(args, start, loaded, snapshot, problems, io),
-        )
-    })
+    let command = (AnalysisCommand::Maintain, Preview::default());
+    args.shoots
+        .run(command, &request, io, |loaded, snapshot, problems, io| {
+            loaded.selection.warn_about_shared_file(io);
+            execute(args, start, loaded, snapshot, problems, io)
+        })
 }
 
 fn execute(
@@ -88,14 +81,15 @@ fn execute(
         start,
         now: io.now,
     };
-    let only_profiles = !landscape.items.is_empty()
+    let only_profiles = !args.shoots.is_set()
+        && !landscape.items.is_empty()
         && landscape
             .items
             .iter()
             .all(|item| item.body.profile().is_some())
         && input_errors::files_with_syntax_problems(&[landscape]).is_empty();
     if args.has_only_profiles() || only_profiles {
-        if args.summary {
+        if args.is_summary() {
             return Err(CliError::input(
                 "--summary requires Shoots; pass their files",
             ));
@@ -116,7 +110,7 @@ fn execute(
             start,
             until: run.until(),
             settle: args.settle || (args.is_timeline() && !args.per_date),
-            explain: !args.summary && (args.explain || args.format == MaintainFormat::Json),
+            explain: !args.is_summary() && (args.explain || args.format == MaintainFormat::Json),
         };
         maintain::forecast_shoots(landscape, context, sources, rules, asked, |answer| {
             for reason in &answer.unanswered {
@@ -232,6 +226,8 @@ impl MaintainCommand<'_> {
             .map(|usable| build_calendar(usable, self.start, self.range(), self.sources));
         let calendars: Vec<_> = calendars.collect();
         let extent = MaintainPageOptions {
+            summary: &self.summary(answer),
+            lists_shoots: !self.args.is_summary(),
             explain: self.args.explain,
             quiet: self.args.display.quiet,
         };
@@ -239,20 +235,35 @@ impl MaintainCommand<'_> {
         pages::maintain(report, &calendars, &uses, self.sources, self.start, extent)
     }
 
+    fn summary<'a>(&self, answer: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
+        let mut summary = MaintenanceSummary::new(&answer.report.shoots, answer.unanswered.len());
+        summary.projects = self
+            .args
+            .group_by
+            .map(|GroupBy::Project| self.projects(answer));
+        summary
+    }
+
+    fn projects<'a>(&self, answer: &'a MaintenanceForecast<'_>) -> ProjectUpdates<'a> {
+        let files = self.landscapes.into_iter().flat_map(Landscape::files);
+        ProjectUpdates::new(answer, &Projects::new(files.copied()))
+    }
+
     fn print(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> io::Result<()> {
         let (args, report) = (self.args, &answer.report);
-        let summary = || table::MaintenanceSummary::new(&report.shoots, answer.unanswered.len());
+        let summary = || self.summary(answer);
         let text = match args.format {
-            MaintainFormat::Table if args.summary => io.render(
+            MaintainFormat::Table if args.is_summary() => io.render(
                 summary().document(!args.explain),
                 args.display.quiet,
                 args.display.color,
             ),
-            MaintainFormat::Markdown if args.summary => summary()
+            MaintainFormat::Markdown if args.is_summary() => summary()
                 .document(false)
                 .quiet(args.display.quiet)
                 .markdown(),
-            MaintainFormat::Json if args.summary => return io.print_json(&summary()),
+            MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
+            MaintainFormat::Csv if args.is_summary() => self.projects(answer).csv(),
             MaintainFormat::Table => io.render(
                 report.text(args.explain),
                 args.display.quiet,

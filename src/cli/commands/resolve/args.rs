@@ -9,6 +9,7 @@ use crate::cli::flags::{
     ProviderArgs,
 };
 use crate::cli::settings::args::GateArgs;
+use crate::cli::shoot_selection::ShootArgs;
 
 /// Show Shoots after defaulting.
 ///
@@ -28,6 +29,8 @@ pub(in crate::cli) struct ResolveArgs {
 
     #[command(flatten)]
     pub profile: ProfileArgs,
+    #[command(flatten)]
+    pub shoots: ShootArgs,
     #[command(flatten)]
     pub context: ContextArgs,
     #[command(flatten)]
@@ -63,6 +66,12 @@ pub(in crate::cli) struct ResolveArgs {
         help_heading = "Output"
     )]
     pub write: bool,
+    /// Explain how each pool's flavor and provider image are selected.
+    ///
+    /// Shows the capability comparison and the tie-break, as `cpcap match` does. Supports the table
+    /// and Markdown formats.
+    #[arg(long, conflicts_with = "write", help_heading = "Output")]
+    pub explain: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
 }
@@ -78,6 +87,7 @@ Exit codes:
 
 Examples:
   cpcap resolve shoot.yaml --profile profile.yaml
+  cpcap resolve live.yaml --shoot garden-shop/web --explain
   cpcap resolve shoots/ --with landscape/ --format csv > pools.csv
   cpcap resolve shoot.yaml --profile profile.yaml --print > resolved.yaml
   cpcap resolve shoot.yaml -p profile.yaml --now 2027-01-01";

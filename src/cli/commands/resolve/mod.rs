@@ -7,16 +7,22 @@ use std::io;
 use crate::analysis::Snapshot;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
+use crate::cli::problems::{AnalysisCommand, ProblemReporter};
+use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliError, CliResult, Exit, Io, shoots};
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_snapshot};
+use crate::output::Document;
 use crate::output::views::resolve as table;
 
 use args::{ResolveArgs, ResolveFormat};
 
 pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
+    if args.explain && matches!(args.format, ResolveFormat::Csv | ResolveFormat::Json) {
+        return Err(CliError::usage(
+            "--explain supports the table and markdown formats; `cpcap match --format json` has \
+             the same details",
+        ));
+    }
     let request = InputRequest {
         profiles: &args.profile.profiles,
         with: &args.context.with,
@@ -29,15 +35,11 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| {
-        with_snapshot(
-            AnalysisCommand::Resolve,
-            loaded,
-            args.preview.enabled(),
-            io,
-            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
-        )
-    })
+    let command = (AnalysisCommand::Resolve, args.preview.enabled());
+    args.shoots
+        .run(command, &request, io, |loaded, snapshot, problems, io| {
+            execute(args, loaded, snapshot, problems, io)
+        })
 }
 
 fn execute(
@@ -47,7 +49,6 @@ fn execute(
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let sources = &loaded.sources;
     let settings = Settings {
         operation: args.operation.into(),
         preview: args.preview.enabled(),
@@ -61,21 +62,20 @@ fn execute(
         for reason in resolved.unanswered.iter().chain(incomplete) {
             problems.report(&reason.clone().into());
         }
-        report_results(resolved, args, (sources, settings.now), io)
+        report_results(resolved, args, (snapshot, settings.now), io)
     })
 }
 
 fn report_results(
     resolved: &ResolvedShoots<'_>,
     args: &ResolveArgs,
-    (sources, now): (&Sources, Time),
-
+    (snapshot, now): (&Snapshot<'_>, Time),
     io: &mut Io<'_>,
 ) -> CliResult {
     if resolved.shoots.is_empty() && resolved.unanswered.is_empty() {
         return Err(CliError::input("the input has no Shoot"));
     }
-    shoots::print_profile_decoding_errors(&resolved.profiles, sources, io);
+    shoots::print_profile_decoding_errors(&resolved.profiles, snapshot.sources, io);
     // Only fully defaulted Shoots are printed as manifests.
     let views: Vec<&ResolvedShoot<'_>> = resolved
         .shoots
@@ -109,7 +109,7 @@ fn report_results(
             ));
         }
     } else {
-        print(args, &resolved.shoots, now, io)?;
+        print(args, &resolved.shoots, (snapshot, now), io)?;
     }
     is_complete &= !views
         .iter()
@@ -123,14 +123,24 @@ fn report_results(
 fn print(
     args: &ResolveArgs,
     views: &[ResolvedShoot<'_>],
-    now: Time,
+    (snapshot, now): (&Snapshot<'_>, Time),
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let text = match args.format {
-        ResolveFormat::Table => {
-            io.render(table::text(views), args.display.quiet, args.display.color)
+    let (preview, width) = (args.preview.enabled(), io.columns());
+    let explain = |shoot: &ResolvedShoot<'_>, out: &mut Document| {
+        if args.explain {
+            table::explain_pools(shoot, snapshot, preview, width, out);
         }
-        ResolveFormat::Markdown => table::markdown(views).quiet(args.display.quiet).markdown(),
+    };
+    let text = match args.format {
+        ResolveFormat::Table => io.render(
+            table::text(views, &explain),
+            args.display.quiet,
+            args.display.color,
+        ),
+        ResolveFormat::Markdown => table::markdown(views, &explain)
+            .quiet(args.display.quiet)
+            .markdown(),
         ResolveFormat::Csv => table::csv(views),
         ResolveFormat::Json => return io.print_json(&table::json(views, now)),
     };

@@ -81,6 +81,11 @@ pub(in crate::cli) struct TableArgs {
     /// Takes a comma-separated list of unavailable, preview, supported, deprecated and expired.
     #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = values::parse_classification, help_heading = "Filters")]
     pub classification: Vec<Classification>,
+    /// Filter by region name or glob.
+    ///
+    /// Applies to `--availability` and `--regions`. Takes a comma-separated list. Can be repeated.
+    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::parse, help_heading = "Filters")]
+    pub region: Vec<NamePattern>,
     /// Filter by architecture.
     #[arg(long, value_name = "ARCH", value_parser = PossibleValuesParser::new(ARCHITECTURES), help_heading = "Filters")]
     pub architecture: Option<String>,

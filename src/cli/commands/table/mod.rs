@@ -10,7 +10,8 @@ use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
+use crate::gardener::matching::NamePattern;
 use crate::ops::table::{self, ProfileTable, TableFilters, TableSubject};
 use crate::output::pages::{self, PageFrame, ProfilePage};
 use crate::output::views::table::{self as view, TableDisplayOptions};
@@ -23,6 +24,12 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         return Err(CliError::usage(format!(
             "{flag} has no effect here: {reason}"
         )));
+    }
+    if !args.region.is_empty() && args.availability.is_none() && !args.regions {
+        return Err(CliError::usage(
+            "--region has no effect here: add --availability or --regions, or use `cpcap match \
+             --region`",
+        ));
     }
     if args.ascii && args.format == MatrixFormat::Html {
         return Err(CliError::usage(
@@ -105,7 +112,8 @@ fn execute(
         .map(|profile| profile.written(snapshot.parents(), sources))
         .collect();
     let written: Vec<&CloudProfile<'_>> = written.iter().collect();
-    let unmatched = table::unmatched_patterns(&filters, &written);
+    let mut unmatched = table::unmatched_patterns(&filters, &written);
+    unmatched.extend(describe_unknown_regions(&args.region, &written));
     let mut empty = Vec::new();
     let options = table::TableOptions {
         kind: args.kind(),
@@ -125,7 +133,7 @@ fn execute(
             document: item.document.index,
             name,
         };
-        match table::build_table(profile, subject, &filters, options) {
+        match table::build_regional_table(profile, subject, (&filters, &args.region), options) {
             Ok(sheet) => sheets.push((profile, *written, sheet)),
             Err(reason) => empty.push(format!(
                 "nothing to show for {} `{}` in {}: {reason}",
@@ -150,6 +158,23 @@ fn execute(
     } else {
         Exit::Success
     })
+}
+
+/// Describes the values of `--region` that match no region of any profile.
+fn describe_unknown_regions(
+    patterns: &[NamePattern],
+    profiles: &[&CloudProfile<'_>],
+) -> Vec<String> {
+    let regions = profiles.iter().flat_map(|profile| profile.regions.iter());
+    let names: Vec<&str> = regions.map(|region| *region.name).collect();
+    patterns
+        .iter()
+        .filter(|pattern| !profiles.is_empty() && !names.iter().any(|name| pattern.matches(name)))
+        .map(|pattern| {
+            let suggestion = values::format_suggestion(pattern.text(), names.iter().copied());
+            format!("no region matches `{}`{suggestion}", pattern.text())
+        })
+        .collect()
 }
 
 /// Each profile after and before defaulting, with its table.

@@ -6,6 +6,7 @@ use clap::{Args, ValueEnum};
 
 use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
 use crate::cli::settings::args::ReleaseArgs;
+use crate::cli::shoot_selection::ShootArgs;
 use crate::output::views::uses::UsageFilter;
 
 /// Show which Shoots use each version and machine type.
@@ -27,13 +28,15 @@ pub(in crate::cli) struct UsesArgs {
     #[command(flatten)]
     pub profile: ProfileArgs,
     #[command(flatten)]
+    pub shoots: ShootArgs,
+    #[command(flatten)]
     pub clock: ClockArgs,
 
     /// Show only entries that are in use.
     #[arg(long, conflicts_with = "unused", help_heading = "Filters")]
     pub used: bool,
     /// Show only unused entries.
-    #[arg(long, help_heading = "Filters")]
+    #[arg(long, conflicts_with = "shoots", help_heading = "Filters")]
     pub unused: bool,
 
     /// Output format.
@@ -69,6 +72,7 @@ Exit codes:
 Examples:
   cpcap uses landscape/
   cpcap uses --unused profile.yaml --with landscape/  # Find entries to remove
+  cpcap uses landscape/ --shoot 'garden-shop/*'
   cpcap uses --format csv landscape/ > uses.csv
   kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml | cpcap uses -";
 
@@ -89,7 +93,7 @@ pub(in crate::cli) enum UsesFormat {
 
 impl UsesArgs {
     pub fn filter(&self) -> UsageFilter {
-        match (self.used, self.unused) {
+        match (self.used || self.shoots.is_set(), self.unused) {
             (true, _) => UsageFilter::Used,
             (false, true) => UsageFilter::Unused,
             (false, false) => UsageFilter::All,

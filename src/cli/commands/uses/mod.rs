@@ -12,8 +12,8 @@ use crate::analysis::uses::{ProfileUses, UsageIndex};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
+use crate::cli::problems::{AnalysisCommand, ProblemReporter};
+use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliResult, Exit, Io, memory};
 use crate::output::views::uses::{self, UsesView};
 
@@ -32,15 +32,11 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| {
-        with_snapshot(
-            AnalysisCommand::Uses,
-            loaded,
-            Preview::default(),
-            io,
-            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
-        )
-    })
+    let command = (AnalysisCommand::Uses, Preview::default());
+    args.shoots
+        .run(command, &request, io, |loaded, snapshot, problems, io| {
+            execute(args, loaded, snapshot, problems, io)
+        })
 }
 
 fn execute(
@@ -55,6 +51,9 @@ fn execute(
     let mut uses = snapshot.uses(loaded.settings.now);
     for profile in &mut uses.profiles {
         profile.asked &= loaded.selection.includes(profile.item);
+    }
+    if args.shoots.is_set() {
+        keep_shoot_usage(&mut uses);
     }
     let items = snapshot.objects();
     let is_unambiguous = report_ambiguities(&uses, snapshot, problems, io);
@@ -88,13 +87,29 @@ fn execute(
             io,
         )?;
     } else if loaded.failures.is_empty() && !selected {
-        io.complain("the input has no CloudProfile or NamespacedCloudProfile");
+        io.complain(if args.shoots.is_set() {
+            "the input has no profile that the selected Shoots use"
+        } else {
+            "the input has no CloudProfile or NamespacedCloudProfile"
+        });
     }
     Ok(if found && is_unambiguous {
         Exit::Success
     } else {
         Exit::Failure
     })
+}
+
+/// Hides the profiles that no Shoot uses, and the entries that only other profiles refer to.
+fn keep_shoot_usage(uses: &mut UsageIndex<'_>) {
+    for profile in &mut uses.profiles {
+        profile.asked &= !profile.shoots.is_empty();
+        for entry in &mut profile.entries {
+            entry
+                .users
+                .retain(|user| user.item.body.profile().is_none());
+        }
+    }
 }
 
 /// Reports users that may belong to a different profile with the same name. Returns `false` if all

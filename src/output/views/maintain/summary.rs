@@ -10,6 +10,8 @@ use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::ops::maintain::{SCHEMA_VERSION, ShootForecast, UpdateOutcome};
+use crate::output::views::maintain::projects::ProjectUpdates;
+use crate::output::views::maintain::updates::{describe_date, list_updates};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The maximum number of rows per section on a terminal.
@@ -25,6 +27,9 @@ pub(crate) struct MaintenanceSummary<'a> {
     shoots: ShootCounts,
     /// Failures, then forced updates, then automatic updates, each ordered by date and size.
     groups: Vec<UpdateGroup<'a>>,
+    /// With `--group-by project`: the projects that have updates or failures, by name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub projects: Option<ProjectUpdates<'a>>,
 }
 
 /// The number of Shoots with each result.
@@ -71,41 +76,30 @@ impl<'a> MaintenanceSummary<'a> {
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
         let (mut indices, mut reasons) = (HashMap::new(), HashSet::new());
         for shoot in shoots {
-            let mut counted = HashSet::new();
-            for (window, version) in shoot.changed_rows() {
-                let outcome = match version.outcome {
-                    UpdateOutcome::Stays => continue,
-                    _ if version.moves_to_nothing => UpdateOutcome::Fails,
-                    outcome => outcome,
-                };
-                let (date, image, from) = (window.date, version.image, version.before.version);
-                let to = version.after.as_ref().map(|after| after.version);
-                let index = *indices
-                    .entry((outcome.code(), date.map(Time::unix), image, from, to))
-                    .or_insert(groups.len());
+            for update in list_updates(shoot) {
+                let index = *indices.entry(update.key()).or_insert(groups.len());
                 if index == groups.len() {
                     groups.push(UpdateGroup {
-                        outcome,
-                        date,
-                        image,
-                        from,
-                        to,
+                        outcome: update.outcome,
+                        date: update.date,
+                        image: update.image,
+                        from: update.from,
+                        to: update.to,
                         worker_pools: 0,
                         shoots: Vec::new(),
                         reasons: Vec::new(),
                     });
                 }
                 let group = &mut groups[index];
-                group.worker_pools += usize::from(version.pool.is_some());
-                if counted.insert(index) {
-                    group.shoots.push(qualified_name(
-                        shoot.namespace.unwrap_or_default(),
-                        shoot.name,
-                    ));
-                }
-                if outcome == UpdateOutcome::Fails && reasons.insert((index, &version.reason)) {
-                    group.reasons.push(&version.reason);
-                }
+                group.worker_pools += update.pools.len();
+                group.shoots.push(qualified_name(
+                    shoot.namespace.unwrap_or_default(),
+                    shoot.name,
+                ));
+                let is_new = |reason: &&'a str| reasons.insert((index, *reason));
+                group
+                    .reasons
+                    .extend(update.reasons.into_iter().filter(is_new));
             }
         }
         groups.sort_by_key(|group| {
@@ -132,11 +126,12 @@ impl<'a> MaintenanceSummary<'a> {
             schema_version: SCHEMA_VERSION,
             shoots,
             groups,
+            projects: None,
         }
     }
 
-    /// Renders the summary. `abbreviate` limits the rows of each section.
-    pub fn document(&self, abbreviate: bool) -> Document {
+    /// Counts the Shoots by their most severe result.
+    pub fn headline(&self) -> Document {
         let ShootCounts {
             failed,
             forced,
@@ -153,6 +148,22 @@ impl<'a> MaintenanceSummary<'a> {
         let mut out = Document::default();
         out.wrapped(0, format!("{total}, by worst outcome: {failed} failing, {forced} force-updated, {automatic} updated automatically, \
              {unchanged} unchanged{unknown}"));
+        out
+    }
+
+    /// Renders the summary. `abbreviate` limits the rows of each section, unless they are projects.
+    pub fn document(&self, abbreviate: bool) -> Document {
+        let mut out = self.headline();
+        out.append(match &self.projects {
+            Some(projects) => projects.document(),
+            None => self.tables(abbreviate),
+        });
+        out
+    }
+
+    /// Renders one table for each outcome.
+    pub fn tables(&self, abbreviate: bool) -> Document {
+        let mut out = Document::default();
         for section in self
             .groups
             .chunk_by(|left, right| left.outcome == right.outcome)
@@ -173,9 +184,7 @@ impl<'a> MaintenanceSummary<'a> {
                 ColumnWidths::Within,
             );
             for group in shown {
-                let date = group
-                    .date
-                    .map_or_else(|| "next window".to_owned(), Time::date);
+                let date = describe_date(group.date);
                 table.row([
                     date.as_str(),
                     group.component(),
@@ -189,7 +198,7 @@ impl<'a> MaintenanceSummary<'a> {
             if !omitted.is_empty() {
                 out.wrapped(
                     1,
-                    format!("and {} more (--explain shows all)", omitted.len()),
+                    format!("and {} more (--expand shows all)", omitted.len()),
                 );
             }
             for group in shown.iter().filter(|group| !group.reasons.is_empty()) {

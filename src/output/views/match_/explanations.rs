@@ -1,6 +1,6 @@
-//! Explains individual combinations, for the detail panel of HTML tables.
+//! Explains individual combinations, for `resolve --explain` and the detail panel of HTML tables.
 
-use crate::gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
+use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict, VersionGroup};
 use crate::output::views::match_::printer::{MatchPrinter, MatchStatus};
 use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts, pairs};
 use crate::output::{Document, StyledText};
@@ -48,6 +48,31 @@ impl GroupPair<'_, '_, '_, '_> {
     /// Returns indexes into `Matcher::versions`.
     pub fn versions(&self) -> &[usize] {
         &self.versions.versions
+    }
+
+    /// Writes the comparison, the tie-break and the provider image, for a terminal of this width.
+    pub fn write_selection(
+        &self,
+        profile: &MatchView<'_, '_, '_>,
+        width: usize,
+        out: &mut Document,
+    ) {
+        let printer = MatchPrinter {
+            look: MatchDisplayOptions {
+                width,
+                ..PRINTER.look
+            },
+        };
+        pairs::write_comparison(profile, self.group, self.versions, printer, out);
+        if self.versions.verdict == PairVerdict::Fits {
+            artifacts::write(
+                profile,
+                self.group.machines[0],
+                self.versions(),
+                printer,
+                out,
+            );
+        }
     }
 
     /// Explains the compatibility result and the flavor selection.

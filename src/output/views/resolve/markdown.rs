@@ -1,11 +1,12 @@
 //! The Markdown format of `resolve`: one table per Shoot.
 
 use crate::ops::resolve::ResolvedShoot;
+use crate::output::views::resolve::explanation::ShootDetails;
 use crate::output::views::resolve::messages;
 use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentBlock, DocumentTable};
 
 /// Renders resolved Shoots for Markdown.
-pub(crate) fn document(views: &[ResolvedShoot<'_>]) -> Document {
+pub(crate) fn document(views: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
     let mut out = Document::default();
     for view in views {
         out.heading(messages::title(view));
@@ -29,6 +30,7 @@ pub(crate) fn document(views: &[ResolvedShoot<'_>]) -> Document {
             .iter()
             .map(|refusal| DefinitionEntry::name(refusal.field.to_string(), &refusal.message));
         out.list(refusals.chain(beside));
+        details(view, &mut out);
     }
     if let Some(legend) = messages::legend(views) {
         out.remark(|out| out.paragraph(0, legend));

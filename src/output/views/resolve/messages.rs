@@ -134,7 +134,7 @@ pub(super) fn title(view: &ResolvedShoot<'_>) -> String {
     )
 }
 
-/// Describes the profile, the reference time and the control plane version.
+/// Describes the profile, the reference time, the region and the control plane version.
 pub(super) fn subtitle(view: &ResolvedShoot<'_>) -> String {
     let profile = format!(
         "{} ({}) as of {}",
@@ -146,8 +146,12 @@ pub(super) fn subtitle(view: &ResolvedShoot<'_>) -> String {
     let (mark, by) = rule.map_or(("", String::new()), |rule| {
         ("*", format!(" ({})", describe_rule(rule)))
     });
+    let region = match view.region {
+        "" => String::new(),
+        region => format!("; region {}", clean(region)),
+    };
     format!(
-        "{}; Kubernetes {}{mark}{by}",
+        "{}{region}; Kubernetes {}{mark}{by}",
         clean(&profile),
         clean(view.kubernetes.value)
     )

@@ -1,12 +1,14 @@
 //! Renders the results of `cpcap resolve`.
 
 mod csv;
+mod explanation;
 mod json;
 mod markdown;
 mod messages;
 mod text;
 
 pub use csv::csv;
+pub(crate) use explanation::explain_pools;
 pub use json::{ResolveReport, SCHEMA_VERSION, json};
 pub(crate) use markdown::document as markdown;
 pub(crate) use messages::describe_default;

@@ -1,6 +1,7 @@
 //! The text format of `resolve`.
 
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ShootRejection};
+use crate::output::views::resolve::explanation::ShootDetails;
 use crate::output::views::resolve::messages;
 use crate::output::{
     Color, Document, DocumentBlock, Grid, GridRow, Paragraph, StyledText, TextStyle,
@@ -10,13 +11,14 @@ use crate::output::{
 const INDENT: usize = 2;
 
 /// Renders the results for a terminal.
-pub(crate) fn document(views: &[ResolvedShoot<'_>]) -> Document {
+pub(crate) fn document(views: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
     let mut out = Document::default();
     for (at, view) in views.iter().enumerate() {
         if at > 0 {
             out.blank();
         }
         shoot(view, None, &mut out);
+        details(view, &mut out);
     }
     legend(views, &mut out);
     out

@@ -10,7 +10,7 @@ mod text;
 pub use csv::write as write_csv;
 pub use json::{SCHEMA_VERSION, Tables, json};
 pub(crate) use markdown::document as markdown;
-pub(crate) use names::{group_of, listed_names, names_of, notes};
+pub(crate) use names::{group_of, label_lines, listed_names, names_of, notes};
 pub(crate) use notation::{CellTone, TableNotation, cell_tone};
 pub(crate) use text::document as text;
 

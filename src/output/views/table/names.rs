@@ -10,13 +10,29 @@ use crate::output::DefinitionEntry;
 
 /// The maximum number of zones listed in a heading.
 const ZONES: usize = 4;
+/// The same for zones that are shown without their region.
+const SHORT_ZONES: usize = 8;
 
 /// Returns the names in a column, with duplicates numbered.
 pub(crate) fn names_of(column: &TableColumn<'_>) -> Vec<String> {
-    let names = column.names.iter().zip(&column.nth);
+    let names = shorten_zones(column).unwrap_or_else(|| column.names.clone());
     names
+        .iter()
+        .zip(&column.nth)
         .map(|(name, which)| clean(&numbered_name(name, *which)).into_owned())
         .collect()
+}
+
+/// Removes the region from the names of a column's zones, if all of them start with it.
+fn shorten_zones<'t>(column: &TableColumn<'t>) -> Option<Vec<&'t str>> {
+    if column.classification.is_some() || column.group.is_empty() {
+        return None;
+    }
+    let shorten = |zone: &&'t str| {
+        let suffix = zone.strip_prefix(column.group)?;
+        Some(suffix.strip_prefix('-').unwrap_or(suffix)).filter(|suffix| !suffix.is_empty())
+    };
+    column.names.iter().map(shorten).collect()
 }
 
 /// The image or region of a column.
@@ -27,7 +43,8 @@ pub(crate) fn group_of(column: &TableColumn<'_>) -> String {
 /// Returns whether the heading lists all its zones. Unlike versions, zones cannot be shown as a
 /// range.
 pub(crate) fn lists_all(column: &TableColumn<'_>) -> bool {
-    column.classification.is_none() && column.names.len() <= ZONES
+    let limit = shorten_zones(column).map_or(ZONES, |_| SHORT_ZONES);
+    column.classification.is_none() && column.names.len() <= limit
 }
 
 /// Returns footnotes that spell out the abbreviated headings.
@@ -101,6 +118,15 @@ fn listed_text(listed: &RegionRowDetails<'_>) -> String {
     } else {
         format!("{}; {}", architectures.join(", "), flavor_text(&rest))
     }
+}
+
+/// Formats each capability of a label. An architecture is clear without its name.
+pub(crate) fn label_lines(capabilities: &[(&str, Vec<&str>)]) -> Vec<String> {
+    let describe = |capability: &(&str, Vec<&str>)| match capability {
+        (ARCHITECTURE, values) if !values.is_empty() => clean(&values.join(", ")).into_owned(),
+        other => flavor_text(std::slice::from_ref(other)),
+    };
+    capabilities.iter().map(describe).collect()
 }
 
 /// `architecture amd64; storageAccess NVMe, SCSI`

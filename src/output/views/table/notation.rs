@@ -21,7 +21,7 @@ const FLAVORS: usize = 4;
 /// A Unicode or ASCII symbol set. The symbols are readable without colour.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TableNotation {
-    yes: &'static str,
+    pub(crate) yes: &'static str,
     no: &'static str,
     taken: &'static str,
     instead_of: &'static str,
@@ -95,16 +95,11 @@ impl TableNotation {
             | CellValue::Listed(ArtifactAvailability::None) => vec![self.no.to_owned()],
             CellValue::Listed(ArtifactAvailability::Global) => vec!["global".to_owned()],
             CellValue::Listed(ArtifactAvailability::Nameless) => vec!["?".to_owned()],
-            CellValue::Flavor { taken, documented } if documented.is_empty() => {
-                vec![format!("{} flavor {taken}", self.yes)]
-            }
             CellValue::Flavor { taken, documented } => {
                 vec![format!(
-                    "{} flavor {}{}{}",
+                    "{} {}",
                     self.yes,
-                    taken,
-                    self.instead_of,
-                    self.flavors(documented)
+                    self.selected_flavor(*taken, documented)
                 )]
             }
             CellValue::Ambiguous(flavors) => vec![format!("? flavors {}", self.flavors(flavors))],
@@ -122,6 +117,14 @@ impl TableNotation {
                 }
                 lines
             }
+        }
+    }
+
+    /// Names the selected flavor, and those that the operator guide predicts instead.
+    pub(crate) fn selected_flavor(&self, taken: usize, documented: &[usize]) -> String {
+        match documented {
+            [] => format!("flavor {taken}"),
+            others => format!("flavor {taken}{}{}", self.instead_of, self.flavors(others)),
         }
     }
 

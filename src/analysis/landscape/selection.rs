@@ -1,0 +1,23 @@
+//! Narrows a landscape to the Shoots that the user asks about.
+
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::base::model::object::ObjectKind;
+
+impl<'t> Landscape<'t> {
+    /// Removes the Shoots that `is_selected` rejects. Profiles stay.
+    pub(crate) fn retain_shoots(
+        &mut self,
+        mut is_selected: impl FnMut(&DecodedObject<'t>) -> bool,
+    ) {
+        for objects in [&mut self.items, &mut self.superseded] {
+            objects.retain(|item| item.object.kind != ObjectKind::Shoot || is_selected(item));
+        }
+        self.of_kind.clear();
+        for (index, item) in self.items.iter().enumerate() {
+            self.of_kind
+                .entry(item.object.kind)
+                .or_default()
+                .push(index);
+        }
+    }
+}

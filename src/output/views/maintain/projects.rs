@@ -1,0 +1,158 @@
+//! Lists the updates of a fleet by project, with the people to notify.
+
+use std::collections::BTreeMap;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::analysis::messages::pluralize;
+use crate::analysis::projects::Projects;
+use crate::base::model::time::Time;
+use crate::ops::maintain::MaintenanceForecast;
+use crate::output::csv::write_record;
+use crate::output::views::maintain::updates::{ShootUpdate, describe_date, list_updates};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+
+/// The projects that have updates or failures, by name.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(crate) struct ProjectUpdates<'a>(Vec<AffectedProject<'a>>);
+
+/// A project with updates or failures.
+#[derive(Debug, Serialize, JsonSchema)]
+struct AffectedProject<'a> {
+    /// The name of the Project. If that is not in the input, it is derived from the namespace.
+    name: String,
+    /// The Project's owner. Null if the Project is not in the input.
+    owner: Option<String>,
+    /// The affected Shoots, by name.
+    shoots: Vec<UpdatedShoot<'a>>,
+}
+
+/// A Shoot with updates or failures.
+#[derive(Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+struct UpdatedShoot<'a> {
+    /// Its namespace.
+    namespace: &'a str,
+    /// Its name.
+    name: &'a str,
+    /// Its profile, as `NAME` or `NAMESPACE/NAME`.
+    profile: String,
+    /// Its `gardener.cloud/created-by` annotation.
+    created_by: Option<String>,
+    /// Its updates, in the order in which they happen.
+    updates: Vec<ShootUpdate<'a>>,
+}
+
+impl<'a> ProjectUpdates<'a> {
+    pub fn new(forecast: &'a MaintenanceForecast<'_>, projects: &Projects) -> Self {
+        let mut by_project: BTreeMap<_, Vec<UpdatedShoot<'a>>> = BTreeMap::new();
+        for (shoot, (item, _)) in forecast.report.shoots.iter().zip(&forecast.shoots) {
+            let updates = list_updates(shoot);
+            if updates.is_empty() {
+                continue;
+            }
+            let ownership = projects.ownership(item);
+            let shoots = by_project.entry((ownership.project, ownership.owner));
+            shoots.or_default().push(UpdatedShoot {
+                namespace: shoot.namespace.unwrap_or_default(),
+                name: shoot.name,
+                profile: shoot.profile.qualified(),
+                created_by: ownership.created_by,
+                updates,
+            });
+        }
+        let projects = by_project.into_iter().map(|((name, owner), mut shoots)| {
+            shoots.sort_by_key(|shoot| (shoot.namespace, shoot.name));
+            AffectedProject {
+                name,
+                owner,
+                shoots,
+            }
+        });
+        Self(projects.collect())
+    }
+
+    /// Renders one section per project.
+    pub fn document(&self) -> Document {
+        let mut out = Document::default();
+        for project in &self.0 {
+            let shoots = pluralize(project.shoots.len(), "Shoot");
+            out.blank();
+            out.heading(match project.name.as_str() {
+                "" => format!("No project: {shoots}"),
+                name => format!("Project {name}: {shoots}"),
+            });
+            if let Some(owner) = &project.owner {
+                out.wrapped(0, format!("Owner: {owner}"));
+            }
+            out.push(DocumentBlock::Table(project.table()));
+            for (shoot, update) in project.updates() {
+                for reason in &update.reasons {
+                    let subject = format!("{}, {} {}", shoot.name, update.component(), update.from);
+                    out.remark(|out| out.wrapped(1, format!("{subject}: {reason}")));
+                }
+            }
+        }
+        out
+    }
+
+    /// Writes one row per Shoot and update.
+    pub fn csv(&self) -> String {
+        let mut out = "project,owner,created_by,namespace,shoot,profile,date,component,pools,\
+                       version,target,update,reason\n"
+            .to_owned();
+        for project in &self.0 {
+            for (shoot, update) in project.updates() {
+                let date = update.date.as_ref().map(Time::to_string);
+                write_record(
+                    &mut out,
+                    &[
+                        &project.name,
+                        project.owner.as_deref().unwrap_or_default(),
+                        shoot.created_by.as_deref().unwrap_or_default(),
+                        shoot.namespace,
+                        shoot.name,
+                        &shoot.profile,
+                        &date.unwrap_or_else(|| describe_date(None)),
+                        update.component(),
+                        &update.pools.join(", "),
+                        update.from,
+                        update.to.unwrap_or_default(),
+                        update.outcome.code(),
+                        &update.reasons.join("; "),
+                    ],
+                );
+            }
+        }
+        out
+    }
+}
+
+impl<'a> AffectedProject<'a> {
+    fn updates(&self) -> impl Iterator<Item = (&UpdatedShoot<'a>, &ShootUpdate<'a>)> {
+        let shoots = self.shoots.iter();
+        shoots.flat_map(|shoot| shoot.updates.iter().map(move |update| (shoot, update)))
+    }
+
+    fn table(&self) -> DocumentTable {
+        let has_creators = self.shoots.iter().any(|shoot| shoot.created_by.is_some());
+        let columns = ["Shoot", "Date", "Component", "From", "To", "Update"].into_iter();
+        let columns = columns.chain(has_creators.then_some("Created by"));
+        let mut table = DocumentTable::new(columns, ColumnWidths::Within);
+        for (shoot, update) in self.updates() {
+            let date = describe_date(update.date);
+            let cells = [
+                shoot.name,
+                &date,
+                update.component(),
+                update.from,
+                update.to.unwrap_or("—"),
+                update.outcome.code(),
+            ];
+            let creator = has_creators.then(|| shoot.created_by.as_deref().unwrap_or("—"));
+            table.row(cells.into_iter().chain(creator));
+        }
+        table
+    }
+}
