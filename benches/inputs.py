@@ -115,11 +115,11 @@ def worker_pool(number: int, zone: str) -> Manifest:
     }
 
 
-def shoot(number: int, project: int, parent: str) -> str:
+def shoot_spec(number: int, parent: str) -> Manifest:
     region = REGIONS[number % len(REGIONS)]
     zone = {"name": region + "a", "workers": "10.250.0.0/19", "public": "10.250.32.0/20", "internal": "10.250.48.0/20"}
     kind, name = ("NamespacedCloudProfile", "extended") if number % 2 else ("CloudProfile", parent)
-    spec = {
+    return {
         "cloudProfile": {"kind": kind, "name": name},
         "region": region,
         "credentialsBindingName": "credentials",
@@ -136,7 +136,10 @@ def shoot(number: int, project: int, parent: str) -> str:
             "workers": [worker_pool(number + pool, zone["name"]) for pool in range(1 + number % 3)],
         },
     }
-    return document("Shoot", {"name": f"s{number}", "namespace": f"garden-p{project}"}, spec)
+
+
+def shoot(number: int, project: int, parent: str) -> str:
+    return document("Shoot", {"name": f"s{number}", "namespace": f"garden-p{project}"}, shoot_spec(number, parent))
 
 
 def write_landscape(directory: Path) -> None:

@@ -278,14 +278,18 @@ impl Finding {
         }
     }
 
-    /// Like [`Self::lead`], but names an object from an export or a List, whose location says little.
+    /// Whether the object is in an export or a List, where its name says more than its location.
+    pub(crate) fn is_in_export(&self, sources: &Sources) -> bool {
+        self.subject.name.is_some()
+            && (!listed(&self.field).is_root() || sources.get(self.place.file).is_stored())
+    }
+
+    /// Like [`Self::lead`], but names an object in an export or a List.
     pub(crate) fn named_lead(&self, sources: &Sources) -> String {
-        let item = listed(&self.field);
-        if self.subject.name.is_none()
-            || item.is_root() && !sources.get(self.place.file).is_stored()
-        {
+        if !self.is_in_export(sources) {
             return self.lead();
         }
+        let item = listed(&self.field);
         let object = format!("{} {}", self.subject.kind(), self.subject.qualified());
         match self.field.below(&item).filter(|steps| !steps.is_empty()) {
             Some(steps) => format!("{object}: {}: ", FieldPath::of(steps)),

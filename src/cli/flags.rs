@@ -49,28 +49,29 @@ pub(super) struct StoredArgs {
     /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`,
     /// or `-` for stdin. It supplies the Shoots and profiles that are not in the repository, and
     /// the current state of those that are. Can be repeated.
-    #[arg(long, value_name = "[LANDSCAPE=]FILE", help_heading = "Live objects")]
+    #[arg(long, value_name = "[LANDSCAPE=]FILE", help_heading = "Input")]
     pub stored: Vec<PathBuf>,
     /// Read the live objects with `kubectl get`.
     ///
     /// Replaces the `stored` setting. If you may not list all namespaces, those of the manifests
     /// are read.
-    #[arg(long, help_heading = "Live objects")]
+    #[arg(long, help_heading = "Input")]
     pub live: bool,
     /// The kubeconfig context for --live.
-    #[arg(long = "context", value_name = "NAME", requires = "live", value_parser = NonEmptyStringValueParser::new(), help_heading = "Live objects")]
+    #[arg(long = "context", value_name = "NAME", requires = "live", hide_short_help = true, value_parser = NonEmptyStringValueParser::new(), help_heading = "Input")]
     pub kube_context: Option<String>,
     /// Read only this namespace with --live.
     ///
     /// Can be repeated.
-    #[arg(long = "namespace", value_name = "NAME", requires = "live", value_parser = NonEmptyStringValueParser::new(), help_heading = "Live objects")]
+    #[arg(long = "namespace", value_name = "NAME", requires = "live", hide_short_help = true, value_parser = NonEmptyStringValueParser::new(), help_heading = "Input")]
     pub kube_namespaces: Vec<String>,
     /// Time limit for --live [default: 300].
     #[arg(
         long,
         value_name = "SECONDS",
         requires = "live",
-        help_heading = "Live objects"
+        hide_short_help = true,
+        help_heading = "Input"
     )]
     pub live_timeout: Option<u32>,
 }
@@ -93,7 +94,12 @@ pub(super) struct LandscapeArgs {
     #[arg(long, help_heading = "Input")]
     pub allow_remote: bool,
     /// Time limit for each renderer [default: 120].
-    #[arg(long, value_name = "SECONDS", help_heading = "Input")]
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        hide_short_help = true,
+        help_heading = "Input"
+    )]
     pub render_timeout: Option<u32>,
 }
 

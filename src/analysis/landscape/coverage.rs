@@ -5,7 +5,6 @@ use std::fmt;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::deployment::ExportSummary;
 use crate::base::source::Sources;
 
@@ -36,7 +35,8 @@ impl Coverage {
 
 impl fmt::Display for Coverage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&pluralize(self.shoots, "Shoot"))?;
+        let plural = if self.shoots == 1 { "" } else { "s" };
+        write!(f, "{} Shoot{plural}", self.shoots)?;
         if self.exports.is_empty() {
             return f.write_str(" in manifests, and no export of the live Shoots");
         }
@@ -53,7 +53,10 @@ impl fmt::Display for Coverage {
             both => write!(f, ", {both} in both")?,
         }
         for namespaces in self.exports.iter().flat_map(|export| &export.namespaces) {
-            let names = join_truncated(namespaces, 3, 4);
+            let names = match namespaces.len() {
+                count @ 5.. => format!("{count} namespaces"),
+                _ => namespaces.join(", "),
+            };
             write!(
                 f,
                 "; the fleet is incomplete, because only {names} could be read"

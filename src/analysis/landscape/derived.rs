@@ -1,6 +1,6 @@
 //! Builds landscapes from objects that are already decoded, to describe a state of the API server.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::OnceLock;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
@@ -82,6 +82,22 @@ impl<'t> Landscape<'t> {
         if !sources.deployment().create_only_files.is_empty() {
             self.retain(|_, item| !item.is_create_only(sources));
         }
+    }
+
+    /// Turns the changes to create-only Shoots into additions, and drops those that do not change.
+    pub(crate) fn recreate_shoots(&mut self, old: &mut Landscape<'_>, sources: &Sources) {
+        if sources.deployment().create_only_files.is_empty() {
+            return;
+        }
+        let previous = old.items.iter().filter(|item| item.is_create_only(sources));
+        let previous: HashMap<_, _> = previous
+            .map(|item| ((item.source.place(), item.object.owned_key()), item))
+            .collect();
+        self.retain(|_, item| {
+            let old = previous.get(&(item.source.place(), item.object.owned_key()));
+            !old.is_some_and(|old| old.says_the_same(item))
+        });
+        old.remove_create_only(sources);
     }
 
     /// Removes and returns the exported objects of this context that also have a manifest.

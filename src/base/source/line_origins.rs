@@ -2,7 +2,23 @@
 
 use std::ops::Range;
 
-use crate::base::source::{LineColumn, Span};
+use crate::base::source::Span;
+
+/// A one-based line and column, with its byte offset. Each saturates in a very large file.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct FilePosition {
+    pub line: u32,
+    pub column: u32,
+    pub byte: u32,
+}
+
+impl FilePosition {
+    pub const START: Self = Self {
+        line: 1,
+        column: 1,
+        byte: 0,
+    };
+}
 
 /// The original positions of a text that lacks some lines and some indentation.
 #[derive(Clone, Debug, Default)]
@@ -16,14 +32,14 @@ pub(crate) struct LineOrigins {
 #[derive(Clone, Copy, Debug)]
 struct Run {
     offset: u32,
-    start: LineColumn,
+    start: FilePosition,
     /// The index into `indents` of the run's first line break. `None` if the text was reformatted.
     first_indent: Option<u32>,
 }
 
 impl LineOrigins {
     /// Records that the text from `offset` on was at `start`.
-    pub fn start_run(&mut self, offset: usize, start: LineColumn) {
+    pub fn start_run(&mut self, offset: usize, start: FilePosition) {
         self.runs.push(Run {
             offset: Span::at(offset).start,
             start,
@@ -32,7 +48,7 @@ impl LineOrigins {
     }
 
     /// Like [`Self::start_run`], for reformatted text. All of it maps to `start`.
-    pub fn start_reformatted_run(&mut self, offset: usize, start: LineColumn) {
+    pub fn start_reformatted_run(&mut self, offset: usize, start: FilePosition) {
         self.runs.push(Run {
             offset: Span::at(offset).start,
             start,
@@ -55,17 +71,17 @@ impl LineOrigins {
     }
 
     /// The original position of a byte of `text`.
-    pub fn position(&self, text: &str, offset: usize) -> LineColumn {
+    pub fn position(&self, text: &str, offset: usize) -> FilePosition {
         self.locate(text, offset).0
     }
 
     /// Also returns the index into `indents` of the next line break.
-    fn locate(&self, text: &str, offset: usize) -> (LineColumn, usize) {
+    fn locate(&self, text: &str, offset: usize) -> (FilePosition, usize) {
         let index = self
             .runs
             .partition_point(|run| run.offset as usize <= offset);
         let Some(run) = self.runs.get(index.saturating_sub(1)) else {
-            return (LineColumn { line: 1, column: 1 }, 0);
+            return (FilePosition::START, 0);
         };
         let before = text.get(run.offset as usize..offset);
         let (Some(first), Some(before)) = (run.first_indent, before) else {
@@ -80,7 +96,13 @@ impl LineOrigins {
             }
             None => (run.start.column, before),
         };
-        let position = LineColumn {
+        let removed = self.indents.iter().skip(first as usize).take(lines);
+        let removed: usize = removed.map(|indent| usize::from(*indent)).sum();
+        let position = FilePosition {
+            byte: run
+                .start
+                .byte
+                .saturating_add(Span::at(before.len() + removed).start),
             line: run.start.line.saturating_add(Span::at(lines).start),
             column: first_column.saturating_add(Span::at(line.chars().count()).start),
         };

@@ -10,7 +10,7 @@ use crate::base::deployment::{Deployment, OwnedObjectKey};
 use crate::base::encoding::FileEncoding;
 use crate::base::release::GardenerRelease;
 
-pub(crate) use line_origins::LineOrigins;
+pub(crate) use line_origins::{FilePosition, LineOrigins};
 
 /// A half-open byte range in a source file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -455,7 +455,9 @@ impl Source {
     #[must_use]
     pub fn position(&self, offset: u32) -> LineColumn {
         if let Some(stored) = &self.stored {
-            return stored.origins.position(&self.text, offset as usize);
+            let FilePosition { line, column, .. } =
+                stored.origins.position(&self.text, offset as usize);
+            return LineColumn { line, column };
         }
         let line = self.line_index(offset);
         let start = self.line_starts()[line] as usize;
@@ -473,6 +475,14 @@ impl Source {
             line: Span::at(line + 1).start,
             column,
         }
+    }
+
+    /// The offset of a byte in the file, from which the text of stored objects is cut.
+    pub(crate) fn file_offset(&self, offset: u32) -> u32 {
+        let stored = self.stored.as_ref();
+        stored.map_or(offset, |stored| {
+            stored.origins.position(&self.text, offset as usize).byte
+        })
     }
 
     /// How many characters begin before a byte offset.

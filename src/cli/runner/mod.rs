@@ -7,8 +7,8 @@ mod stored;
 use std::collections::HashSet;
 use std::path::PathBuf;
 
-use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::coverage::Coverage;
+use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
 use crate::base::source::{FileId, Sources};
@@ -165,12 +165,34 @@ impl LoadedInputs<'_> {
         self.configure_rules(request, io)
     }
 
-    fn report_coverage(&self, io: &mut Io<'_>) {
-        let Some(coverage) = &self.coverage else {
+    fn report_coverage(&self, request: &InputRequest<'_>, io: &mut Io<'_>) {
+        // Without exports, the line is for readers who cannot tell which Shoots were found.
+        let is_searched = request.paths.iter().all(|path| io.cwd.join(path).is_dir());
+        let describes_fleet = match request.stored {
+            StoredRole::Usage | StoredRole::Forecast => request.per_landscape && is_searched,
+            StoredRole::Report => is_searched,
+            StoredRole::Edit => request.per_landscape,
+            StoredRole::Apply | StoredRole::Shoots | StoredRole::Profiles => false,
+        };
+        let in_manifests =
+            || describes_fleet.then(|| Coverage::new(&self.sources, self.count_shoots()));
+        let Some(coverage) = self.coverage.clone().or_else(in_manifests) else {
             return;
         };
         let landscape = self.landscape().map(|name| format!("[{name}] "));
         io.complain(&format!("{}read {coverage}", landscape.unwrap_or_default()));
+    }
+
+    fn count_shoots(&self) -> usize {
+        let files = parse_files(
+            &self.sources,
+            &[&self.primary[..], &self.context[..]].concat(),
+        );
+        let items = Landscape::new(&files).items;
+        items
+            .iter()
+            .filter(|item| item.body.profile().is_none())
+            .count()
     }
 
     /// Returns the primary, context and old files, in that order.
@@ -244,7 +266,7 @@ pub(super) fn run_all(
         drop(io.stdout.flush());
         landscapes
             .iter()
-            .for_each(|loaded| loaded.report_coverage(io));
+            .for_each(|loaded| loaded.report_coverage(request, io));
     }
     let inputs = &landscapes[0];
     if inputs.failures.is_empty() {

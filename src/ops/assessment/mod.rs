@@ -19,8 +19,8 @@ use crate::base::finding::Finding;
 use crate::base::source::Place;
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
-    ChangeState, ChangeVerdict, ComparedObject, Comparison, NO_SHOOTS, NodeStep, OpenQuestion,
-    OpenReason, UnanalyzedField,
+    ChangeState, ChangeVerdict, ComparedObject, Comparison, MISSING_PROFILE_RULES, NO_SHOOTS,
+    NodeStep, OpenQuestion, OpenReason, UnanalyzedField,
 };
 
 pub(crate) use causes::{CauseId, RiskEffect};
@@ -28,8 +28,6 @@ pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use summary::{SideEffect, Summary, Verdict};
-
-const MISSING_PROFILE_RULES: [&str; 2] = ["shoot/unknown-profile", "namespaced/unknown-parent"];
 
 /// What a finding means for the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]

@@ -6,6 +6,7 @@ mod changed;
 mod comparison;
 mod findings;
 mod inherited;
+mod missing_profiles;
 mod missing_shoots;
 mod node_planner;
 mod nodes;
@@ -35,6 +36,7 @@ use crate::check::apply::MaterializedObjects;
 
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
+pub(crate) use missing_profiles::MISSING_PROFILE_RULES;
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{
     NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedPool, ShootEvent, ShootPlan, count_shoots,
@@ -43,6 +45,7 @@ pub use open_questions::{OpenQuestion, OpenReason};
 pub(crate) use unanalyzed::UnanalyzedField;
 pub use verdict::ChangeVerdict;
 
+use missing_profiles::sort_missing_profiles;
 use objects::pair_objects;
 use shadows::RevisionFiles;
 use shoots::OneSide;
@@ -150,6 +153,7 @@ pub(crate) fn compare<T>(
         .map(|files| unreadable::remove_unreadable(files, &stays));
     let context = &*context;
     let mut shared = Landscape::new(context);
+    shared.remove_create_only(sources);
     let mut sides = [&*old, &*new].map(|files| Landscape::new(files));
     let exports = shared.take_exports([&sides[0], &sides[1]], sources);
     // Drop the context's copies of compared objects, in whichever directory they are.
@@ -161,7 +165,8 @@ pub(crate) fn compare<T>(
         }
         sides = [&*old, &*new].map(|files| Landscape::new(files));
     }
-    let (old, new, [old_side, new_side]) = (&*old, &*new, sides);
+    let (old, new, [mut old_side, mut new_side]) = (&*old, &*new, sides);
+    new_side.recreate_shoots(&mut old_side, sources);
     let whole = hidden_before.is_empty() && hidden_after.is_empty();
     let (mut all, ambiguous) = pair_objects(&old_side, &new_side, whole && *are_files, is_asked);
     // An object is not added or removed if it may be in an unreadable document.
@@ -195,6 +200,7 @@ pub(crate) fn compare<T>(
         sources,
         settings,
     };
+    sort_missing_profiles(&all, &landscapes.snapshots[1], &mut unchecked, &mut notes);
     open.extend(open_questions::find_open_questions(&all, &landscapes));
     open.extend(unreadable_values::find_unreadable_values(&all, &landscapes));
     let jobs = landscapes.prepare_comparisons(&all);

@@ -363,7 +363,12 @@ impl<'a> DocumentLocation<'a> {
     pub fn of(item: &DecodedObject<'_>, sources: &'a Sources) -> Self {
         Self {
             file: sources.get(item.file).name(),
-            document: item.document.index,
+            // An export is one List, whatever the position of the object in it.
+            document: if item.source.is_stored() {
+                0
+            } else {
+                item.document.index
+            },
         }
     }
 }

@@ -61,7 +61,7 @@ pub(super) fn folded(
 ) -> io::Result<()> {
     line(
         group.first,
-        &format!("{} ({})", group.message, group.counts()),
+        &format!("{} ({})", group.message, group.counts(sources)),
         sources,
         look,
         out,

@@ -331,7 +331,7 @@ fn json_span(source: &Source, span: Span) -> JsonSpan {
         Position {
             line: at.line,
             column: at.column,
-            byte,
+            byte: source.file_offset(byte),
         }
     };
     JsonSpan {

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
-use crate::base::model::object::ObjectKind;
+use crate::base::model::object::{ObjectKind, qualified_name};
+use crate::base::source::Sources;
 
 /// A group of findings that differ only in their Shoot and worker pool names.
 #[derive(Debug)]
@@ -26,12 +27,22 @@ impl ShootFindingGroup<'_> {
         self.shoots.len()
     }
 
-    /// `12 findings in 7 Shoots`
-    pub fn counts(&self) -> String {
-        format!(
+    /// `12 findings in 7 Shoots`. Shoots in an export are named, since no file name identifies them.
+    pub fn counts(&self, sources: &Sources) -> String {
+        let counts = format!(
             "{} in {}",
             messages::pluralize(self.count, "finding"),
             messages::pluralize(self.shoots(), "Shoot")
+        );
+        if !self.first.is_in_export(sources) {
+            return counts;
+        }
+        let names = self.shoots.iter().map(|(namespace, name)| {
+            qualified_name(namespace.unwrap_or_default(), name.unwrap_or_default())
+        });
+        format!(
+            "{counts}: {}",
+            messages::join_truncated(&names.collect::<Vec<_>>(), 3, 4)
         )
     }
 }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::messages::join_truncated;
 use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::escape_text as escaped;
 use crate::base::source::Sources;
@@ -133,6 +134,17 @@ impl SimilarFindings<'_> {
 
     /// `, in lines 25, 31, 37, 43, 49, 55, …`
     fn places(&self, findings: &[&Finding], sources: &Sources) -> String {
+        if findings.iter().all(|finding| finding.is_in_export(sources)) {
+            let mut names: Vec<String> = findings
+                .iter()
+                .map(|finding| escaped(&finding.subject.qualified()).to_string())
+                .collect();
+            names.dedup();
+            return format!(
+                ", in {}",
+                join_truncated(&names, MAX_LOCATIONS, MAX_LOCATIONS)
+            );
+        }
         let mut text = String::new();
         let mut last = self.first.place.file;
         for (n, place) in findings

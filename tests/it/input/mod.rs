@@ -3,8 +3,10 @@
 pub(crate) mod context_settings;
 pub(crate) mod discovery;
 pub(crate) mod encodings;
+mod exports;
 pub(crate) mod fast_parser;
 pub(crate) mod hostile;
+mod live;
 pub(crate) mod markers;
 pub(crate) mod robustness;
 pub(crate) mod truncated;

@@ -3,7 +3,7 @@
 use std::{fmt, io};
 
 use super::{MAX_BYTES, MAX_OBJECT_BYTES, MAX_OBJECTS};
-use crate::base::source::LineColumn;
+use crate::base::source::FilePosition;
 
 /// How the lines start that kubectl prints when it fails.
 const KUBECTL_ERRORS: [&str; 5] = [
@@ -21,10 +21,10 @@ pub(crate) enum ExportError {
     /// An error message of kubectl.
     Kubectl(String),
     Table,
-    Syntax(LineColumn),
-    NotAnObject(LineColumn),
+    Syntax(FilePosition),
+    NotAnObject(FilePosition),
     /// An object without a name or a spec, or of an unsupported API version.
-    InvalidObject(LineColumn),
+    InvalidObject(FilePosition),
     Truncated,
     /// One page of a longer list.
     Paginated,
@@ -56,15 +56,15 @@ impl fmt::Display for ExportError {
             Self::Empty => f.write_str("it is empty, which usually means that kubectl failed"),
             Self::Kubectl(message) => write!(f, "it contains an error from kubectl: {message}"),
             Self::Table => f.write_str("it is a table; add `-o yaml` to `kubectl get`"),
-            Self::Syntax(LineColumn { line, column }) => write!(
+            Self::Syntax(FilePosition { line, column, .. }) => write!(
                 f,
                 "invalid YAML or JSON at line {line}, column {column}; the file may be truncated"
             ),
-            Self::NotAnObject(LineColumn { line, .. }) => write!(
+            Self::NotAnObject(FilePosition { line, .. }) => write!(
                 f,
                 "expected a Kubernetes object or List at line {line}; the file may be truncated"
             ),
-            Self::InvalidObject(LineColumn { line, .. }) => write!(
+            Self::InvalidObject(FilePosition { line, .. }) => write!(
                 f,
                 "the object at line {line} is not a complete core.gardener.cloud/v1beta1 object; \
                  the file may be truncated"

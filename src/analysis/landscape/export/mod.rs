@@ -7,7 +7,7 @@ mod section;
 mod split;
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
-use std::io::{self, BufRead as _, BufReader, Read};
+use std::io::{self, BufReader, Read};
 
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::Cursor;
@@ -15,7 +15,7 @@ use crate::base::model::object::{
     DocumentContent, ObjectKind, RecognizedObject, classify_document,
 };
 use crate::base::source::LineOrigins;
-use crate::base::source::{LONGEST, LineColumn, Source};
+use crate::base::source::{FilePosition, LONGEST, LineColumn, Source};
 use crate::base::yaml::{self, YamlDocument};
 
 pub(crate) use error::ExportError;
@@ -69,13 +69,12 @@ impl ExportReader<'_> {
         (&mut *input).take(HEAD_BYTES).read_to_end(&mut head)?;
         if matches!(head[..], [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]) {
             (&mut *input).take(MAX_UTF16_BYTES).read_to_end(&mut head)?;
-            let start = LineColumn { line: 1, column: 1 };
-            let text = yaml::decode_text(head).map_err(|_| ExportError::Syntax(start))?;
+            let text =
+                yaml::decode_text(head).map_err(|_| ExportError::Syntax(FilePosition::START))?;
             head = text.into_bytes();
         }
-        let start = without_byte_order_mark(&head);
         self.export = Export::default();
-        let Err(error) = self.append(&mut start.chain(input)) else {
+        let Err(error) = self.append(&mut head.as_slice().chain(input)) else {
             return Ok(());
         };
         let may_be_valid = matches!(
@@ -92,8 +91,7 @@ impl ExportReader<'_> {
     pub fn append(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
         let (known, mut counts) = (self.export.objects.len(), PartCounts::default());
         let mut input = BufReader::with_capacity(64 << 10, input);
-        let is_json = is_json(input.fill_buf()?);
-        split_stream(&mut input, is_json, &mut |kind, part| {
+        split_stream(&mut input, &mut |kind, part, is_json| {
             self.add_part(kind, part, is_json, &mut counts)
         })?;
         match counts {
@@ -111,7 +109,10 @@ impl ExportReader<'_> {
         let lines = Source::new("", text);
         self.export = Export::default();
         for document in yaml::read(lines.text()) {
-            let locate = |offset: u32| lines.position(offset);
+            let locate = |byte: u32| {
+                let LineColumn { line, column } = lines.position(byte);
+                FilePosition { line, column, byte }
+            };
             self.add_document(&document, lines.text(), None, &locate, false)
                 .ok()?;
         }
@@ -165,7 +166,7 @@ impl ExportReader<'_> {
         document: &YamlDocument<'_>,
         text: &str,
         origins: Option<&LineOrigins>,
-        locate: &dyn Fn(u32) -> LineColumn,
+        locate: &dyn Fn(u32) -> FilePosition,
         is_json: bool,
     ) -> Result<usize, ExportError> {
         let tree = &document.tree;
@@ -246,23 +247,14 @@ fn hash_identity(object: &RecognizedObject<'_>, text: &str) -> u64 {
     hasher.finish()
 }
 
-fn without_byte_order_mark(bytes: &[u8]) -> &[u8] {
-    bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes)
-}
-
-fn is_json(bytes: &[u8]) -> bool {
-    bytes.trim_ascii_start().starts_with(b"{")
-}
-
 /// Whether `head` starts with a List whose first profile or Shoot was read from an API server.
-pub(crate) fn is_export(head: &[u8]) -> bool {
-    let mut head = without_byte_order_mark(head);
+pub(crate) fn is_export(mut head: &[u8]) -> bool {
     if memchr::memmem::find(head, b"items").is_none() {
         return false;
     }
-    let (is_json, mut is_stored) = (is_json(head), false);
+    let mut is_stored = false;
     // The error only ends the search.
-    drop(split_stream(&mut head, is_json, &mut |kind, part| {
+    drop(split_stream(&mut head, &mut |kind, part, _| {
         if kind != PartKind::Item {
             return Err(ExportError::Empty);
         }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use crate::base::model::object::{API_VERSION, RecognizedObject};
 use crate::base::source::LineOrigins;
-use crate::base::source::{LineColumn, Source};
+use crate::base::source::{FilePosition, Source};
 use crate::base::yaml::{NodeId, Tree, YamlDocument};
 use crate::gardener::apply::LAST_APPLIED;
 
@@ -75,7 +75,7 @@ impl ExportSection {
         &mut self,
         tree: &Tree<'_>,
         object: &RecognizedObject<'_>,
-        start: LineColumn,
+        start: FilePosition,
         is_json: bool,
     ) {
         let mut json = tree.to_json(object.node);

@@ -4,10 +4,11 @@ use std::io::{BufRead, Read as _};
 
 use super::{ExportError, MAX_BYTES, MAX_OBJECT_BYTES};
 use crate::base::source::LineOrigins;
-use crate::base::source::{LineColumn, Span};
+use crate::base::source::{FilePosition, Span};
 
 /// JSON is read in fragments of at most this size, because all of it can be on one line.
 const FRAGMENT_BYTES: u64 = 64 << 10;
+const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PartKind {
@@ -30,7 +31,7 @@ pub(super) struct Part {
 
 impl Part {
     /// Appends text that was at `start`. It has no line break except at its end.
-    fn push(&mut self, bytes: &[u8], start: LineColumn) -> Result<(), ExportError> {
+    fn push(&mut self, bytes: &[u8], start: FilePosition) -> Result<(), ExportError> {
         if bytes.is_empty() {
             return Ok(());
         }
@@ -49,12 +50,12 @@ impl Part {
     }
 }
 
-pub(super) type Consumer<'a> = dyn FnMut(PartKind, Part) -> Result<(), ExportError> + 'a;
+/// Receives each part, and whether the stream is JSON.
+pub(super) type Consumer<'a> = dyn FnMut(PartKind, Part, bool) -> Result<(), ExportError> + 'a;
 
 /// Passes each part of `input` to `consume`, in order.
 pub(super) fn split_stream(
     input: &mut dyn BufRead,
-    is_json: bool,
     consume: &mut Consumer<'_>,
 ) -> Result<(), ExportError> {
     let mut parts = PendingParts {
@@ -62,14 +63,21 @@ pub(super) fn split_stream(
         document: Part::default(),
         item: None,
         has_items: false,
+        is_json: false,
     };
     let (mut json, mut yaml) = (JsonState::default(), YamlState::default());
+    let (mut line, mut total) = (Vec::new(), 0);
+    let mut position = FilePosition::START;
+    if input.fill_buf()?.starts_with(BYTE_ORDER_MARK) {
+        input.consume(BYTE_ORDER_MARK.len());
+        position.byte = Span::at(BYTE_ORDER_MARK.len()).start;
+    }
+    let is_json = input.fill_buf()?.trim_ascii_start().starts_with(b"{");
+    parts.is_json = is_json;
     let limit = match is_json {
         true => FRAGMENT_BYTES,
         false => MAX_OBJECT_BYTES as u64 + 1,
     };
-    let (mut line, mut total) = (Vec::new(), 0);
-    let mut position = LineColumn { line: 1, column: 1 };
     while (&mut *input).take(limit).read_until(b'\n', &mut line)? > 0 {
         total += line.len() as u64;
         if total > MAX_BYTES || position.line == u32::MAX - 1 {
@@ -80,9 +88,10 @@ pub(super) fn split_stream(
             false => yaml.push_line(&line, position, &mut parts)?,
         }
         position = match line.last() {
-            Some(b'\n') => LineColumn {
+            Some(b'\n') => FilePosition {
                 line: position.line + 1,
                 column: 1,
+                ..advance(position, line.len())
             },
             _ => advance(position, line.len()),
         };
@@ -94,9 +103,10 @@ pub(super) fn split_stream(
     parts.end_document()
 }
 
-fn advance(position: LineColumn, columns: usize) -> LineColumn {
-    LineColumn {
+fn advance(position: FilePosition, columns: usize) -> FilePosition {
+    FilePosition {
         column: position.column.saturating_add(Span::at(columns).start),
+        byte: position.byte.saturating_add(Span::at(columns).start),
         ..position
     }
 }
@@ -111,10 +121,11 @@ struct PendingParts<'a, 'c> {
     item: Option<Part>,
     /// Whether items were cut from `document`.
     has_items: bool,
+    is_json: bool,
 }
 
 impl PendingParts<'_, '_> {
-    fn push(&mut self, bytes: &[u8], start: LineColumn) -> Result<(), ExportError> {
+    fn push(&mut self, bytes: &[u8], start: FilePosition) -> Result<(), ExportError> {
         let part = self.item.as_mut().unwrap_or(&mut self.document);
         part.push(bytes, start)
     }
@@ -126,9 +137,9 @@ impl PendingParts<'_, '_> {
     }
 
     fn end_item(&mut self) -> Result<(), ExportError> {
-        self.item
-            .take()
-            .map_or(Ok(()), |item| (self.consume)(PartKind::Item, item))
+        self.item.take().map_or(Ok(()), |item| {
+            (self.consume)(PartKind::Item, item, self.is_json)
+        })
     }
 
     fn end_document(&mut self) -> Result<(), ExportError> {
@@ -137,7 +148,7 @@ impl PendingParts<'_, '_> {
             true => PartKind::Envelope,
             false => PartKind::Document,
         };
-        (self.consume)(kind, std::mem::take(&mut self.document))
+        (self.consume)(kind, std::mem::take(&mut self.document), self.is_json)
     }
 }
 
@@ -154,7 +165,7 @@ impl JsonState {
     fn push_fragment(
         &mut self,
         bytes: &[u8],
-        start: LineColumn,
+        start: FilePosition,
         parts: &mut PendingParts<'_, '_>,
     ) -> Result<(), ExportError> {
         // The bytes before `copied` are either in a part or not needed.
@@ -219,7 +230,7 @@ impl YamlState {
     fn push_line(
         &mut self,
         line: &[u8],
-        start: LineColumn,
+        start: FilePosition,
         parts: &mut PendingParts<'_, '_>,
     ) -> Result<(), ExportError> {
         let indent = count_spaces(line);

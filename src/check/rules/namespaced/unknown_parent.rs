@@ -36,7 +36,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     )
     .value(*name)
     .help(format!(
-        "{did_you_mean}add the {kind} to the input, or pass it as context with `--with FILE`"
+        "{did_you_mean}add the {kind} to the input, or use `--with FILE`, `--stored FILE` or `--live`"
     ));
     let only = view
         .known

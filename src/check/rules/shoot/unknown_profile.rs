@@ -84,7 +84,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     );
     let report =
         FindingBuilder::new(reference.name.span, path(view), message).value(*reference.name);
-    let pass = format!("add the {kind} to the input, or pass it as context with `--with FILE`");
+    let pass =
+        format!("add the {kind} to the input, or use `--with FILE`, `--stored FILE` or `--live`");
     if matches!(view.profile, ProfileLookup::NoParent(..)) {
         return reporter.report(report.help(pass));
     }

@@ -5,7 +5,7 @@ pub(in crate::cli) mod args;
 use std::io;
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::Landscape;
+use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages;
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::UnresolvedShoot;
@@ -81,6 +81,15 @@ fn execute(
         start,
         now: io.now,
     };
+    let is_shoot = |item: &&DecodedObject<'_>| item.body.profile().is_none();
+    let left_out = context.items.iter().filter(is_shoot).count();
+    let is_about_fleet = args.summary || !args.context.with.is_empty();
+    if left_out > 0 && is_about_fleet && !args.has_only_profiles() && !args.shoots.is_set() {
+        io.complain(&format!(
+            "note: left out {} of the context, such as --with; pass Shoots as paths or with --stored",
+            messages::pluralize(left_out, "Shoot")
+        ));
+    }
     let only_profiles = !args.shoots.is_set()
         && !landscape.items.is_empty()
         && landscape

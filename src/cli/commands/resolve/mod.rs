@@ -31,7 +31,11 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         profiles_are_context: true,
         per_landscape: args.format == Default::default(),
-        stored: StoredRole::Shoots,
+        // A stored Shoot has no manifest to print.
+        stored: match args.write {
+            true => StoredRole::Profiles,
+            false => StoredRole::Shoots,
+        },
         reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };

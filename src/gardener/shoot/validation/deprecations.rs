@@ -24,6 +24,13 @@ struct RemovedField {
     remedy: Option<Remedy>,
 }
 
+fn is_filled(shoot: &ShootSections<'_>, name: &'static str) -> bool {
+    shoot
+        .spec
+        .find_present(name)
+        .is_some_and(|field| !field.is_empty())
+}
+
 /// Relative to `spec`.
 const IN_SPEC: &[RemovedField] = &[
     RemovedField {
@@ -34,8 +41,9 @@ const IN_SPEC: &[RemovedField] = &[
         // filled the field in and removes it during the upgrade.
         applies: |shoot| {
             !shoot.version.at_least(34)
-                && !shoot.spec.get("cloudProfileName").is_empty()
-                && (shoot.root.get("status").is_empty() || !shoot.spec.has("cloudProfile"))
+                && is_filled(shoot, "cloudProfileName")
+                && (shoot.root.get("status").is_empty() && !shoot.metadata.has("uid")
+                    || !shoot.spec.has("cloudProfile"))
         },
         help: "use `cloudProfile`",
         remedy: Some(Remedy::UseProfileReference),
@@ -47,7 +55,7 @@ const IN_SPEC: &[RemovedField] = &[
         applies: |shoot| {
             !shoot.is_workerless()
                 && shoot.control_plane_pool().is_none()
-                && !shoot.spec.get("secretBindingName").is_empty()
+                && is_filled(shoot, "secretBindingName")
         },
         help: "create a CredentialsBinding for the same Secret, and use `credentialsBindingName`",
         remedy: None,
@@ -130,7 +138,7 @@ fn for_each_removed_field(
         }) {
             section.collector.isolate(|| {
                 section
-                    .find(removed.path)
+                    .find_present(removed.path)
                     .map(|field| check(field, removed))
             });
         }

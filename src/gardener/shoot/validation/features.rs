@@ -7,6 +7,7 @@ use super::feature_tables::{
 use super::field::{ShootField, ViolationHandle};
 use super::version::VersionGuard;
 use super::violation::Remedy;
+use super::violation::ValidationPhase;
 use super::violation::ViolationKind::{Disallowed, Malformed, UnknownFeature};
 use crate::base::config::NEWEST_MINOR;
 use crate::base::model::spelling::near;
@@ -44,12 +45,18 @@ fn look_up<'a>(
             Some(suggestion) => format!("did you mean `{suggestion}`?"),
             None => format!("Gardener 1.{NEWEST_MINOR} does not know it; a newer release may"),
         };
-        return (
-            None,
+        let report = || {
             field
                 .invalid(UnknownFeature, format!("is not a known {noun}"))
-                .help(help),
-        );
+                .help(help)
+        };
+        return match field.collector.is_newer_release {
+            true => (
+                None,
+                field.collector.report_in(ValidationPhase::Warning, report),
+            ),
+            false => (None, report()),
+        };
     };
     let feature = table[index];
     if version.before(feature.added.into()) {

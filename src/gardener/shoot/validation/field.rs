@@ -47,10 +47,12 @@ pub(super) struct ViolationCollector<'a> {
     phase: Cell<ValidationPhase>,
     phase_failed: Cell<bool>,
     deferred: Cell<bool>,
+    /// Whether the Gardener release may accept names that cpcap does not know.
+    pub is_newer_release: bool,
 }
 
 impl<'a> ViolationCollector<'a> {
-    pub fn new(unknown: [Option<&'a dyn UnknownValues>; 2]) -> Self {
+    pub fn new(unknown: [Option<&'a dyn UnknownValues>; 2], is_newer_release: bool) -> Self {
         Self {
             trail: RefCell::new(Vec::with_capacity(256)),
             violations: RefCell::default(),
@@ -59,6 +61,7 @@ impl<'a> ViolationCollector<'a> {
             phase: Cell::new(ValidationPhase::Static),
             phase_failed: Cell::new(false),
             deferred: Cell::new(false),
+            is_newer_release,
         }
     }
 
@@ -265,6 +268,14 @@ impl<'a> ShootField<'a> {
             self.collector.uncertain.set(true);
         }
         self.cursor
+    }
+
+    /// Like [`find`](Self::find), for a check that does not read the value. A template counts as set.
+    pub fn find_present(&self, names: &'static str) -> Option<Self> {
+        let mut field = self.get(names);
+        field.is_unknown &=
+            !matches!(field.cursor.value(), NodeValue::String(text) if !text.is_empty());
+        Some(field).filter(Self::is_set)
     }
 
     pub fn is_unknown(&self) -> bool {

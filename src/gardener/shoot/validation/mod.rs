@@ -71,8 +71,9 @@ pub(super) fn validate_in_environment(
     profile: Option<&ProfileCatalog<'_>>,
     environment: ShootEnvironment<'_>,
 ) -> ValidationOutcome {
+    let unknown = [request.new.unknown, request.old.and_then(|old| old.unknown)];
     let collector =
-        ViolationCollector::new([request.new.unknown, request.old.and_then(|old| old.unknown)]);
+        ViolationCollector::new(unknown, request.deployment.release.is_newer_than_known());
     let context =
         collector.isolate(|| ValidationContext::new(request, profile, environment, &collector));
     validate_statically(&context);

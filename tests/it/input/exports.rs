@@ -1,0 +1,288 @@
+//! Exports of the garden cluster: their formats, and that they are as good as manifests.
+
+use std::fs;
+
+use cpcap::cli::Exit;
+use regex::Regex;
+use serde_json::{Value, json};
+
+use crate::common::cases::git;
+use crate::common::{Dir, root};
+
+fn fixture(name: &str) -> String {
+    fs::read_to_string(root().join("testdata/check").join(name)).unwrap()
+}
+
+/// A Shoot for the profile in `testdata/check`, which blocks the upgrade to Kubernetes 1.34.
+pub(super) fn shoot(namespace: &str, name: &str, version: &str) -> Value {
+    let text = fixture("shoot.yaml").replace("credentialsBindingName", "secretBindingName");
+    let tree = &cpcap::yaml::read(&text)[0].tree;
+    let mut shoot = tree.to_json(tree.root().unwrap());
+    shoot["metadata"] = json!({"name": name, "namespace": namespace});
+    shoot["spec"]["kubernetes"]["version"] = version.into();
+    shoot
+}
+
+fn fleet() -> Vec<Value> {
+    let versions = ["1.32.9", "1.33.4", "1.32.9", "1.31.7"];
+    let shoots = versions.iter().enumerate();
+    shoots
+        .map(|(number, version)| {
+            shoot(
+                &format!("garden-p{}", number / 2),
+                &format!("s{number}"),
+                version,
+            )
+        })
+        .collect()
+}
+
+/// Adds what the API server stores, including the fields that cpcap drops or does not know.
+fn stored(mut shoot: Value) -> Value {
+    let applied = shoot.to_string();
+    let metadata = &mut shoot["metadata"];
+    metadata["uid"] = format!("uid-{}", metadata["name"].as_str().unwrap()).into();
+    metadata["resourceVersion"] = "7".into();
+    metadata["annotations"] = json!({
+        "a": "{{ not a template }} \\\" ] }",
+        "kubectl.kubernetes.io/last-applied-configuration": applied + "\n",
+    });
+    metadata["managedFields"] =
+        json!([{"manager": "kubectl-client-side-apply", "operation": "Update"}]);
+    shoot["spec"]["fieldOfANewerRelease"] = true.into();
+    shoot["status"] =
+        json!({"conditions": [{"type": "EveryNodeReady"}], "constraints": [{"type": "A"}]});
+    shoot
+}
+
+fn list(items: Vec<Value>) -> Value {
+    json!({"apiVersion": "v1", "kind": "List", "items": items})
+}
+
+fn export() -> Value {
+    list(fleet().into_iter().map(stored).collect())
+}
+
+fn to_yaml(value: &Value) -> String {
+    cpcap::yaml::write(value).unwrap()
+}
+
+/// A repository whose work tree lets Kubernetes 1.32.9 expire and removes 1.31.7.
+fn repository(manifests: &[Value], export: Option<&Value>) -> Dir {
+    let dir = Dir::with(&[
+        ("profile.yaml", &fixture("profile.yaml")),
+        (".gitignore", "live.json\n"),
+    ]);
+    for (number, shoot) in manifests.iter().enumerate() {
+        dir.write(&format!("s{number}.yaml"), to_yaml(shoot));
+    }
+    if let Some(export) = export {
+        dir.write("live.json", format!("{export:#}"));
+        dir.write(".cpcap.yaml", "stored: live.json\n");
+    }
+    for command in [
+        &["init", "-q", "-b", "main"][..],
+        &["add", "."],
+        &["commit", "-qm", "Base"],
+    ] {
+        git(dir.path(), command);
+    }
+    let changed = fixture("profile.yaml")
+        .replace("1.32.9}", "1.32.9, expirationDate: '2026-12-01T00:00:00Z'}");
+    dir.write("profile.yaml", changed);
+    dir
+}
+
+/// The exit code and output of a command, without what depends on the source of the Shoots.
+fn answer(dir: &Dir, command: &str) -> (Exit, String) {
+    let ran = dir.run(&command.split(' ').collect::<Vec<_>>());
+    let origin = Regex::new(
+        r"(s\d\.yaml|live\.json)[:\d]*|(?m:^.*(in manifests|objects? checked).*$)|Shoot \S+: spec|spec|─",
+    );
+    let text = origin.unwrap().replace_all(&ran.stdout, "");
+    (
+        ran.exit,
+        text.split_whitespace().collect::<Vec<_>>().join(" "),
+    )
+}
+
+#[test]
+fn shoots_in_git_in_an_export_or_in_both_give_the_same_answers() {
+    let in_git = repository(&fleet(), None);
+    let others = [
+        repository(&[], Some(&export())),
+        repository(&fleet(), Some(&export())),
+        repository(&fleet()[..2], Some(&export())),
+    ];
+    for (command, evidence) in [
+        ("uses", "used by 4 Shoots"),
+        ("maintain --until 90d", "garden-p1/s2"),
+        ("maintain --until 90d --summary", "4 Shoots"),
+        ("resolve", "garden-p1/s3"),
+        ("retire kubernetes 1.33.4", "garden-p0/s1"),
+        ("add kubernetes 1.32.10 --like 1.32.9", "1.32.10"),
+        ("migrate profile.yaml --with .", ""),
+        (
+            "lint --target-kubernetes 1.34 --select shoot/upgrade-blocker -f compact",
+            "secretBindingName",
+        ),
+        ("diff --git main", "garden-p1/s2"),
+        ("check --base main", "garden-p1/s2"),
+    ] {
+        let expected = answer(&in_git, command);
+        assert!(expected.1.contains(evidence), "{command}: {expected:?}");
+        for (number, dir) in others.iter().enumerate() {
+            assert_eq!(
+                answer(dir, command),
+                expected,
+                "{command} in repository {number}"
+            );
+        }
+    }
+}
+
+/// The export in every layout that kubectl, jq, yq or a shell produces.
+fn layouts() -> Vec<(&'static str, Vec<u8>)> {
+    let (export, yaml) = (export(), to_yaml(&export()));
+    let items = export["items"].as_array().unwrap();
+    let mut typed =
+        json!({"apiVersion": "core.gardener.cloud/v1beta1", "kind": "ShootList", "items": items});
+    for item in typed["items"].as_array_mut().unwrap() {
+        let item = item.as_object_mut().unwrap();
+        item.retain(|key, _| key != "kind" && key != "apiVersion");
+    }
+    let documents: Vec<String> = items.iter().map(to_yaml).collect();
+    let indented: String = documents
+        .iter()
+        .map(|item| format!("  - {}\n", item.trim_end().replace('\n', "\n    ")))
+        .collect();
+    let halves = [list(items[..2].to_vec()), list(items[2..].to_vec())];
+    let utf16 = format!("\u{feff}{yaml}")
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
+    let texts = [
+        ("YAML", yaml.clone()),
+        (
+            "CRLF and a byte order mark",
+            format!("\u{feff}{}", yaml.replace('\n', "\r\n")),
+        ),
+        (
+            "indented items",
+            format!("# Export\nkind: List\napiVersion: v1\nitems:\n{indented}"),
+        ),
+        ("documents", documents.join("---\n")),
+        (
+            "two YAML lists",
+            halves.each_ref().map(to_yaml).join("---\n"),
+        ),
+        (
+            "flow items",
+            format!("apiVersion: v1\nkind: List\nitems: {}\n", export["items"]),
+        ),
+        ("JSON", format!("{export:#}\n")),
+        ("JSON on one line", export.to_string()),
+        (
+            "two JSON lists",
+            format!("{:#}\n{:#}\n", halves[0], halves[1]),
+        ),
+        (
+            "JSON objects",
+            items.iter().map(|item| format!("{item}\n")).collect(),
+        ),
+        ("a JSON array", format!("{:#}", export["items"])),
+        ("a ShootList", format!("{typed:#}")),
+    ];
+    let texts = texts
+        .into_iter()
+        .map(|(name, text)| (name, text.into_bytes()));
+    texts.chain([("UTF-16", utf16)]).collect()
+}
+
+#[test]
+fn every_layout_gives_the_same_shoots() {
+    let expected = answer(&repository(&fleet(), None), "maintain --until 90d");
+    let dir = repository(&[], None);
+    for (name, bytes) in layouts() {
+        dir.write("live.json", bytes);
+        assert_eq!(
+            answer(&dir, "maintain --until 90d --stored live.json"),
+            expected,
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn findings_have_their_position_in_the_export() {
+    let dir = repository(&[], None);
+    let reformatted = ["flow items", "a JSON array", "a ShootList", "UTF-16"];
+    for (name, bytes) in layouts()
+        .into_iter()
+        .filter(|(name, _)| !reformatted.contains(name))
+    {
+        dir.write("live.json", &bytes);
+        let ran = dir.run(&[
+            "lint",
+            "--stored=live.json",
+            "--target-kubernetes=1.34",
+            "--format=json",
+        ]);
+        let report: Value = serde_json::from_str(&ran.stdout).unwrap();
+        let findings = report["findings"].as_array().unwrap().iter();
+        let findings: Vec<_> = findings
+            .filter(|finding| finding["rule"] == "shoot/upgrade-blocker")
+            .collect();
+        assert_eq!(findings.len(), 4, "{name}: {}", ran.stderr);
+        let text = String::from_utf8(bytes).unwrap();
+        for finding in findings {
+            let [line, column, byte] = ["line", "column", "byte"].map(|key| {
+                usize::try_from(finding["span"]["start"][key].as_u64().unwrap()).unwrap()
+            });
+            let found = &text.lines().nth(line - 1).unwrap()[column - 1..];
+            assert!(text[byte..].starts_with(found), "{name}: {finding}");
+            assert!(
+                found
+                    .trim_start_matches('"')
+                    .starts_with("secretBindingName"),
+                "{name}: {finding}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_truncated_export_is_an_error() {
+    let dir = repository(&[], None);
+    for text in [to_yaml(&export()), format!("{:#}", export())] {
+        let end = text.rfind("List").unwrap();
+        for length in (0..end).step_by(211).chain([end + 2]) {
+            let ran = dir.run_with(&["uses", "--stored", "-"], &text[..length], &[]);
+            assert_eq!(ran.exit, Exit::Failure, "{length}: {}", ran.stdout);
+            assert!(
+                ran.stderr
+                    .starts_with("cpcap: cannot use the export <stdin>: "),
+                "{}",
+                ran.stderr
+            );
+        }
+    }
+}
+
+#[test]
+fn the_file_size_limit_does_not_apply_to_exports() {
+    let dir = repository(&[], None);
+    dir.write("live.json", format!("{:#}", export()));
+    for route in [
+        &["--stored", "live.json"][..],
+        &["--with", "live.json"],
+        &["profile.yaml", "live.json"],
+    ] {
+        let ran = dir.run(&[&["uses", "--max-file-size=4KiB"], route].concat());
+        assert_eq!(ran.exit, Exit::Success, "{route:?}: {}", ran.stderr);
+        assert_eq!(
+            ran.stderr,
+            "cpcap: read 4 Shoots: 0 in manifests, 4 in live.json\n"
+        );
+    }
+}

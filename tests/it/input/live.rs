@@ -1,0 +1,377 @@
+//! `--live`, with a stand-in for kubectl and with a real API server on the loopback interface.
+#![cfg(unix)]
+
+use std::fs::{self, File};
+use std::io::Write as _;
+use std::net::TcpListener;
+use std::os::unix::fs::PermissionsExt as _;
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
+
+use cpcap::cli::Exit;
+use serde_json::{Value, json};
+
+use super::exports::shoot;
+use crate::common::{Dir, Ran, root};
+
+const EMPTY_LIST: &str = r#"{"apiVersion": "v1", "items": [], "kind": "List"}"#;
+
+fn profile() -> String {
+    fs::read_to_string(root().join("testdata/check/profile.yaml")).unwrap()
+}
+
+/// Runs `uses --live` with a shell script as the only kubectl. Returns its calls too.
+fn run_with_script(script: &str, args: &[&str]) -> (Ran, String) {
+    let tools = Dir::with(&[(
+        "kubectl",
+        &format!("#!/bin/sh\necho \"$*\" >> \"$0.log\"\n{script}\n"),
+    )]);
+    fs::set_permissions(
+        tools.path().join("kubectl"),
+        fs::Permissions::from_mode(0o755),
+    )
+    .unwrap();
+    let dir = Dir::with(&[("profile.yaml", &profile())]);
+    let env = [("PATH", tools.path().to_str().unwrap())];
+    let run = || dir.run_with(&[&["uses", "--live"], args].concat(), "", &env);
+    // A process that another test has just forked may still have the script open for writing.
+    let ran = (0..100)
+        .map(|_| run())
+        .find(|ran| !ran.stderr.contains("busy"))
+        .unwrap();
+    (
+        ran,
+        fs::read_to_string(tools.path().join("kubectl.log")).unwrap(),
+    )
+}
+
+#[test]
+fn kubectl_only_gets_the_three_kinds() {
+    let (ran, calls) = run_with_script(
+        &format!("echo '{EMPTY_LIST}'"),
+        &["--context=-a b", "--namespace=garden-a"],
+    );
+    let options = "--output=json --show-managed-fields --context=-a b";
+    assert_eq!(
+        calls,
+        format!(
+            "get cloudprofiles.core.gardener.cloud {options}\n\
+             get shoots.core.gardener.cloud --namespace=garden-a {options}\n\
+             get namespacedcloudprofiles.core.gardener.cloud --namespace=garden-a {options}\n"
+        )
+    );
+    assert_eq!(ran.exit, Exit::Success, "{}", ran.stderr);
+}
+
+#[test]
+fn a_failure_of_kubectl_is_an_error() {
+    for (script, message) in [
+        (
+            "echo 'error: not logged in' >&2; exit 1".to_owned(),
+            "kubectl failed: error: not logged in",
+        ),
+        (
+            format!("echo '{EMPTY_LIST}'; echo 'lost' >&2; exit 1"),
+            "kubectl failed: lost",
+        ),
+        (
+            "echo '{\"items\": ['".to_owned(),
+            "cannot use the output of kubectl: the List is truncated; export it again",
+        ),
+        (
+            "exec /bin/sleep 60".to_owned(),
+            "kubectl did not finish within 2s; raise the limit with --live-timeout",
+        ),
+    ] {
+        let (ran, _) = run_with_script(&script, &["--live-timeout=2"]);
+        assert_eq!(
+            (ran.exit, ran.stdout.as_str()),
+            (Exit::Failure, ""),
+            "{script}"
+        );
+        assert_eq!(ran.stderr, format!("cpcap: --live: {message}\n"));
+    }
+}
+
+/// A server process that is stopped when the test ends.
+struct Server(Child);
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        drop(self.0.kill());
+        drop(self.0.wait());
+    }
+}
+
+/// A kube-apiserver with etcd. Its kubeconfig has the contexts `admin`, `owner` and `stranger`.
+struct Cluster {
+    _servers: [Server; 2],
+    dir: Dir,
+}
+
+impl Cluster {
+    fn start() -> Self {
+        let listeners = [(); 3].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+        let [client, peer, port] = listeners.map(|listener| listener.local_addr().unwrap().port());
+        let users = ["admin", "owner", "stranger"];
+        let kubeconfig = json!({
+            "apiVersion": "v1",
+            "kind": "Config",
+            "current-context": "admin",
+            "clusters": [{"name": "test", "cluster": {"server": format!("https://127.0.0.1:{port}"), "insecure-skip-tls-verify": true}}],
+            "users": users.map(|name| json!({"name": name, "user": {"token": name}})),
+            "contexts": users.map(|name| json!({"name": name, "context": {"cluster": "test", "user": name}})),
+        });
+        let dir = Dir::with(&[
+            ("kubeconfig", &kubeconfig.to_string()),
+            (
+                "tokens.csv",
+                "admin,admin,1,system:masters\nowner,owner,2\nstranger,stranger,3\n",
+            ),
+        ]);
+        let start = |program: &str, args: &str| {
+            let log = File::create(dir.path().join(format!("{program}.log"))).unwrap();
+            let mut command = Command::new(program);
+            command.args(args.split(' ')).current_dir(dir.path());
+            Server(
+                command
+                    .stdout(Stdio::null())
+                    .stderr(log)
+                    .spawn()
+                    .expect(program),
+            )
+        };
+        let [client, peer] = [client, peer].map(|port| format!("http://127.0.0.1:{port}"));
+        let etcd = format!(
+            "--data-dir=etcd --listen-client-urls={client} --advertise-client-urls={client} \
+             --listen-peer-urls={peer} --initial-advertise-peer-urls={peer} --initial-cluster=default={peer}"
+        );
+        // The generated serving key also signs service account tokens, which no test uses.
+        let api_server = format!(
+            "--etcd-servers={client} --bind-address=127.0.0.1 --advertise-address=127.0.0.1 \
+             --secure-port={port} --endpoint-reconciler-type=none --cert-dir=certs \
+             --token-auth-file=tokens.csv --authorization-mode=RBAC \
+             --service-account-issuer=https://127.0.0.1 --service-account-key-file=certs/apiserver.key \
+             --service-account-signing-key-file=certs/apiserver.key --service-cluster-ip-range=10.0.0.0/24 \
+             --disable-admission-plugins=NamespaceLifecycle --enable-priority-and-fairness=false"
+        );
+        let cluster = Self {
+            _servers: [start("kube-apiserver", &api_server), start("etcd", &etcd)],
+            dir,
+        };
+        cluster.wait_for(&["get", "--raw=/readyz"]);
+        cluster
+    }
+
+    fn env(&self) -> [(&'static str, String); 2] {
+        let path = |name: &str| self.dir.path().join(name).to_str().unwrap().to_owned();
+        [("KUBECONFIG", path("kubeconfig")), ("HOME", path("home"))]
+    }
+
+    fn kubectl(&self, args: &[&str], input: &str) -> Result<String, String> {
+        let mut command = Command::new("kubectl");
+        command.args(args).envs(self.env()).stdin(Stdio::piped());
+        let mut child = command
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
+        child
+            .stdin
+            .take()
+            .unwrap()
+            .write_all(input.as_bytes())
+            .unwrap();
+        let output = child.wait_with_output().unwrap();
+        match output.status.success() {
+            true => Ok(String::from_utf8(output.stdout).unwrap()),
+            false => Err(String::from_utf8(output.stderr).unwrap()),
+        }
+    }
+
+    fn wait_for(&self, args: &[&str]) {
+        let started = Instant::now();
+        while let Err(error) = self.kubectl(args, "") {
+            let log = || fs::read_to_string(self.dir.path().join("kube-apiserver.log")).unwrap();
+            assert!(
+                started.elapsed() < Duration::from_secs(180),
+                "{error}\n{}",
+                log()
+            );
+            std::thread::sleep(Duration::from_secs(1));
+        }
+    }
+
+    fn create(&self, items: &[Value]) {
+        let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
+        self.kubectl(
+            &["create", "--validate=false", "--filename=-"],
+            &list.to_string(),
+        )
+        .unwrap();
+    }
+
+    fn run(&self, dir: &Dir, args: &[&str]) -> Ran {
+        let env = self.env();
+        dir.run_with(
+            args,
+            "",
+            &env.each_ref().map(|(name, value)| (*name, value.as_str())),
+        )
+    }
+}
+
+/// A CustomResourceDefinition that stands in for one of Gardener's kinds.
+fn definition(kind: &str, scope: &str) -> Value {
+    let plural = kind.to_lowercase() + "s";
+    let schema = json!({"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}});
+    json!({
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": format!("{plural}.core.gardener.cloud")},
+        "spec": {
+            "group": "core.gardener.cloud",
+            "scope": scope,
+            "names": {"kind": kind, "plural": plural},
+            "versions": [{"name": "v1beta1", "served": true, "storage": true, "schema": schema}],
+        },
+    })
+}
+
+/// Everybody may list CloudProfiles, and `owner` the other kinds in `garden-shop`.
+fn permissions() -> Vec<Value> {
+    let api = "rbac.authorization.k8s.io/v1";
+    let role = |name: &str, resources: &[&str]| {
+        let rule = json!({"apiGroups": ["core.gardener.cloud"], "resources": resources, "verbs": ["list"]});
+        json!({"apiVersion": api, "kind": "ClusterRole", "metadata": {"name": name}, "rules": [rule]})
+    };
+    let binding = |kind: &str, role: &str, subject: Value| {
+        let metadata = json!({"name": role, "namespace": "garden-shop"});
+        let role = json!({"kind": "ClusterRole", "name": role});
+        json!({"apiVersion": api, "kind": kind, "metadata": metadata, "roleRef": role, "subjects": [subject]})
+    };
+    vec![
+        role("profiles", &["cloudprofiles"]),
+        role("project", &["shoots", "namespacedcloudprofiles"]),
+        binding(
+            "ClusterRoleBinding",
+            "profiles",
+            json!({"kind": "Group", "name": "system:authenticated"}),
+        ),
+        binding(
+            "RoleBinding",
+            "project",
+            json!({"kind": "User", "name": "owner"}),
+        ),
+    ]
+}
+
+#[test]
+#[ignore = "needs kube-apiserver, etcd and kubectl"]
+fn reads_a_real_api_server() {
+    let cluster = Cluster::start();
+    cluster.create(&[
+        definition("CloudProfile", "Cluster"),
+        definition("NamespacedCloudProfile", "Namespaced"),
+        definition("Shoot", "Namespaced"),
+    ]);
+    cluster.create(&permissions());
+    cluster.wait_for(&["get", "cloudprofiles,namespacedcloudprofiles,shoots"]);
+    cluster
+        .kubectl(&["create", "--validate=false", "--filename=-"], &profile())
+        .unwrap();
+    // kubectl asks for 500 objects at a time. The last Shoot is on the second page.
+    let mut shoots: Vec<Value> = (0..510)
+        .map(|number| shoot("garden-fleet", &format!("s{number}"), "1.33.4"))
+        .collect();
+    shoots.push(shoot("garden-shop", "web", "1.32.9"));
+    cluster.create(&shoots);
+
+    let operator = Dir::with(&[
+        ("old.yaml", &profile()),
+        ("new.yaml", &profile().replace("- {version: 1.32.9}", "")),
+    ]);
+    let ran = cluster.run(
+        &operator,
+        &[
+            "lint",
+            "new.yaml",
+            "--old=old.yaml",
+            "--live",
+            "--format=compact",
+        ],
+    );
+    assert_eq!(ran.exit, Exit::Findings, "{}", ran.stderr);
+    assert!(
+        ran.stdout.contains("change/removed-in-use") && ran.stdout.contains("garden-shop/web"),
+        "{}",
+        ran.stdout
+    );
+    assert!(
+        ran.stderr
+            .ends_with("cpcap: read 511 Shoots: 0 in manifests, 511 in the cluster\n"),
+        "{}",
+        ran.stderr
+    );
+
+    // The profile and the running version come from the cluster.
+    let owner = Dir::with(&[
+        (
+            "web.yaml",
+            &shoot("garden-shop", "web", "1.31.7").to_string(),
+        ),
+        (
+            "other.yaml",
+            &shoot("garden-other", "api", "1.33.4").to_string(),
+        ),
+    ]);
+    let ran = cluster.run(
+        &owner,
+        &["lint", "--live", "--context=owner", "--format=compact"],
+    );
+    assert!(
+        ran.stdout.contains("shoot/kubernetes-version-step")
+            && !ran.stdout.contains("unknown-profile"),
+        "{}{}",
+        ran.stdout,
+        ran.stderr
+    );
+    let coverage = "cpcap: read 2 Shoots: 2 in manifests, 1 in cluster owner, 1 in both; the fleet is incomplete, because only garden-shop could be read\n";
+    assert!(ran.stderr.ends_with(coverage), "{}", ran.stderr);
+
+    let ran = cluster.run(
+        &Dir::new(),
+        &["maintain", "--summary", "--live", "--namespace=garden-shop"],
+    );
+    assert!(
+        ran.stdout.starts_with("1 Shoot,") && ran.stderr.contains("the fleet is incomplete"),
+        "{}{}",
+        ran.stdout,
+        ran.stderr
+    );
+
+    for (args, message) in [
+        (
+            &["--context=stranger"][..],
+            "User \"stranger\" cannot list resource \"shoots\"",
+        ),
+        (
+            &["--context=owner", "--namespace=garden-fleet"],
+            "in the namespace \"garden-fleet\"",
+        ),
+        (&["--context=missing"], "missing"),
+    ] {
+        let ran = cluster.run(&owner, &[&["uses", "--live"], args].concat());
+        assert_eq!(
+            (ran.exit, ran.stdout.as_str()),
+            (Exit::Failure, ""),
+            "{args:?}"
+        );
+        assert!(
+            ran.stderr.starts_with("cpcap: --live: kubectl failed: ")
+                && ran.stderr.contains(message),
+            "{}",
+            ran.stderr
+        );
+    }
+}
