@@ -383,10 +383,13 @@ impl DeferredSignals {
     }
 }
 
-fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
+/// Runs `work`, and only then acts on a termination signal. Calls can be nested.
+pub(super) fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
     static SIGNALS: OnceLock<DeferredSignals> = OnceLock::new();
     let signals = SIGNALS.get_or_init(DeferredSignals::new);
-    signals.idle.store(false, Ordering::SeqCst);
+    if !signals.idle.swap(false, Ordering::SeqCst) {
+        return work();
+    }
     let result = work();
     signals.idle.store(true, Ordering::SeqCst);
     let waiting = signals.waiting.swap(0, Ordering::SeqCst);

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::io;
-use std::path::PathBuf;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::source::{FileId, Sources};
@@ -10,28 +9,12 @@ use crate::check::fix::{FixJob, FixResult, fix_applied};
 use crate::check::lint::{FixCounts, LintOutcome};
 use crate::cli::Io;
 use crate::cli::disk::describe_io_error;
-use crate::cli::edits::{print_diff, write_source};
-use crate::cli::inputs::UnreadablePath;
+use crate::cli::edits::{FileEdits, PendingEdits, print_diff, write_source};
+use crate::cli::runner::LoadedInputs;
 
-/// Returns the file that was read from stdin, which is always the first input.
-pub(super) fn stdin_file(
-    paths: &[PathBuf],
-    judged: &[InputFile],
-    failures: &[UnreadablePath],
-) -> Option<FileId> {
-    let asked = paths.iter().any(|path| path.as_os_str() == "-");
-    let failed = failures
-        .iter()
-        .any(|failure| failure.path == "standard input");
-    judged
-        .first()
-        .filter(|input| asked && !failed && input.fault.is_none())
-        .map(|input| input.file)
-}
-
-/// Returns the files that may be fixed. Excludes rendered files and those also passed to `--old`.
+/// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
 pub(super) fn fixable_files(
-    judged: &[InputFile],
+    primary: &[InputFile],
     old: &[InputFile],
     sources: &Sources,
 ) -> BTreeSet<FileId> {
@@ -39,23 +22,29 @@ pub(super) fn fixable_files(
         .iter()
         .map(|input| sources.get(input.file).name())
         .collect();
-    judged
+    primary
         .iter()
         .map(|input| input.file)
         .filter(|file| !stored.contains(sources.get(*file).name()))
-        .filter(|file| sources.get(*file).rendered_from().is_none())
+        .filter(|file| sources.get(*file).embedding.is_none())
         .collect()
 }
 
 /// Applies fixes in memory, and counts the unsafe fixes that remain.
-pub(super) fn run(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
-    let mut done = fix_applied(sources, outcome, job);
+pub(super) fn run(
+    loaded: &LoadedInputs<'_>,
+    outcome: LintOutcome,
+    job: FixJob<'_>,
+    io: &mut Io<'_>,
+) -> FixResult {
+    let mut result = fix_applied(&loaded.sources, outcome, job);
+    move_to_source_files(loaded, &mut result, job, io);
     let more = if job.with_unsafe {
         0
     } else {
         fix_applied(
-            &done.sources,
-            done.outcome.clone(),
+            &result.sources,
+            result.outcome.clone(),
             FixJob {
                 with_unsafe: true,
                 ..job
@@ -63,24 +52,62 @@ pub(super) fn run(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> F
         )
         .count()
     };
-    done.outcome.summary.fixes = Some(FixCounts {
-        fixed: done.count(),
-        files: done.fixed.len(),
+    result.outcome.summary.fixes = Some(FixCounts {
+        fixed: result.count(),
+        files: result.fixed.len(),
         more,
     });
-    done
+    result
+}
+
+/// Replaces the fixes of rendered output with edits of its source files, or else reverts them.
+fn move_to_source_files(
+    loaded: &LoadedInputs<'_>,
+    result: &mut FixResult,
+    job: FixJob<'_>,
+    io: &mut Io<'_>,
+) {
+    let mut rendered: BTreeSet<FileId> = result.fixed.keys().copied().collect();
+    rendered.retain(|file| loaded.sources.get(*file).rendered_from().is_some());
+    if rendered.is_empty() {
+        return;
+    }
+    let mut edits = PendingEdits::new(&loaded.sources);
+    for file in result.fixed.keys() {
+        edits.record(*file, result.sources.get(*file).text(), Vec::new());
+    }
+    match FileEdits::resolve(&[(loaded, edits)], false, io) {
+        Ok(resolved) => {
+            let findings = rendered.iter().filter_map(|file| result.fixed.remove(file));
+            let mut findings: Vec<_> = findings.flatten().collect();
+            for (file, text) in resolved.texts {
+                result.sources.replace(file, text);
+                result.fixed.entry(file).or_default().append(&mut findings);
+            }
+            resolved
+                .warnings
+                .iter()
+                .for_each(|warning| io.complain(warning));
+        }
+        Err(error) => {
+            io.complain(&format!(
+                "warning: rendered manifests were not fixed: {error}"
+            ));
+            result.take_back(&rendered, &loaded.sources, job);
+        }
+    }
 }
 
 /// Prints the fixes as a unified diff. Returns whether there are any.
 pub(super) fn print_fix_diffs(
     before: &Sources,
-    done: &FixResult,
+    result: &FixResult,
     color: bool,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
     let mut any = false;
-    for file in done.fixed.keys() {
-        let (old, new) = (before.get(*file), done.sources.get(*file));
+    for file in result.fixed.keys() {
+        let (old, new) = (before.get(*file), result.sources.get(*file));
         any |= print_diff((old.name(), old.text(), new.text()), color, io)?;
     }
     Ok(any)
@@ -90,15 +117,15 @@ pub(super) fn print_fix_diffs(
 /// its findings are then reported as unfixed.
 pub(super) fn write_fixed_files(
     before: &Sources,
-    done: &mut FixResult,
+    result: &mut FixResult,
     stdin: Option<FileId>,
     job: FixJob<'_>,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
     let mut failed = BTreeSet::new();
-    for file in done.fixed.keys().filter(|file| Some(**file) != stdin) {
+    for file in result.fixed.keys().filter(|file| Some(**file) != stdin) {
         let source = before.get(*file);
-        if let Err(error) = write_source(source, done.sources.get(*file).text(), &io.cwd) {
+        if let Err(error) = write_source(source, result.sources.get(*file).text(), &io.cwd) {
             io.complain(&format!(
                 "cannot write {}: {}; nothing in it is fixed",
                 source.name(),
@@ -108,11 +135,11 @@ pub(super) fn write_fixed_files(
         }
     }
     if !failed.is_empty() {
-        let more = done.outcome.summary.fixes.map_or(0, |fixes| fixes.more);
-        done.take_back(&failed, before, job);
-        done.outcome.summary.fixes = Some(FixCounts {
-            fixed: done.count(),
-            files: done.fixed.len(),
+        let more = result.outcome.summary.fixes.map_or(0, |fixes| fixes.more);
+        result.take_back(&failed, before, job);
+        result.outcome.summary.fixes = Some(FixCounts {
+            fixed: result.count(),
+            files: result.fixed.len(),
             more,
         });
     }
@@ -121,7 +148,7 @@ pub(super) fn write_fixed_files(
             &before
                 .get(file)
                 .encoding()
-                .encode(done.sources.get(file).text()),
+                .encode(result.sources.get(file).text()),
         )?;
     }
     Ok(failed.is_empty())

@@ -82,6 +82,14 @@ impl<'a> InputReader<'a> {
         reader
     }
 
+    /// Returns a reader with other flags.
+    pub fn with_options(&self, options: &'a InputArgs) -> Self {
+        Self {
+            options,
+            ..self.clone()
+        }
+    }
+
     /// Returns a reader that uses another revision of the configuration file.
     pub fn with_config(&self, file: &Configuration) -> Self {
         let mut reader = self.clone();

@@ -32,15 +32,7 @@ impl ObjectEditor<'_> {
         position: usize,
         copies: Vec<ItemCopy>,
     ) -> Option<()> {
-        let layout = self.layout;
-        let list = layout.tree.target(list);
-        let items = layout.tree.items(list);
-        let edit = if layout.is_flow(list) {
-            self.flow_insertion(items, position, &copies)?
-        } else {
-            self.block_insertion(items, position, &copies)?
-        };
-        self.push(edit);
+        self.push(self.layout.copy_items(list, position, &copies)?);
         let all = self.expected_at(at)?.as_array_mut()?;
         for (offset, copy) in copies.into_iter().enumerate() {
             if position + offset > all.len() {
@@ -50,6 +42,23 @@ impl ObjectEditor<'_> {
         }
         Some(())
     }
+}
+
+impl SourceLayout<'_> {
+    /// Returns the edit that inserts copies at `position` in a list.
+    pub(super) fn copy_items(
+        &self,
+        list: NodeId,
+        position: usize,
+        copies: &[ItemCopy],
+    ) -> Option<Edit> {
+        let list = self.tree.target(list);
+        let items = self.tree.items(list);
+        match self.is_flow(list) {
+            true => self.flow_insertion(items, position, copies),
+            false => self.block_insertion(items, position, copies),
+        }
+    }
 
     fn block_insertion(
         &self,
@@ -57,34 +66,33 @@ impl ObjectEditor<'_> {
         position: usize,
         copies: &[ItemCopy],
     ) -> Option<Edit> {
-        let layout = self.layout;
         let mut text = String::new();
         for copy in copies {
-            let start = layout.start(copy.item);
-            let line = layout.line_start(start);
-            let lead = layout.text.get(line..start)?;
+            let start = self.start(copy.item);
+            let line = self.line_start(start);
+            let lead = self.text.get(line..start)?;
             if lead.trim() != "-" {
                 return None;
             }
-            if layout.uses_aliases(copy.item) {
-                let fragment = layout.expand(copy.item, &copy.expected);
-                text.extend([lead, &layout.block(&fragment, lead.len()), "\n"]);
+            if self.uses_aliases(copy.item) {
+                let fragment = self.expand(copy.item, &copy.expected);
+                text.extend([lead, &self.block(&fragment, lead.len()), "\n"]);
                 continue;
             }
-            let end = layout.after_line(layout.line_end(layout.end(copy.item)));
+            let end = self.after_line(self.line_end(self.end(copy.item)));
             let copied = self.copy_text(copy, line, end)?;
             text.push_str(copied.trim_end());
             text.push('\n');
         }
-        let at = match layout.before_item(items, position) {
+        let at = match self.before_item(items, position) {
             Some(at) => at,
-            None => layout.after_item(*items.last()?),
+            None => self.after_item(*items.last()?),
         };
-        if at > 0 && !layout.text.get(..at)?.ends_with(LINE_BREAKS) {
+        if at > 0 && !self.text.get(..at)?.ends_with(LINE_BREAKS) {
             // The file has no final newline.
             text = format!("\n{}", text.trim_end());
         }
-        Some(layout.insert(at, &text))
+        Some(self.insert(at, &text))
     }
 
     fn flow_insertion(
@@ -93,27 +101,25 @@ impl ObjectEditor<'_> {
         position: usize,
         copies: &[ItemCopy],
     ) -> Option<Edit> {
-        let layout = self.layout;
-        let separator = layout.flow_separator(layout.start(*items.first()?));
+        let separator = self.flow_separator(self.start(*items.first()?));
         let mut parts = Vec::new();
         for copy in copies {
-            parts.push(if layout.uses_aliases(copy.item) {
-                layout.flow(&Fragment::Flow(copy.expected.clone()))
+            parts.push(if self.uses_aliases(copy.item) {
+                self.flow(&Fragment::Flow(copy.expected.clone()))
             } else {
-                self.copy_text(copy, layout.start(copy.item), layout.end(copy.item))?
+                self.copy_text(copy, self.start(copy.item), self.end(copy.item))?
             });
         }
         let text = parts.join(&separator);
         let (at, text) = match items.get(position) {
-            Some(next) => (layout.start(*next), format!("{text}{separator}")),
-            None => (layout.end(*items.last()?), format!("{separator}{text}")),
+            Some(next) => (self.start(*next), format!("{text}{separator}")),
+            None => (self.end(*items.last()?), format!("{separator}{text}")),
         };
-        Some(layout.insert(at, &text))
+        Some(self.insert(at, &text))
     }
 
     /// Copies a range of the text with the copy's edits applied.
     fn copy_text(&self, copy: &ItemCopy, from: usize, to: usize) -> Option<String> {
-        let layout = self.layout;
         let is_inside =
             |span: Span| from <= span.start as usize && span.end as usize <= to && !span.is_empty();
         let mut edits: Vec<Edit> = copy.edits.clone();
@@ -127,32 +133,28 @@ impl ObjectEditor<'_> {
             }
         };
         let is_blank = |c: char| c == ' ' || c == '\t';
-        for id in layout.tree.ids() {
-            if let Some(anchor) = layout
-                .tree
-                .anchor(id)
-                .filter(|anchor| is_inside(anchor.span))
-            {
+        for id in self.tree.ids() {
+            if let Some(anchor) = self.tree.anchor(id).filter(|anchor| is_inside(anchor.span)) {
                 let (start, end) = (anchor.span.start as usize, anchor.span.end as usize);
-                let after = layout.text.get(end..)?;
+                let after = self.text.get(end..)?;
                 if after.starts_with(is_blank) {
                     leave_out(Span::new(start, end + 1));
                 } else {
-                    let before = layout.text.get(..start)?.trim_end_matches(is_blank);
+                    let before = self.text.get(..start)?.trim_end_matches(is_blank);
                     leave_out(Span::new(before.len(), end));
                 }
             }
         }
-        for comment in yaml::all_comments(layout.text, &yaml::read(layout.text)) {
+        for comment in yaml::all_comments(self.text, &yaml::read(self.text)) {
             let span = comment.span;
             if !is_inside(span) {
                 continue;
             }
             let (start, end) = (span.start as usize, span.end as usize);
             if comment.alone {
-                leave_out(Span::new(layout.line_start(start), layout.after_line(end)));
+                leave_out(Span::new(self.line_start(start), self.after_line(end)));
             } else {
-                let before = layout.text.get(..start)?.trim_end_matches(is_blank);
+                let before = self.text.get(..start)?.trim_end_matches(is_blank);
                 leave_out(Span::new(before.len(), end));
             }
         }
@@ -166,13 +168,11 @@ impl ObjectEditor<'_> {
                 })
             })
             .collect::<Option<_>>()?;
-        Patch::new(&merge_adjacent(&shifted))?.apply(layout.text.get(from..to)?)
+        Patch::new(&merge_adjacent(&shifted))?.apply(self.text.get(from..to)?)
     }
-}
 
-impl SourceLayout<'_> {
     /// Builds a fragment for `value` with the key order and style of `node`, expanding aliases.
-    fn expand(&self, node: NodeId, value: &Json) -> Fragment {
+    pub(super) fn expand(&self, node: NodeId, value: &Json) -> Fragment {
         let node = self.tree.target(node);
         let raw = self.tree.raw(node, self.text);
         match (self.tree.node(node).kind, value) {

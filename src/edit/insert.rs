@@ -8,6 +8,42 @@ use crate::base::finding::Edit;
 use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 impl SourceLayout<'_> {
+    /// Sets an entry. A new one follows `beside`, or replaces it if `instead` is set. Without
+    /// `beside`, it is appended.
+    pub(super) fn set_entry(
+        &self,
+        map: NodeId,
+        name: &str,
+        value: Fragment,
+        (beside, instead): (&str, bool),
+    ) -> Option<Edit> {
+        let entry = [FragmentEntry::Named(name.to_owned(), value)];
+        let neighbour = self.own_entry(map, beside);
+        let Some(old) = self.own_entry(map, name).or(neighbour.filter(|_| instead)) else {
+            return match neighbour {
+                Some(previous) => Some(self.insert_after(map, previous, &entry)),
+                None => self.append_entries(map, &entry),
+            };
+        };
+        let start = self.start(old.0);
+        let text = match self.is_flow(map) {
+            true => self.flow_pairs(&entry),
+            false => self.block_pairs(&entry, self.column(start)),
+        };
+        Some(self.replace(start, self.entry_end(old), &text))
+    }
+
+    /// Inserts entries before `key` and the comments above it.
+    pub(super) fn insert_above(&self, map: NodeId, key: NodeId, entries: &[FragmentEntry]) -> Edit {
+        match self.indentation(self.start(key)) {
+            Some(indent) if !self.is_flow(map) => self.insert(
+                self.comments_start(key, false),
+                &format!("{indent}{}\n", self.block_pairs(entries, indent.len())),
+            ),
+            _ => self.insert_before(map, key, entries),
+        }
+    }
+
     /// Inserts entries after `previous` and its trailing comment.
     pub(super) fn insert_after(
         &self,

@@ -3,7 +3,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
-use crate::base::yaml::{self, NodeId, NodeKind, Tree};
+use crate::base::yaml::{self, NodeId, NodeKind, Tree, YamlDocument};
 
 /// YAML accepts LF, CRLF and CR line endings.
 pub(super) const LINE_BREAKS: [char; 2] = ['\n', '\r'];
@@ -76,6 +76,50 @@ impl<'a> SourceLayout<'a> {
             dash: dash.unwrap_or(0),
             ..layout
         }
+    }
+
+    /// Detects the style of any document from its first block list.
+    pub(super) fn for_document(text: &'a str, document: &'a YamlDocument<'a>) -> Self {
+        let tree = &document.tree;
+        let layout = Self {
+            text,
+            tree,
+            json: document.json,
+            dash: 0,
+        };
+        let mut entries = tree.ids().flat_map(|map| layout.pairs(map));
+        let dash = entries.find_map(|(key, list)| {
+            let first = tree
+                .items(*list)
+                .first()
+                .filter(|_| !layout.is_flow(*list))?;
+            layout
+                .dash_column(*first)?
+                .checked_sub(layout.column(layout.start(*key)))
+        });
+        Self {
+            dash: dash.unwrap_or(0),
+            ..layout
+        }
+    }
+
+    /// Returns the lines of a block scalar, without its header.
+    pub(super) fn block_scalar_content(&self, node: NodeId) -> Span {
+        let (start, end) = (self.content_start(node), self.end(node));
+        let start = match self.slice(start, end).starts_with('|') {
+            true => next_line(self.text, start),
+            false => self.line_start(start),
+        };
+        Span::new(
+            start.min(end),
+            self.after_line(self.slice(0, end).trim_end().len()),
+        )
+    }
+
+    /// Returns an entry of a map, unless it is missing or inherited through a merge key.
+    pub(super) fn own_entry(&self, map: NodeId, name: &str) -> Option<(NodeId, NodeId)> {
+        let mut pairs = self.pairs(self.tree.target(map)).iter().copied();
+        pairs.find(|(key, _)| self.tree.key(*key) == name)
     }
 
     /// Detects the style of one collection, which may be JSON within a YAML document.

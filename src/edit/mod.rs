@@ -3,7 +3,8 @@
 //! `scalar` decides quoting, `layout` detects indentation, flow style and line endings, and
 //! `fragment` renders new nodes. `insert`, `remove` and `restructure` use them to produce text
 //! edits. Results are parsed again before they are used: [`ObjectEditor`] compares them with the expected
-//! object, and [`verify`] checks that lint fixes leave everything else unchanged.
+//! object, and [`verify`] checks that lint fixes leave everything else unchanged. `transfer`
+//! moves an edit of rendered output to its source files.
 
 mod comments;
 mod copies;
@@ -16,6 +17,7 @@ pub(crate) mod patch;
 mod remove;
 mod restructure;
 mod scalar;
+mod transfer;
 mod unified_diff;
 pub(crate) mod verify;
 
@@ -32,4 +34,5 @@ pub(crate) use restructure::{
     scalar_to_reference, unnest_entry,
 };
 pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
+pub(crate) use transfer::{FileTexts, Transfer, first_difference};
 pub(crate) use unified_diff::unified_diff;

@@ -7,7 +7,6 @@ use serde_json::{Map, Value as Json};
 
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::{SourceLayout, break_to};
-use super::remove::with_comma;
 use super::scalar::quote_like;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
@@ -80,16 +79,6 @@ impl ObjectEditor<'_> {
         })
     }
 
-    fn own_entry(&self, map: NodeId, name: &str) -> Option<(NodeId, NodeId)> {
-        match self.layout.tree.node(self.layout.tree.target(map)).kind {
-            NodeKind::Mapping(pairs) => pairs
-                .iter()
-                .find(|(key, _)| self.layout.tree.key(*key) == name)
-                .copied(),
-            _ => None,
-        }
-    }
-
     /// Sets an entry of the map at path `at`. A new entry follows `beside`, or replaces it if
     /// `instead` is set. Without `beside`, it is appended.
     pub fn set(
@@ -103,29 +92,12 @@ impl ObjectEditor<'_> {
         let layout = self.layout;
         let map = layout.tree.target(map);
         let expected = layout.value(&value);
-        let pair = FragmentEntry::New(name, value);
         let object = self.expected_at(at)?.as_object_mut()?;
         object.insert(name.to_owned(), expected);
         if instead {
             object.remove(beside);
         }
-        let replaced = self
-            .own_entry(map, name)
-            .or_else(|| self.own_entry(map, beside).filter(|_| instead));
-        let edit = if let Some(old) = replaced {
-            let start = layout.start(old.0);
-            let text = if layout.is_flow(map) {
-                layout.flow_pairs(&[pair])
-            } else {
-                layout.block_pairs(&[pair], layout.column(start))
-            };
-            layout.replace(start, layout.entry_end(old), &text)
-        } else if let Some(previous) = self.own_entry(map, beside) {
-            layout.insert_after(map, previous, &[pair])
-        } else {
-            layout.append_entries(map, &[pair])?
-        };
-        self.push(edit);
+        self.push(layout.set_entry(map, name, value, (beside, instead))?);
         Some(())
     }
 
@@ -141,22 +113,16 @@ impl ObjectEditor<'_> {
         let layout = self.layout;
         let found = before
             .iter()
-            .filter_map(|name| self.own_entry(map, name))
+            .filter_map(|name| self.layout.own_entry(map, name))
             .min_by_key(|(key, _)| layout.start(*key));
-        let Some((key, _)) = found.filter(|_| self.own_entry(map, name).is_none()) else {
+        let Some((key, _)) = found.filter(|_| self.layout.own_entry(map, name).is_none()) else {
             return self.set(at, map, name, value, ("", false));
         };
         self.expected_at(at)?
             .as_object_mut()?
             .insert(name.to_owned(), layout.value(&value));
         let pair = FragmentEntry::New(name, value);
-        self.push(match layout.indentation(layout.start(key)) {
-            Some(indent) if !layout.is_flow(map) => layout.insert(
-                layout.comments_start(key, false),
-                &format!("{indent}{}\n", layout.block_pairs(&[pair], indent.len())),
-            ),
-            _ => layout.insert_before(map, key, &[pair]),
-        });
+        self.push(layout.insert_above(map, key, &[pair]));
         Some(())
     }
 
@@ -168,7 +134,7 @@ impl ObjectEditor<'_> {
             return Some(());
         }
         self.expected_at(at)?.as_object_mut()?.remove(name);
-        self.delete(layout.entry_removal_span(map, self.own_entry(map, name)?.0)?);
+        self.delete(layout.entry_removal_span(map, self.layout.own_entry(map, name)?.0)?);
         Some(())
     }
 
@@ -189,19 +155,7 @@ impl ObjectEditor<'_> {
 
     /// Removes a list item and its comments. The caller updates the expected value.
     pub fn remove_item(&mut self, list: NodeId, item: NodeId) -> Option<()> {
-        let layout = self.layout;
-        let items = layout.tree.items(list);
-        let index = items.partition_point(|other| layout.end(*other) < layout.end(item));
-        self.delete(if layout.is_flow(list) {
-            let span_at = |index: usize| {
-                items
-                    .get(index)
-                    .map(|item| Span::new(layout.start(*item), layout.end(*item)))
-            };
-            with_comma(layout.text, index, &span_at)?
-        } else {
-            Span::new(layout.before_item(items, index)?, layout.after_item(item))
-        });
+        self.delete(self.layout.item_removal_span(list, item)?);
         Some(())
     }
 
@@ -223,7 +177,7 @@ impl ObjectEditor<'_> {
     /// Serializes an entry from scratch, discarding its formatting and pending edits.
     pub fn reserialize(&mut self, map: NodeId, name: &str, value: &Json) -> Option<()> {
         let layout = self.layout;
-        let (key, old) = self.own_entry(map, name)?;
+        let (key, old) = self.layout.own_entry(map, name)?;
         let (start, end) = (layout.end(key), layout.end(old));
         let last = layout.line_end(end);
         let stays = |span: Span| (span.start as usize) < start || span.start as usize > last;

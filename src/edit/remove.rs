@@ -61,11 +61,7 @@ fn whole_lines(text: &str, mut start: usize, end: usize) -> Option<Span> {
 }
 
 /// Extends a member of a flow collection by one adjacent comma, avoiding comments if possible.
-pub(super) fn with_comma(
-    text: &str,
-    index: usize,
-    span_at: &dyn Fn(usize) -> Option<Span>,
-) -> Option<Span> {
+fn with_comma(text: &str, index: usize, span_at: &dyn Fn(usize) -> Option<Span>) -> Option<Span> {
     let member = span_at(index)?;
     let backward = index.checked_sub(1).and_then(span_at).map(|previous| Span {
         start: previous.end,
@@ -83,6 +79,23 @@ pub(super) fn with_comma(
 }
 
 impl SourceLayout<'_> {
+    /// Returns the text to delete in order to remove a list item and its comments.
+    pub(super) fn item_removal_span(&self, list: NodeId, item: NodeId) -> Option<Span> {
+        let items = self.tree.items(list);
+        let index = items.partition_point(|other| self.end(*other) < self.end(item));
+        if !self.is_flow(list) {
+            return Some(Span::new(
+                self.before_item(items, index)?,
+                self.after_item(item),
+            ));
+        }
+        let span_at = |index: usize| {
+            let item = items.get(index)?;
+            Some(Span::new(self.start(*item), self.end(*item)))
+        };
+        with_comma(self.text, index, &span_at)
+    }
+
     /// Returns the text to delete in order to remove one of a map's own entries.
     pub(super) fn entry_removal_span(&self, map: NodeId, key: NodeId) -> Option<Span> {
         let pairs = self.pairs(map);

@@ -1,4 +1,4 @@
-//! Shared by `add` and `retire`: selects the profiles to edit, and validates an edit.
+//! Shared by the editing commands: selects the profiles to edit, and validates an edit.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,8 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::rejections_caused_by;
-use crate::ops::diff::Revisions;
+use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
+use crate::ops::diff::{Revisions, compare};
 
 /// A CloudProfile that an edit may apply to.
 pub(crate) struct EditTarget {
@@ -98,7 +99,7 @@ pub(super) fn expiration_date(version: &ExpirableVersion<'_>) -> Option<Time> {
 }
 
 /// The original files, together with edited copies of some of them.
-pub(super) struct EditedFiles {
+pub(crate) struct EditedFiles {
     pub sources: Sources,
     /// The edited copies, by the ID of their original.
     pub copies: BTreeMap<FileId, InputFile>,
@@ -150,8 +151,21 @@ impl EditedFiles {
         errors.iter().map(describe).collect()
     }
 
-    /// Returns the two sides to pass to `diff`.
-    pub fn revisions(&self, inputs: &[InputFile]) -> Revisions<'_> {
+    /// Assesses the edit of `inputs`. Without a `policy`, the default one applies.
+    pub fn assess<T>(
+        &self,
+        inputs: &[InputFile],
+        policy: Option<LandscapePolicy<'_>>,
+        settings: &Settings,
+        consume: impl FnOnce(&Assessment<'_>) -> T,
+    ) -> T {
+        let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
+        compare(self.revisions(inputs), settings, |comparison| {
+            consume(&Assessment::new(comparison, policy, ExitPolicy::Edit))
+        })
+    }
+
+    fn revisions(&self, inputs: &[InputFile]) -> Revisions<'_> {
         let (old, context): (Vec<InputFile>, Vec<InputFile>) = inputs
             .iter()
             .partition(|input| self.copies.contains_key(&input.file));

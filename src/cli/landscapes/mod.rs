@@ -14,6 +14,7 @@ mod inventory;
 mod kustomize;
 mod loader;
 mod mentions;
+mod preview;
 mod proposal;
 mod render;
 mod rendered;
@@ -26,6 +27,7 @@ mod workspace;
 
 pub(super) use loader::LandscapeManifests;
 pub(super) use mentions::find_unevaluated_mentions;
+pub(super) use preview::{LandscapePreview, RenderedLandscape};
 pub(super) use proposal::propose_landscapes;
 pub(super) use sections::{for_each_landscape, require_one_landscape};
 pub(super) use selection::select_landscapes;

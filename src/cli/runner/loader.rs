@@ -15,7 +15,7 @@ use crate::cli::paths::matches_patterns;
 use crate::cli::profile_selection::{ProfileSelection, is_path};
 use crate::cli::reader::InputReader;
 use crate::cli::repository::FileTree;
-use crate::cli::{CliError, CliResult, Io, fixes, memory, settings};
+use crate::cli::{CliError, CliResult, Io, memory, settings};
 
 /// The manifests of two revisions, as `check` and `diff` find them.
 #[derive(Default)]
@@ -256,7 +256,7 @@ impl<'a> Loader<'a> {
     ) -> LoadedInputs<'a> {
         let (primary, context, mut failures) =
             self.reader.read_with_context(paths, with, &mut sources, io);
-        let stdin = fixes::stdin_file(paths, &primary, &failures);
+        let stdin = stdin_file(paths, &primary, &failures);
         let (old, old_failures) = self.reader.read(self.request.old, &mut sources, io);
         failures.extend(old_failures);
         LoadedInputs {
@@ -306,4 +306,20 @@ impl<'a> Loader<'a> {
 
 fn file_ids(inputs: &[InputFile]) -> HashSet<FileId> {
     inputs.iter().map(|input| input.file).collect()
+}
+
+/// Returns the file that was read from stdin, which is always the first input.
+fn stdin_file(
+    paths: &[PathBuf],
+    primary: &[InputFile],
+    failures: &[UnreadablePath],
+) -> Option<FileId> {
+    let reads_stdin = paths.iter().any(|path| path.as_os_str() == "-");
+    let failed = failures
+        .iter()
+        .any(|failure| failure.path == "standard input");
+    primary
+        .first()
+        .filter(|input| reads_stdin && !failed && input.fault.is_none())
+        .map(|input| input.file)
 }

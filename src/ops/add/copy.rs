@@ -28,7 +28,7 @@ const EXPIRATION: &str = "expirationDate";
 pub(super) struct VersionCopier<'a> {
     item: &'a DecodedObject<'a>,
     spec: &'a CloudProfile<'a>,
-    provided: Option<&'a ProfileExtension<'a>>,
+    extension: Option<&'a ProfileExtension<'a>>,
     request: AddRequest<'a>,
     /// How the new version is classified.
     classification: Classification,
@@ -42,7 +42,7 @@ impl<'a> VersionCopier<'a> {
     pub fn new(
         item: &'a DecodedObject<'a>,
         spec: &'a CloudProfile<'a>,
-        provided: Option<&'a ProfileExtension<'a>>,
+        extension: Option<&'a ProfileExtension<'a>>,
         request: AddRequest<'a>,
         now: Time,
     ) -> Self {
@@ -56,7 +56,7 @@ impl<'a> VersionCopier<'a> {
         let mut copier = Self {
             item,
             spec,
-            provided,
+            extension,
             request,
             classification,
             left_out: Vec::new(),
@@ -88,12 +88,12 @@ impl<'a> VersionCopier<'a> {
         let has_part = tree
             .get(self.item.object.node, "spec")
             .is_some_and(|spec| tree.get(spec.value, "providerConfig").is_some());
-        self.request.entry.what == EntryKind::ImageVersion && has_part && self.provided.is_none()
+        self.request.entry.what == EntryKind::ImageVersion && has_part && self.extension.is_none()
     }
 
     /// Returns the lifecycle fields that differ from the copied version.
     fn changes(&self, like: &ExpirableVersion<'_>) -> Vec<LifecycleChange> {
-        let word = self.classification.as_str();
+        let classification_name = self.classification.as_str();
         let mut changes = Vec::new();
         let mut change = |field, before: String, after: Option<&str>| {
             if after != Some(before.as_str()) {
@@ -118,13 +118,17 @@ impl<'a> VersionCopier<'a> {
                 })
                 .collect();
             let is_default = self.classification == Classification::Supported;
-            change(LIFECYCLE, stages.join(", "), (!is_default).then_some(word));
+            change(
+                LIFECYCLE,
+                stages.join(", "),
+                (!is_default).then_some(classification_name),
+            );
         }
         match like.classification.value {
             Some(before) if has_stages => change(CLASSIFICATION, before.to_owned(), None),
-            Some(before) => change(CLASSIFICATION, before.to_owned(), Some(word)),
+            Some(before) => change(CLASSIFICATION, before.to_owned(), Some(classification_name)),
             None if self.classification != Classification::Supported && !has_stages => {
-                change(CLASSIFICATION, String::new(), Some(word));
+                change(CLASSIFICATION, String::new(), Some(classification_name));
             }
             None => {}
         }
@@ -198,7 +202,7 @@ impl<'a> VersionCopier<'a> {
         let mut scratch = ObjectEditor::new(self.item)?;
         let node = scratch.layout.tree.target(item);
         for change in &self.left_out {
-            let word = || Fragment::Flow(json!(self.classification.as_str()));
+            let classification_name = || Fragment::Flow(json!(self.classification.as_str()));
             let value = match (&change.after, change.field) {
                 (None, _) => {
                     if scratch.layout.uses_aliases(item) {
@@ -213,9 +217,9 @@ impl<'a> VersionCopier<'a> {
                 }
                 (Some(_), LIFECYCLE) => block_list([Fragment::Map(vec![FragmentEntry::New(
                     CLASSIFICATION,
-                    word(),
+                    classification_name(),
                 )])]),
-                (Some(_), _) => word(),
+                (Some(_), _) => classification_name(),
             };
             scratch.set(at, node, change.field, value, ("version", false))?;
         }
@@ -246,11 +250,11 @@ impl<'a> VersionCopier<'a> {
         editor: &mut ObjectEditor<'_>,
         references: &HashMap<FieldPath, String>,
     ) -> Option<()> {
-        let Some(provided) = self.provided.filter(|provided| provided.part.is_some()) else {
+        let Some(extension) = self.extension.filter(|extension| extension.part.is_some()) else {
             return Some(());
         };
         let (item, entry) = (self.item, self.request.entry);
-        for list in find_version_lists(item, &provided.provider.fields, entry.image) {
+        for list in find_version_lists(item, &extension.provider.fields, entry.image) {
             let mut copies = Vec::new();
             for (at, listed) in list.versions.iter().enumerate() {
                 if listed.version == self.request.like {

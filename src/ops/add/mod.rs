@@ -25,7 +25,8 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
 use crate::check::lint::introduced_errors;
-use crate::ops::diff::{Diff, diff};
+use crate::ops::assessment::{Assessment, LandscapePolicy};
+use crate::ops::diff::Diff;
 use crate::ops::editing::EditedFiles;
 pub use crate::ops::retire::{EditErrorMessage, EditInputs};
 
@@ -105,7 +106,7 @@ pub fn add<T>(
         request,
         AddOptions::default(),
         settings,
-        |addition, _| report(addition),
+        |addition, _, _| report(addition),
     )
     .map_err(|error| error.to_string())
 }
@@ -117,6 +118,7 @@ pub(crate) struct AddOptions<'a> {
     pub deprecate_previous: bool,
     /// The expiration date for the deprecated versions.
     pub expiration: Option<Time>,
+    pub policy: Option<LandscapePolicy<'a>>,
 }
 
 /// The outcome of [`AddOptions`].
@@ -171,15 +173,17 @@ pub(crate) fn add_version<T>(
     request: AddRequest<'_>,
     options: AddOptions<'_>,
     settings: &Settings,
-    report: impl FnOnce(&Addition<'_>, RelatedChanges) -> T,
+    report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
 ) -> Result<T, AddError> {
     let (sources, entry, now) = (texts.sources, request.entry, settings.now);
     let files = parse_files(sources, texts.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let (item, like) = select_template(&snapshot, texts, request).map_err(AddError::Profile)?;
-    let (spec, provided) = check_profile(item, &snapshot, entry).map_err(AddError::Profile)?;
-    let fields = provided.as_ref().map(|provided| &provided.provider.fields);
+    let (spec, extension) = check_profile(item, &snapshot, entry).map_err(AddError::Profile)?;
+    let fields = extension
+        .as_ref()
+        .map(|extension| &extension.provider.fields);
     let slots = reference_slots(item, fields, entry.image, like);
     let (references, artifact_notes) = new_references(options.artifacts, item, &slots, &snapshot)?;
     let copier_for = |classification, deprecate: bool| {
@@ -188,7 +192,7 @@ pub(crate) fn add_version<T>(
             classification,
             ..request
         };
-        VersionCopier::new(item, spec, provided.as_ref(), request, now)
+        VersionCopier::new(item, spec, extension.as_ref(), request, now)
             .deprecating(deprecate, options.expiration)
     };
     let supported = options
@@ -244,34 +248,36 @@ pub(crate) fn add_version<T>(
         deprecation_helps: resolves_errors(request.classification, true),
     };
     let span = version.version.span;
-    Ok(diff(edited.revisions(texts.inputs), settings, |diff| {
-        let addition = Addition {
-            sources: &edited.sources,
-            profile: item,
-            entry,
-            like,
-            text: &text,
-            place: Place { file, span },
-            classification: version.classification_at(now).as_str(),
-            left_out: &copier.left_out,
-            artifacts: &blanks,
-            are_reported,
-            is_part_unknown: copier.is_part_unknown(),
-            winners: &flavors::group_by_selected_flavor(
-                new_item,
-                new_snapshot.parents(),
+    Ok(
+        edited.assess(texts.inputs, options.policy, settings, |assessment| {
+            let addition = Addition {
+                sources: &edited.sources,
+                profile: item,
                 entry,
-                &edited.sources,
-            ),
-            errors: &edited.describe(&errors),
-            preview_helps: resolves_errors(
-                Some(Classification::Preview),
-                options.deprecate_previous,
-            ),
-            diff,
-        };
-        report(&addition, related)
-    }))
+                like,
+                text: &text,
+                place: Place { file, span },
+                classification: version.classification_at(now).as_str(),
+                left_out: &copier.left_out,
+                artifacts: &blanks,
+                are_reported,
+                is_part_unknown: copier.is_part_unknown(),
+                winners: &flavors::group_by_selected_flavor(
+                    new_item,
+                    new_snapshot.parents(),
+                    entry,
+                    &edited.sources,
+                ),
+                errors: &edited.describe(&errors),
+                preview_helps: resolves_errors(
+                    Some(Classification::Preview),
+                    options.deprecate_previous,
+                ),
+                diff: &assessment.comparison.diff,
+            };
+            report(&addition, related, assessment)
+        }),
+    )
 }
 
 /// Returns the value for each image reference, from `table` or else blank, and notes on the table.

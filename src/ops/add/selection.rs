@@ -167,14 +167,14 @@ pub(super) fn check_profile<'a>(
             .parent_of(item)
             .map_err(|reason| describe_uncertainty(&reason, snapshot.sources))?;
     }
-    let provided = snapshot.parents().provided(item, snapshot.sources);
-    if let Some(provided) = &provided {
-        if provided.undecodable(Webhook::Validator).is_some() {
+    let extension = snapshot.parents().provided(item, snapshot.sources);
+    if let Some(extension) = &extension {
+        if extension.undecodable(Webhook::Validator).is_some() {
             return Err(messages::describe_undecodable(&format!(
                 "`providerConfig` of {name}"
             )));
         }
-        let lists = find_version_lists(item, &provided.provider.fields, entry.image);
+        let lists = find_version_lists(item, &extension.provider.fields, entry.image);
         if lists
             .iter()
             .flat_map(|list| &list.versions)
@@ -187,5 +187,5 @@ pub(super) fn check_profile<'a>(
             ));
         }
     }
-    Ok((spec, provided))
+    Ok((spec, extension))
 }

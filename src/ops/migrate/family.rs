@@ -20,16 +20,16 @@ pub(super) struct ChildRequirements {
 
 impl ChildRequirements {
     /// Adds a child's requirements.
-    pub fn add(&mut self, child: &CloudProfile<'_>, provided: Option<&ProfileExtension<'_>>) {
+    pub fn add(&mut self, child: &CloudProfile<'_>, extension: Option<&ProfileExtension<'_>>) {
         let architectures = used_architectures(&effective::stored(child));
         self.architectures.extend(architectures);
-        self.accelerates |= accelerates(provided);
+        self.accelerates |= accelerates(extension);
     }
 }
 
 /// Whether a legacy image version enables accelerated networking.
-pub(super) fn accelerates(provided: Option<&ProfileExtension<'_>>) -> bool {
-    let part = provided.and_then(|provided| provided.part.as_ref());
+pub(super) fn accelerates(extension: Option<&ProfileExtension<'_>>) -> bool {
+    let part = extension.and_then(|extension| extension.part.as_ref());
     part.is_some_and(|part| {
         let mut images = part.config.images.iter();
         images.any(|image| images::accelerates(&image.versions))
@@ -56,16 +56,19 @@ pub(super) struct MigratedParent<'a> {
 
 /// The architectures of machine types and image versions.
 pub(super) fn used_architectures(profile: &CloudProfile<'_>) -> Vec<String> {
-    let of_images = profile
+    let image_architectures = profile
         .machine_images
         .iter()
         .flat_map(|image| image.versions.iter())
         .flat_map(|version| version.architectures.iter());
-    let of_types = profile
+    let machine_architectures = profile
         .machine_types
         .iter()
         .filter_map(|machine| machine.architecture.value);
-    let used: Vec<&str> = of_images.map(|value| value.value).chain(of_types).collect();
+    let used: Vec<&str> = image_architectures
+        .map(|value| value.value)
+        .chain(machine_architectures)
+        .collect();
     let found: Vec<String> = ARCHITECTURES
         .iter()
         .filter(|name| used.contains(name))

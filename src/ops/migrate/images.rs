@@ -42,25 +42,25 @@ pub(super) fn migrate_image<'t, 'w>(
     layout: SourceLayout<'_>,
     versions: &[ProviderVersion<'t>],
     (list, items): (NodeId, &[NodeId]),
-    wanted: impl Fn(&str) -> FlavorRequirements<'w>,
+    requirements: impl Fn(&str) -> FlavorRequirements<'w>,
 ) -> MigratedImage<'t> {
     let mut groups: BTreeMap<&'t str, Vec<usize>> = BTreeMap::new();
     for (at, version) in versions.iter().enumerate() {
         groups.entry(*version.version).or_default().push(at);
     }
-    let mut done = MigratedImage {
+    let mut migrated = MigratedImage {
         entries: items.iter().map(|_| LegacyEntryAction::Keep).collect(),
         declared: BTreeMap::new(),
         left_out: Vec::new(),
     };
     for (name, mut group) in groups {
-        let wanted = wanted(name);
-        if wanted.provider.lookup.entries != EntrySelection::Merged {
+        let requirements = requirements(name);
+        if requirements.provider.lookup.entries != EntrySelection::Merged {
             group.truncate(1);
         }
         let mut builder = FlavorBuilder {
             layout,
-            wanted: &wanted,
+            requirements: &requirements,
             flavors: Vec::new(),
             declared: Vec::new(),
             left_out: Vec::new(),
@@ -78,12 +78,12 @@ pub(super) fn migrate_image<'t, 'w>(
         } = builder;
         let legacy_format = group.iter().any(|at| versions[*at].flavors.is_empty());
         if !flavors.is_empty() {
-            done.declared.insert(name, declared);
+            migrated.declared.insert(name, declared);
         }
         if flavors.is_empty() || !legacy_format {
             continue;
         }
-        done.left_out.extend(
+        migrated.left_out.extend(
             left_out
                 .into_iter()
                 .map(|architecture| (name, architecture)),
@@ -96,7 +96,7 @@ pub(super) fn migrate_image<'t, 'w>(
         for (position, at) in group.iter().enumerate() {
             let is_replaced =
                 |name: &str| LEGACY_FIELDS.contains(&name) || name == "capabilityFlavors";
-            done.entries[*at] = if position == first {
+            migrated.entries[*at] = if position == first {
                 LegacyEntryAction::Keep
             } else {
                 LegacyEntryAction::Remove
@@ -114,7 +114,7 @@ pub(super) fn migrate_image<'t, 'w>(
                     "capabilityFlavors",
                     Fragment::List(std::mem::take(&mut flavors)),
                 ));
-                done.entries[*at] = LegacyEntryAction::Replace(if in_line {
+                migrated.entries[*at] = LegacyEntryAction::Replace(if in_line {
                     Fragment::FlowMap(pairs)
                 } else {
                     Fragment::Map(pairs)
@@ -122,7 +122,7 @@ pub(super) fn migrate_image<'t, 'w>(
             }
         }
     }
-    done
+    migrated
 }
 
 /// The legacy fields that flavors replace.
@@ -170,7 +170,7 @@ pub(super) fn capabilities_fragment(declared: &DeclaredCapabilities) -> Fragment
 
 struct FlavorBuilder<'a, 'w, 't> {
     layout: SourceLayout<'a>,
-    wanted: &'w FlavorRequirements<'t>,
+    requirements: &'w FlavorRequirements<'t>,
     flavors: Vec<FragmentItem>,
     declared: Vec<DeclaredCapabilities>,
     left_out: Vec<String>,
@@ -178,7 +178,7 @@ struct FlavorBuilder<'a, 'w, 't> {
 
 impl FlavorBuilder<'_, '_, '_> {
     fn entry(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
-        let fields = &self.wanted.provider.fields;
+        let fields = &self.requirements.provider.fields;
         if !version.flavors.is_empty() {
             let list = self
                 .layout
@@ -224,7 +224,7 @@ impl FlavorBuilder<'_, '_, '_> {
                 let architectures = if moved.is_empty() {
                     &[][..]
                 } else {
-                    &self.wanted.architectures
+                    &self.requirements.architectures
                 };
                 for (at, architecture) in architectures.iter().enumerate() {
                     let lead = (at == 0).then_some(node);
@@ -238,11 +238,13 @@ impl FlavorBuilder<'_, '_, '_> {
             ArchitectureAt::Version if version.references.is_empty() => {}
             ArchitectureAt::Version => {
                 let architecture = version.architecture();
-                if !self.wanted.architectures.contains(&architecture) {
+                if !self.requirements.architectures.contains(&architecture) {
                     return self.leave_out(architecture);
                 }
                 let mut declared = vec![(ARCHITECTURE.to_owned(), vec![architecture.to_owned()])];
-                if self.wanted.networking && version.accelerated_networking.value != Some(true) {
+                if self.requirements.networking
+                    && version.accelerated_networking.value != Some(true)
+                {
                     declared.push((NETWORKING.to_owned(), vec![BASIC.to_owned()]));
                 }
                 self.flavor(Some(node), declared, keep(&moved));
@@ -282,18 +284,18 @@ impl FlavorBuilder<'_, '_, '_> {
         }
         for architecture in known
             .iter()
-            .filter(|name| !self.wanted.architectures.contains(name))
+            .filter(|name| !self.requirements.architectures.contains(name))
         {
             self.leave_out(architecture);
         }
-        let offered: Vec<&str> = self
-            .wanted
+        let available: Vec<&str> = self
+            .requirements
             .architectures
             .iter()
             .filter(|name| known.contains(name))
             .copied()
             .collect();
-        for (at, architecture) in offered.into_iter().enumerate() {
+        for (at, architecture) in available.into_iter().enumerate() {
             let mut out: Vec<FragmentEntry> = others
                 .iter()
                 .map(|(key, value)| FragmentEntry::Kept(*key, *value))
@@ -382,8 +384,8 @@ pub(super) fn accelerates(versions: &[ProviderVersion<'_>]) -> bool {
 }
 
 /// Returns the networking capability of an Azure machine type.
-pub(super) fn networking(marked: bool) -> (String, Vec<String>) {
-    let values: &[&str] = if marked {
+pub(super) fn networking(accelerated: bool) -> (String, Vec<String>) {
+    let values: &[&str] = if accelerated {
         &[ACCELERATED, BASIC]
     } else {
         &[BASIC]

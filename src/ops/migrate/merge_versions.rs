@@ -18,19 +18,19 @@ use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
 /// Applies the version merges of the selected suggestions. `own` is the original file, and
 /// `current` is used if the earlier steps changed nothing.
 pub(super) fn merge_variant_versions(
-    mut done: MigrationChanges,
-    chosen: &SelectedCapabilities,
-    own: FileRevision<'_>,
+    mut changes: MigrationChanges,
+    selected: &SelectedCapabilities,
+    original: FileRevision<'_>,
     (position, current): (usize, &str),
 ) -> Result<MigrationChanges, MigrationErrorMessage> {
-    for suggestion in chosen
-        .taken()
+    for suggestion in selected
+        .applied()
         .filter(|suggestion| !suggestion.united.is_empty())
     {
         let mut sources = Sources::default();
-        let text = done.text.as_deref().unwrap_or(current);
+        let text = changes.text.as_deref().unwrap_or(current);
         let input = InputFile {
-            file: sources.add(own.like.with_text(text)),
+            file: sources.add(original.like.with_text(text)),
             fault: None,
         };
         let files = parse_files(&sources, &[input]);
@@ -45,12 +45,12 @@ pub(super) fn merge_variant_versions(
                 suggestion.axis.name
             ));
         };
-        done.lost.append(&mut lost);
+        changes.lost.append(&mut lost);
         if text != sources.get(input.file).text() {
-            done.text = Some(text);
+            changes.text = Some(text);
         }
     }
-    Ok(done)
+    Ok(changes)
 }
 
 /// Returns the file with one suggestion's versions merged, and descriptions of what is dropped.
@@ -62,33 +62,33 @@ fn apply_suggestion(
     let spec = tree.get(item.object.node, "spec")?.value;
     let mut editor = ObjectEditor::new(item)?;
     let mut lost = Vec::new();
-    for united in &suggestion.united {
-        let axis = suggestion.axis.name.as_str();
+    for merge in &suggestion.united {
+        let capability = suggestion.axis.name.as_str();
         // The flavors already declare the built-in capabilities.
-        let axis = (!is_built_in(axis)).then_some(axis);
+        let capability = (!is_built_in(capability)).then_some(capability);
         let images = tree.get(spec, "machineImages")?.value;
         lost.extend(merge_in_section(
             &mut editor,
             images,
             &"spec.machineImages".into(),
-            united,
-            axis,
+            merge,
+            capability,
             ImageSection::Core,
         )?);
         let config = tree.get(spec, "providerConfig")?.value;
         let images = tree.get(config, "machineImages")?.value;
-        let at = "spec.providerConfig.machineImages".into();
+        let path = "spec.providerConfig.machineImages".into();
         merge_in_section(
             &mut editor,
             images,
-            &at,
-            united,
-            axis,
+            &path,
+            merge,
+            capability,
             ImageSection::Provider,
         )?;
     }
-    for at in ["spec.machineImages", "spec.providerConfig.machineImages"] {
-        remove_merged_versions(editor.expected_at(&at.into())?, &suggestion.united);
+    for path in ["spec.machineImages", "spec.providerConfig.machineImages"] {
+        remove_merged_versions(editor.expected_at(&path.into())?, &suggestion.united);
     }
     let text = editor.finish()?;
     lost.extend(describe_lost_comments(item.text, &text));
@@ -105,10 +105,10 @@ enum ImageSection {
 fn merge_in_section(
     editor: &mut ObjectEditor<'_>,
     images: NodeId,
-    at: &FieldPath,
-    united: &VersionMerge,
-    axis: Option<&str>,
-    part: ImageSection,
+    path: &FieldPath,
+    merge: &VersionMerge,
+    capability: Option<&str>,
+    section: ImageSection,
 ) -> Option<Vec<String>> {
     let mut lost = Vec::new();
     let tree = editor.layout.tree;
@@ -117,7 +117,7 @@ fn merge_in_section(
         _ => None,
     };
     for (i, image) in tree.items(images).iter().enumerate() {
-        if scalar(*image, "name").as_deref() != Some(&united.image) {
+        if scalar(*image, "name").as_deref() != Some(&merge.image) {
             continue;
         }
         let Some(versions) = tree.get(*image, "versions").map(|entry| entry.value) else {
@@ -129,12 +129,12 @@ fn merge_in_section(
             .enumerate()
             .filter_map(|(j, item)| {
                 let version = scalar(*item, "version")?;
-                let mut members = united.members.iter();
+                let mut members = merge.members.iter();
                 let (_, value) = members.find(|(name, _)| *name == version)?;
                 Some((j, value))
             })
             .collect();
-        let is_base = |j: &usize| scalar(items[*j], "version").as_ref() == Some(&united.version);
+        let is_base = |j: &usize| scalar(items[*j], "version").as_ref() == Some(&merge.version);
         let positions = || found.iter().map(|(j, _)| *j);
         let is_supported =
             |j: &usize| scalar(items[*j], "classification").as_deref() == Some("supported");
@@ -145,7 +145,7 @@ fn merge_in_section(
             continue;
         };
         let node = items[base];
-        let at = at.clone().index(i).field("versions").index(base);
+        let path = path.clone().index(i).field("versions").index(base);
         let (mut flavors, mut flavor_values) = (Vec::new(), Vec::new());
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
@@ -154,7 +154,7 @@ fn merge_in_section(
         for (j, value) in &ordered {
             let list = tree.get(items[*j], "capabilityFlavors")?.value;
             for flavor in tree.items(list) {
-                let value = with_value(editor, *flavor, axis, value, part)?;
+                let value = with_value(editor, *flavor, capability, value, section)?;
                 // An earlier run may have copied the flavors of a version that was in use.
                 let json = editor.layout.value(&value);
                 if !flavor_values.contains(&json) {
@@ -181,22 +181,22 @@ fn merge_in_section(
             let current = tree.get(node, name).map(|entry| tree.to_json(entry.value));
             match current == Some(editor.layout.value(&value)) {
                 true => Some(()),
-                false => editor.set(&at, node, name, value, ("", false)),
+                false => editor.set(&path, node, name, value, ("", false)),
             }
         };
         set("capabilityFlavors", Fragment::List(flavors))?;
         if !is_base(&base) {
-            set("version", Fragment::Flow(json!(united.version)))?;
+            set("version", Fragment::Flow(json!(merge.version)))?;
         }
-        if part == ImageSection::Core && tree.get(node, "architectures").is_some() {
+        if section == ImageSection::Core && tree.get(node, "architectures").is_some() {
             if all_list_architectures {
                 set("architectures", Fragment::Flow(Json::Array(architectures)))?;
             } else {
-                editor.remove(&at, node, "architectures")?;
+                editor.remove(&path, node, "architectures")?;
             }
         }
-        for j in positions().filter(|j| *j != base && !united.keeps_variants()) {
-            lost.extend(describe_lost_lifecycle(tree, items[j], node, united));
+        for j in positions().filter(|j| *j != base && !merge.keeps_variants()) {
+            lost.extend(describe_lost_lifecycle(tree, items[j], node, merge));
             editor.remove_item(versions, items[j])?;
         }
     }
@@ -208,18 +208,20 @@ fn describe_lost_lifecycle(
     tree: &Tree<'_>,
     removed: NodeId,
     merged: NodeId,
-    united: &VersionMerge,
+    merge: &VersionMerge,
 ) -> Option<String> {
     let field = |node, name| tree.get(node, name).map(|entry| tree.to_json(entry.value));
     let mut names = LIFECYCLE_FIELDS.to_vec();
-    names.retain(|name| field(removed, name).is_some_and(|own| field(merged, name) != Some(own)));
+    names.retain(|name| {
+        field(removed, name).is_some_and(|original| field(merged, name) != Some(original))
+    });
     let version = tree.key(tree.get(removed, "version")?.value);
     (!names.is_empty()).then(|| {
         format!(
             "{} of {} {version}, because its flavors share the lifecycle of {}",
             messages::quoted_list(names.into_iter()),
-            united.image,
-            united.version
+            merge.image,
+            merge.version
         )
     })
 }
@@ -228,25 +230,25 @@ fn describe_lost_lifecycle(
 fn with_value(
     editor: &ObjectEditor<'_>,
     flavor: NodeId,
-    axis: Option<&str>,
+    capability: Option<&str>,
     value: &str,
-    part: ImageSection,
+    section: ImageSection,
 ) -> Option<Fragment> {
     let (layout, tree) = (editor.layout, editor.layout.tree);
-    let Some(axis) = axis else {
+    let Some(capability) = capability else {
         return Some(Fragment::Node(flavor));
     };
     let extended = |map: NodeId| {
-        if tree.get(map, axis).is_some() {
+        if tree.get(map, capability).is_some() {
             return Fragment::Node(map);
         }
         let kept = tree
             .entries(map)
             .map(|entry| FragmentEntry::Kept(entry.key, entry.value));
-        let new = FragmentEntry::Named(axis.to_owned(), Fragment::Flow(json!([value])));
+        let new = FragmentEntry::Named(capability.to_owned(), Fragment::Flow(json!([value])));
         Fragment::Map(kept.chain([new]).collect()).flow_if(layout.is_flow(map))
     };
-    if part == ImageSection::Core {
+    if section == ImageSection::Core {
         return Some(extended(flavor));
     }
     let capabilities = tree.get(flavor, "capabilities")?.value;
@@ -269,11 +271,11 @@ fn remove_merged_versions(images: &mut Json, all: &[VersionMerge]) {
         };
         versions.retain(|version| {
             let version = version.get("version").and_then(Json::as_str);
-            !all.iter().any(|united| {
-                name == united.image.as_str()
-                    && !united.keeps_variants()
-                    && version != Some(&united.version)
-                    && united
+            !all.iter().any(|merge| {
+                name == merge.image.as_str()
+                    && !merge.keeps_variants()
+                    && version != Some(&merge.version)
+                    && merge
                         .members
                         .iter()
                         .any(|(member, _)| version == Some(member.as_str()))

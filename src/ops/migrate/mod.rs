@@ -112,23 +112,23 @@ fn migrate_profile(
     (steps, axes): (&MigrationSteps, CapabilityOptions<'_>),
 ) -> Result<MigrationChanges, MigrationErrorMessage> {
     let what = messages::describe_object(item);
-    let (written, kind, parent) = match (&item.body, family) {
-        (ObjectSpec::CloudProfile(written), MigrationRole::Parent(_)) => {
-            (&**written, *written.provider_type, None)
+    let (profile_spec, kind, parent) = match (&item.body, family) {
+        (ObjectSpec::CloudProfile(profile_spec), MigrationRole::Parent(_)) => {
+            (&**profile_spec, *profile_spec.provider_type, None)
         }
-        (ObjectSpec::NamespacedCloudProfile(child), MigrationRole::Child(under)) => {
-            let kind = *under.parent.profile.provider_type;
-            (&child.spec, kind, Some(under))
+        (ObjectSpec::NamespacedCloudProfile(child), MigrationRole::Child(migrated_parent)) => {
+            let kind = *migrated_parent.parent.profile.provider_type;
+            (&child.spec, kind, Some(migrated_parent))
         }
         _ => return Err(format!("cannot migrate {what}")),
     };
     if item.document.incomplete || !item.is_decoded() {
         return Err(messages::describe_undecodable(&what));
     }
-    let provided = ProfileExtension::new(item, kind, rules);
-    let known = provided
+    let extension = ProfileExtension::new(item, kind, rules);
+    let known = extension
         .as_ref()
-        .or_else(|| parent.and_then(|under| under.parent.provided.as_ref()));
+        .or_else(|| parent.and_then(|migrated_parent| migrated_parent.parent.provided.as_ref()));
     let Some(provider) = known.map(|known| known.provider) else {
         return Err(format!(
             "unknown provider `{kind}`; if it uses the extension of a supported provider, \
@@ -142,23 +142,25 @@ fn migrate_profile(
             provider.title
         ));
     }
-    if provided
+    if extension
         .as_ref()
-        .is_some_and(|provided| provided.undecodable(Webhook::Validator).is_some())
+        .is_some_and(|extension| extension.undecodable(Webhook::Validator).is_some())
     {
         return Err(messages::describe_undecodable(&format!(
             "`providerConfig` of {what}"
         )));
     }
-    let definitions = parent.map_or(&written.machine_capabilities, |under| {
-        &under.parent.profile.machine_capabilities
+    let definitions = parent.map_or(&profile_spec.machine_capabilities, |migrated_parent| {
+        &migrated_parent.parent.profile.machine_capabilities
     });
     if !definitions.is_empty()
         && !definitions
             .iter()
             .any(|definition| *definition.name == ARCHITECTURE)
     {
-        let owner = parent.map_or(what, |under| messages::describe_object(under.parent.item));
+        let owner = parent.map_or(what, |migrated_parent| {
+            messages::describe_object(migrated_parent.parent.item)
+        });
         return Err(format!(
             "`machineCapabilities` of {owner} does not define `{ARCHITECTURE}`; add it first"
         ));
@@ -173,15 +175,15 @@ fn migrate_profile(
             provider.title, axis.name
         ));
     }
-    let job = ProfileMigrator::new(
+    let migrator = ProfileMigrator::new(
         item,
-        written,
+        profile_spec,
         definitions,
-        (provider, provided.as_ref(), family),
+        (provider, extension.as_ref(), family),
         (steps, axes),
     )
     .map_err(|why| format!("{what}: {why}"))?;
-    job.run().ok_or_else(|| {
+    migrator.run().ok_or_else(|| {
         format!(
             "cannot edit {what} without changing other values, probably because of a YAML \
              anchor; expand the anchor first"

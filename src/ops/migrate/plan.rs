@@ -77,9 +77,9 @@ pub fn plan_migration(
         units: &units,
         request,
         settings,
-        needs: BTreeMap::new(),
-        chosen: BTreeMap::new(),
-        of_user: SelectedCapabilities::from_request(request),
+        requirements: BTreeMap::new(),
+        selected: BTreeMap::new(),
+        requested: SelectedCapabilities::from_request(request),
         context: Vec::new(),
         plan: MigrationPlan {
             texts: units
@@ -119,10 +119,12 @@ pub fn plan_migration(
 
 /// Fails if a selected suggestion is ambiguous.
 fn require_applicable(
-    chosen: &SelectedCapabilities,
+    selected: &SelectedCapabilities,
     item: &DecodedObject<'_>,
 ) -> Result<(), MigrationFailure> {
-    let hurdles = chosen.taken().flat_map(|suggestion| &suggestion.hurdles);
+    let hurdles = selected
+        .applied()
+        .flat_map(|suggestion| &suggestion.hurdles);
     let hurdles: Vec<String> = hurdles.cloned().collect();
     if !hurdles.is_empty() {
         return Err(MigrationFailure {
@@ -177,20 +179,20 @@ struct MigrationRun<'s> {
     request: MigrationRequest<'s>,
     settings: &'s Settings,
     /// The requirements of each CloudProfile's children.
-    needs: BTreeMap<MigratedProfileKey, ChildRequirements>,
+    requirements: BTreeMap<MigratedProfileKey, ChildRequirements>,
     /// The additional capabilities of each CloudProfile.
-    chosen: BTreeMap<MigratedProfileKey, SelectedCapabilities>,
+    selected: BTreeMap<MigratedProfileKey, SelectedCapabilities>,
     /// The additional capabilities of all other profiles.
-    of_user: SelectedCapabilities,
+    requested: SelectedCapabilities,
     /// The NamespacedCloudProfiles of the context.
     context: Vec<ContextChild>,
     plan: MigrationPlan,
 }
 
 impl MigrationRun<'_> {
-    fn verify(&self, question: &VerificationRequest<'_>) -> Option<MigrationVerification> {
+    fn verify(&self, verification: &VerificationRequest<'_>) -> Option<MigrationVerification> {
         verify_migration(
-            question,
+            verification,
             self.texts.sources.deployment().apply_mode,
             self.settings,
         )
@@ -213,7 +215,7 @@ impl MigrationRun<'_> {
                 like: like_child,
                 text: like_child.text(),
             };
-            let question = VerificationRequest {
+            let verification = VerificationRequest {
                 before: own,
                 stored: own,
                 after: own,
@@ -228,7 +230,7 @@ impl MigrationRun<'_> {
                     .iter()
                     .any(|one| one.has(&difference.image, &difference.version))
             };
-            let changes = self.verify(&question).is_some_and(|proof| {
+            let changes = self.verify(&verification).is_some_and(|proof| {
                 let mut all = proof.differences.iter();
                 all.any(|difference| !difference.is_harmless() && !is_merged(difference))
             });
@@ -317,13 +319,13 @@ impl MigrationRun<'_> {
             }
             let origin = parents.find(item, child, sources).map(|found| {
                 let parent = found.parent.item;
-                let provided = parents.provided(item, sources);
+                let extension = parents.provided(item, sources);
                 let unit = self.units.find(parent.file, parent.document.index);
                 if let Some(unit) = unit {
-                    self.needs
+                    self.requirements
                         .entry((unit, (*parent.object.meta.name).to_owned()))
                         .or_default()
-                        .add(&child.spec, provided.as_ref());
+                        .add(&child.spec, extension.as_ref());
                 }
                 OriginalParent {
                     place: unit.map_or(ParentLocation::Context(parent.file), ParentLocation::Input),
@@ -345,20 +347,31 @@ impl MigrationRun<'_> {
         }
         let landscapes = [primary, around];
         let (request, settings) = (self.request, self.settings);
-        self.chosen =
-            select_capabilities(request, landscapes, self.units, &mut self.needs, settings)?;
-        record_users(&mut self.chosen, landscapes, self.units, sources, settings);
+        self.selected = select_capabilities(
+            request,
+            landscapes,
+            self.units,
+            &mut self.requirements,
+            settings,
+        )?;
+        record_users(
+            &mut self.selected,
+            landscapes,
+            self.units,
+            sources,
+            settings,
+        );
         Ok(known)
     }
 
     /// Returns a profile's additional capabilities. A child uses its parent's.
-    fn chosen(
+    fn selected(
         &self,
         unit: usize,
         name: &str,
-        under: Option<(&ParentProfile<'_>, OriginalParent)>,
+        migrated_parent: Option<(&ParentProfile<'_>, OriginalParent)>,
     ) -> &SelectedCapabilities {
-        let key = match under {
+        let key = match migrated_parent {
             None => Some((unit, name.to_owned())),
             Some((parent, origin)) => match origin.place {
                 ParentLocation::Input(unit) => {
@@ -367,16 +380,16 @@ impl MigrationRun<'_> {
                 ParentLocation::Context(_) => None,
             },
         };
-        let chosen = key.and_then(|key| self.chosen.get(&key));
-        chosen.unwrap_or(&self.of_user)
+        let selected = key.and_then(|key| self.selected.get(&key));
+        selected.unwrap_or(&self.requested)
     }
 
     /// Returns the version merges in a document.
     fn united(&self, unit: usize) -> Vec<VersionMerge> {
-        let of_unit = self.chosen.range((unit, String::new())..);
-        of_unit
+        let in_document = self.selected.range((unit, String::new())..);
+        in_document
             .take_while(|((index, _), _)| *index == unit)
-            .flat_map(|(_, chosen)| chosen.united())
+            .flat_map(|(_, selected)| selected.united())
             .collect()
     }
 
@@ -441,12 +454,12 @@ impl MigrationRun<'_> {
                 position += 1;
                 match done {
                     Err(reason) => self.plan.refused.push((input, reason)),
-                    Ok(planned) => {
-                        if let Some(text) = &planned.migrated.text {
+                    Ok(migration) => {
+                        if let Some(text) = &migration.migrated.text {
                             self.plan.texts[input].clone_from(text);
                             is_new = true;
                         }
-                        self.plan.profiles.push(planned);
+                        self.plan.profiles.push(migration);
                     }
                 }
             }
@@ -517,23 +530,23 @@ impl MigrationRun<'_> {
         &self,
         (input, position): (usize, usize),
         item: &DecodedObject<'_>,
-        under: Option<(&ParentProfile<'_>, OriginalParent)>,
+        migrated_parent: Option<(&ParentProfile<'_>, OriginalParent)>,
     ) -> Result<ProfileMigration, MigrationFailure> {
-        let origin = under.map(|(_, origin)| origin);
+        let origin = migrated_parent.map(|(_, origin)| origin);
         let around = origin.and_then(|origin| self.parent_revisions(input, origin));
         let like = self.texts.source(input);
         let (before, current) = (like.text(), self.plan.texts[input].as_str());
         let own = FileRevision { like, text: before };
-        let chosen = self.chosen(input, *item.object.meta.name, under);
-        if under.is_none() {
-            require_applicable(chosen, item)?;
+        let selected = self.selected(input, *item.object.meta.name, migrated_parent);
+        if migrated_parent.is_none() {
+            require_applicable(selected, item)?;
         }
-        let united = chosen.united();
-        let users = match under {
+        let united = selected.united();
+        let users = match migrated_parent {
             None if !united.is_empty() => self.other_documents(input),
             _ => Vec::new(),
         };
-        let question = VerificationRequest {
+        let verification = VerificationRequest {
             before: own,
             stored: own,
             after: own,
@@ -543,24 +556,24 @@ impl MigrationRun<'_> {
             users: &users,
         };
         let nothing = ChildRequirements::default();
-        let family = match under {
+        let family = match migrated_parent {
             Some((parent, origin)) => MigrationRole::Child(MigratedParent {
                 parent,
                 was_legacy: origin.is_legacy,
             }),
             None => {
                 let key = (input, (*item.object.meta.name).to_owned());
-                MigrationRole::Parent(self.needs.get(&key).unwrap_or(&nothing))
+                MigrationRole::Parent(self.requirements.get(&key).unwrap_or(&nothing))
             }
         };
         let with = |steps: &MigrationSteps| {
             let rules = &self.settings.provider_rules;
-            let done = migrate_profile(item, family, rules, (steps, chosen.axes()))?;
-            let unites = [MigrationStep::Images, MigrationStep::Provider]
+            let done = migrate_profile(item, family, rules, (steps, selected.axes()))?;
+            let merges_versions = [MigrationStep::Images, MigrationStep::Provider]
                 .iter()
                 .all(|step| steps.contains(step));
-            if unites && under.is_none() {
-                merge_variant_versions(done, chosen, own, (position, current))
+            if merges_versions && migrated_parent.is_none() {
+                merge_variant_versions(done, selected, own, (position, current))
             } else {
                 Ok(done)
             }
@@ -574,14 +587,14 @@ impl MigrationRun<'_> {
         let (mut stage, mut stored) = (None, before.to_owned());
         if let Some(last) = self.request.stage {
             let is_accepted = |stored: &str, after: &str| {
-                self.verify(&question.with_revisions(stored, after))
+                self.verify(&verification.with_revisions(stored, after))
                     .is_some_and(|proof| proof.holds_as_update())
             };
             let (what, staged) = plan_stages(last, current, with, is_accepted)?;
             (migrated, stage, stored) = (staged.migrated, Some(what), staged.stored);
         }
         let (_, namespace, name) = item.key();
-        let mut planned = ProfileMigration {
+        let mut migration = ProfileMigration {
             input,
             parent_input: origin.and_then(|origin| match origin.place {
                 ParentLocation::Input(input) => Some(input),
@@ -592,8 +605,8 @@ impl MigrationRun<'_> {
             namespace: namespace.to_owned(),
             name: name.to_owned(),
             migrated,
-            suggestions: match under {
-                None => chosen.suggestions.clone(),
+            suggestions: match migrated_parent {
+                None => selected.suggestions.clone(),
                 Some(_) => Vec::new(),
             },
             proof: None,
@@ -602,20 +615,20 @@ impl MigrationRun<'_> {
         // An unchanged child must still be verified against its migrated parent.
         let stays = around.is_some_and(|[before, after]| before.text != after.text)
             || origin.is_some_and(|origin| origin.is_legacy);
-        let after = planned.migrated.text.as_deref();
+        let after = migration.migrated.text.as_deref();
         if let Some(after) = after.or(stays.then_some(current)) {
             let proof = self
-                .verify(&question.with_revisions(&stored, after))
+                .verify(&verification.with_revisions(&stored, after))
                 .ok_or_else(|| {
                     format!(
                         "cannot verify the migration of {}, because the result cannot be \
                      compared with the original",
-                        planned.title
+                        migration.title
                     )
                 })?;
-            planned.proof = Some(proof);
+            migration.proof = Some(proof);
         }
-        Ok(planned)
+        Ok(migration)
     }
 
     /// Fails if a legacy profile already has errors. A partly migrated profile is exempt, because

@@ -131,10 +131,10 @@ pub(super) fn verify_pools(
         })
         .collect();
     let new = parse_files(&sources, &inputs);
-    let was = resolve_shoots(all(), texts.sources, settings);
-    let is: ResolvedShoots = resolve_shoots(new.iter().chain(&context), &sources, settings)
+    let old_pools = resolve_shoots(all(), texts.sources, settings);
+    let new_pools: ResolvedShoots = resolve_shoots(new.iter().chain(&context), &sources, settings)
         .into_iter()
-        .map(|((file, at), got)| ((files.get(&file).copied().unwrap_or(file), at), got))
+        .map(|((file, at), result)| ((files.get(&file).copied().unwrap_or(file), at), result))
         .collect();
     let landscape = Manifests::with_preview(all(), [], Preview::default()).input;
     let mut positions = BTreeMap::new();
@@ -148,17 +148,20 @@ pub(super) fn verify_pools(
         let position: &mut usize = positions.entry(item.file).or_default();
         let key = (item.file, *position);
         *position += 1;
-        let (Some(was), Some(is)) = (was.get(&key), is.get(&key)) else {
+        let (Some(old_pools), Some(new_pools)) = (old_pools.get(&key), new_pools.get(&key)) else {
             continue;
         };
-        let (Some(was), Some(is)) = (was, is) else {
+        let (Some(old_pools), Some(new_pools)) = (old_pools, new_pools) else {
             pools.unjudged.push(messages::describe_object(item));
             continue;
         };
         pools.shoots += 1;
-        pools.pools += was.len();
+        pools.pools += old_pools.len();
         let meta = &item.object.meta;
-        let changed = was.iter().zip(is).filter(|((_, a), (_, b))| !a.is_same(b));
+        let changed = old_pools
+            .iter()
+            .zip(new_pools)
+            .filter(|((_, old), (_, new))| !old.is_same(new));
         pools
             .changes
             .extend(changed.map(|((pool, before), (_, after))| PoolChange {
@@ -199,7 +202,7 @@ fn resolve_shoots<'f>(
         };
         let is_read = snapshot
             .profile_for(item)
-            .is_ok_and(|usable| usable.unread(SHOOT_RELEVANT_FIELDS).is_none())
+            .is_ok_and(|effective| effective.unread(SHOOT_RELEVANT_FIELDS).is_none())
             && item.unread.is_empty();
         let profile = prepared.get(&at).filter(|_| is_read);
         found.insert(
@@ -216,18 +219,18 @@ fn resolve_shoot<'v>(
     profile: &PreparedProfile<'v>,
 ) -> Vec<(String, PoolImageResult)> {
     let in_deletion = item.object.meta.is_deleted();
-    let judged = profile.judged(shoot, false, in_deletion);
-    let refused: BTreeSet<usize> = judged
+    let admitted = profile.judged(shoot, false, in_deletion);
+    let refused: BTreeSet<usize> = admitted
         .faults()
         .filter(|fault| fault.error.is_some())
         .filter_map(|fault| fault.worker)
         .collect();
-    let stored = &judged.shoot;
+    let stored = &admitted.shoot;
     let pools = stored.workers.iter().enumerate();
     pools
         .map(|(at, worker)| {
-            let got = resolve_pool(stored, worker, profile, refused.contains(&at));
-            ((*worker.name).to_owned(), got)
+            let result = resolve_pool(stored, worker, profile, refused.contains(&at));
+            ((*worker.name).to_owned(), result)
         })
         .collect()
 }
@@ -253,12 +256,14 @@ fn resolve_pool<'v>(
             demand,
         )
     });
-    let usable = profile.usable;
+    let effective = profile.usable;
     let accelerates = |artifact: &_| {
-        let types = usable.profile.machine_types.iter();
+        let types = effective.profile.machine_types.iter();
         let mut types = types.filter(|machine| *machine.name == *worker.machine_type);
-        let given = usable.artifacts.as_ref().zip(types.next());
-        given.is_some_and(|(given, machine)| given.accelerates(&usable.profile, machine, artifact))
+        let given = effective.artifacts.as_ref().zip(types.next());
+        given.is_some_and(|(given, machine)| {
+            given.accelerates(&effective.profile, machine, artifact)
+        })
     };
     PoolImageResult {
         image: image.to_owned(),

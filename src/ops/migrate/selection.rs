@@ -49,7 +49,7 @@ impl SelectedCapabilities {
     }
 
     /// The suggestions to apply.
-    pub fn taken(&self) -> impl Iterator<Item = &CapabilitySuggestion> {
+    pub fn applied(&self) -> impl Iterator<Item = &CapabilitySuggestion> {
         self.suggestions
             .iter()
             .filter(|suggestion| suggestion.is_taken)
@@ -57,7 +57,7 @@ impl SelectedCapabilities {
 
     /// The versions to merge.
     pub fn united(&self) -> Vec<VersionMerge> {
-        self.taken()
+        self.applied()
             .flat_map(|suggestion| suggestion.united.iter().cloned())
             .collect()
     }
@@ -72,7 +72,7 @@ impl SelectedCapabilities {
                 .iter()
                 .any(|given| given.axis == suggestion.axis.name)
             {
-                self.given.extend(suggestion.given());
+                self.given.extend(suggestion.assignments());
             }
             if !self
                 .axes
@@ -91,58 +91,60 @@ pub(super) fn select_capabilities(
     request: MigrationRequest<'_>,
     [primary, context]: [&Landscape<'_>; 2],
     units: &SplitDocuments,
-    needs: &mut BTreeMap<MigratedProfileKey, ChildRequirements>,
+    requirements: &mut BTreeMap<MigratedProfileKey, ChildRequirements>,
     settings: &Settings,
 ) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationErrorMessage> {
     let mut all = BTreeMap::new();
-    let (mut offered, mut defined) = (BTreeSet::new(), BTreeSet::new());
+    let (mut available, mut defined) = (BTreeSet::new(), BTreeSet::new());
     for item in primary.all() {
-        let ObjectSpec::CloudProfile(written) = &item.body else {
+        let ObjectSpec::CloudProfile(profile_spec) = &item.body else {
             continue;
         };
         let Some(unit) = units.find(item.file, item.document.index) else {
             continue;
         };
         let key = (unit, (*item.object.meta.name).to_owned());
-        let mut chosen = SelectedCapabilities::from_request(request);
+        let mut selected = SelectedCapabilities::from_request(request);
         let rules = &settings.provider_rules;
-        let provided = ProfileExtension::new(item, *written.provider_type, rules);
-        let by_flavor = provided
+        let extension = ProfileExtension::new(item, *profile_spec.provider_type, rules);
+        let by_flavor = extension
             .as_ref()
-            .is_some_and(|provided| provided.provider.lookup.is_by_flavor());
+            .is_some_and(|extension| extension.provider.lookup.is_by_flavor());
         if by_flavor && item.document.readable() && item.shape.is_empty() {
-            let needed = needs.get(&key).is_some_and(|needs| needs.accelerates);
+            let needed = requirements
+                .get(&key)
+                .is_some_and(|requirements| requirements.accelerates);
             let mut found = suggest_capabilities(&SuggestionContext {
                 item,
-                written,
-                provided: provided.as_ref(),
-                axes: request.axes,
-                given: request.given,
-                accelerates: accelerates(provided.as_ref()) || needed,
+                spec: profile_spec,
+                extension: extension.as_ref(),
+                capabilities: request.axes,
+                assignments: request.given,
+                accelerates: accelerates(extension.as_ref()) || needed,
             });
             for suggestion in &mut found {
-                suggestion.is_taken = request.suggested.takes(&suggestion.axis.name);
-                offered.insert(suggestion.axis.name.clone());
+                suggestion.is_taken = request.suggested.includes(&suggestion.axis.name);
+                available.insert(suggestion.axis.name.clone());
                 if suggestion.is_taken && suggestion.axis.name == NETWORKING {
-                    needs.entry(key.clone()).or_default().accelerates = true;
+                    requirements.entry(key.clone()).or_default().accelerates = true;
                 }
             }
-            chosen.add(found);
+            selected.add(found);
         }
         defined.extend(
-            written
+            profile_spec
                 .machine_capabilities
                 .iter()
                 .map(|definition| (*definition.name).to_owned()),
         );
-        all.insert(key, chosen);
+        all.insert(key, selected);
     }
     if let SuggestionSelection::Named(names) = request.suggested {
         let unknown = names
             .iter()
-            .find(|name| !offered.contains(*name) && !defined.contains(*name));
+            .find(|name| !available.contains(*name) && !defined.contains(*name));
         if let Some(name) = unknown {
-            return Err(match offered.len() {
+            return Err(match available.len() {
                 0 => format!(
                     "unknown suggestion {} (there are none)",
                     messages::quoted(name)
@@ -150,23 +152,23 @@ pub(super) fn select_capabilities(
                 _ => format!(
                     "unknown suggestion {} (available: {})",
                     messages::quoted(name),
-                    messages::quoted_list(offered.iter().map(String::as_str))
+                    messages::quoted_list(available.iter().map(String::as_str))
                 ),
             });
         }
     }
-    check(request, &all, [primary, context])?;
+    validate_options(request, &all, [primary, context])?;
     Ok(all)
 }
 
 /// Validates `--capability` and `--set` against the profiles.
-fn check(
+fn validate_options(
     request: MigrationRequest<'_>,
     all: &BTreeMap<MigratedProfileKey, SelectedCapabilities>,
     [primary, context]: [&Landscape<'_>; 2],
 ) -> Result<(), MigrationErrorMessage> {
     let mut axes = request.axes.to_vec();
-    for axis in all.values().flat_map(|chosen| &chosen.axes) {
+    for axis in all.values().flat_map(|selected| &selected.axes) {
         if !axes.contains(axis) {
             axes.push(axis.clone());
         }
@@ -201,13 +203,13 @@ pub(super) fn record_users<'a>(
     sources: &'a Sources,
     settings: &Settings,
 ) {
-    let unites = |chosen: &SelectedCapabilities| {
-        chosen
+    let merges_versions = |selected: &SelectedCapabilities| {
+        selected
             .suggestions
             .iter()
             .any(|suggestion| !suggestion.united.is_empty())
     };
-    if !all.values().any(unites) {
+    if !all.values().any(merges_versions) {
         return;
     }
     let uses = uses::collect_in_full(primary, context, sources, settings.now);
@@ -216,10 +218,11 @@ pub(super) fn record_users<'a>(
         let Some(unit) = units.find(file, document) else {
             continue;
         };
-        let Some(chosen) = all.get_mut(&(unit, (*profile.item.object.meta.name).to_owned())) else {
+        let Some(selected) = all.get_mut(&(unit, (*profile.item.object.meta.name).to_owned()))
+        else {
             continue;
         };
-        for united in chosen
+        for united in selected
             .suggestions
             .iter_mut()
             .flat_map(|suggestion| &mut suggestion.united)

@@ -26,7 +26,7 @@ pub(super) fn plan_stages(
 ) -> Result<(MigrationStage, StageResult), MigrationErrorMessage> {
     let text = |migrated: &MigrationChanges| migrated.text.as_deref().unwrap_or(current).to_owned();
     let mut steps = MigrationSteps::new();
-    let mut done = StageResult {
+    let mut result = StageResult {
         migrated: migrate(&steps)?,
         stored: current.to_owned(),
     };
@@ -34,15 +34,15 @@ pub(super) fn plan_stages(
         .into_iter()
         .take_while(|step| *step <= last)
     {
-        done.stored = text(&done.migrated);
+        result.stored = text(&result.migrated);
         steps.insert(step);
-        done.migrated = migrate(&steps)?;
+        result.migrated = migrate(&steps)?;
         let mut tried = steps.clone();
         let mut next = MigrationStep::ALL.into_iter();
-        let taken = loop {
+        let applied = loop {
             let candidate = migrate(&tried)?;
             let after = text(&candidate);
-            if is_accepted(&done.stored, &after) {
+            if is_accepted(&result.stored, &after) {
                 break Some(candidate);
             }
             if !next.by_ref().any(|step| tried.insert(step)) {
@@ -50,13 +50,13 @@ pub(super) fn plan_stages(
             }
         };
         // If no combination passes, the final verification reports why.
-        if let Some(candidate) = taken {
-            (steps, done.migrated) = (tried, candidate);
+        if let Some(candidate) = applied {
+            (steps, result.migrated) = (tried, candidate);
         }
     }
     let stage = MigrationStage {
         step: last,
         brought_forward: steps.into_iter().filter(|step| *step > last).collect(),
     };
-    Ok((stage, done))
+    Ok((stage, result))
 }

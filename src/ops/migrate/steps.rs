@@ -29,17 +29,17 @@ use crate::gardener::provider::config::ArchitectureAt;
 /// The state of one profile's migration.
 pub(super) struct ProfileMigrator<'a> {
     item: &'a DecodedObject<'a>,
-    written: &'a CloudProfile<'a>,
+    profile_spec: &'a CloudProfile<'a>,
     /// The profile after defaulting.
-    filled: CloudProfile<'a>,
+    defaulted: CloudProfile<'a>,
     provider: &'static Provider,
-    provided: Option<&'a ProfileExtension<'a>>,
+    extension: Option<&'a ProfileExtension<'a>>,
     /// The parent, which defines the capabilities of a NamespacedCloudProfile.
     parent: Option<MigratedParent<'a>>,
     steps: &'a MigrationSteps,
-    given: CapabilityOptions<'a>,
+    options: CapabilityOptions<'a>,
     /// The additional capabilities to define or assign.
-    axes: Vec<CapabilitySpec>,
+    capability_specs: Vec<CapabilitySpec>,
     /// The capabilities that are already defined.
     defined: Vec<String>,
     /// Whether no capabilities are defined yet.
@@ -57,18 +57,18 @@ type VersionIndex<'a> = HashMap<(&'a str, &'a str), (usize, usize)>;
 impl<'a> ProfileMigrator<'a> {
     pub fn new(
         item: &'a DecodedObject<'a>,
-        written: &'a CloudProfile<'a>,
+        profile_spec: &'a CloudProfile<'a>,
         definitions: &[CapabilityDefinition<'_>],
-        (provider, provided, family): (
+        (provider, extension, family): (
             &'static Provider,
             Option<&'a ProfileExtension<'a>>,
             MigrationRole<'a>,
         ),
-        (steps, given): (&'a MigrationSteps, CapabilityOptions<'a>),
+        (steps, options): (&'a MigrationSteps, CapabilityOptions<'a>),
     ) -> Result<Self, MigrationErrorMessage> {
         // A NamespacedCloudProfile defines no capabilities, so it gets the legacy architecture
         // defaults.
-        let filled = effective::stored(written);
+        let defaulted = effective::stored(profile_spec);
         let is_legacy = definitions.is_empty();
         let defined = |name: &str| {
             definitions
@@ -82,9 +82,9 @@ impl<'a> ProfileMigrator<'a> {
                 .map(|value| value.value.to_owned())
                 .collect(),
             None => {
-                let mut used = used_architectures(&filled);
-                if let MigrationRole::Parent(needs) = family {
-                    used.extend(needs.architectures.iter().cloned());
+                let mut used = used_architectures(&defaulted);
+                if let MigrationRole::Parent(requirements) = family {
+                    used.extend(requirements.architectures.iter().cloned());
                 }
                 ARCHITECTURES
                     .iter()
@@ -93,36 +93,39 @@ impl<'a> ProfileMigrator<'a> {
                     .collect()
             }
         };
-        let (needs, parent) = match family {
-            MigrationRole::Parent(needs) => (Some(needs), None),
-            MigrationRole::Child(under) => (None, Some(under)),
+        let (requirements, parent) = match family {
+            MigrationRole::Parent(requirements) => (Some(requirements), None),
+            MigrationRole::Child(migrated_parent) => (None, Some(migrated_parent)),
         };
         let networking = if is_legacy {
-            accelerates(provided)
-                || provider.accelerates.is_some() && needs.is_some_and(|needs| needs.accelerates)
+            accelerates(extension)
+                || provider.accelerates.is_some()
+                    && requirements.is_some_and(|requirements| requirements.accelerates)
         } else {
             defined(NETWORKING).is_some() && provider.accelerates.is_some()
         };
-        let axes = given.merge_with(definitions)?;
-        if let Some(under) = parent
-            && let Some(axis) = axes.iter().find(|axis| defined(&axis.name).is_none())
+        let capability_specs = options.merge_with(definitions)?;
+        if let Some(migrated_parent) = parent
+            && let Some(capability_spec) = capability_specs
+                .iter()
+                .find(|capability_spec| defined(&capability_spec.name).is_none())
         {
             return Err(format!(
                 "its parent {} does not define the capability `{}`; migrate both together",
-                messages::describe_object(under.parent.item),
-                axis.name
+                messages::describe_object(migrated_parent.parent.item),
+                capability_spec.name
             ));
         }
         Ok(Self {
             item,
-            written,
-            filled,
+            profile_spec,
+            defaulted,
             provider,
-            provided,
+            extension,
             parent,
             steps,
-            given,
-            axes,
+            options,
+            capability_specs,
             defined: definitions
                 .iter()
                 .map(|definition| (*definition.name).to_owned())
@@ -130,9 +133,9 @@ impl<'a> ProfileMigrator<'a> {
             is_legacy,
             architectures,
             networking,
-            versions: index_versions(written),
+            versions: index_versions(profile_spec),
             parent_versions: parent
-                .map(|under| index_versions(&under.parent.profile))
+                .map(|migrated_parent| index_versions(&migrated_parent.parent.profile))
                 .unwrap_or_default(),
         })
     }
@@ -209,8 +212,8 @@ impl<'a> ProfileMigrator<'a> {
             ));
         }
         let has_legacy = || {
-            let types = self.written.machine_types.iter();
-            let versions = self.written.machine_images.iter();
+            let types = self.profile_spec.machine_types.iter();
+            let versions = self.profile_spec.machine_images.iter();
             let mut versions = versions.flat_map(|image| image.versions.iter());
             types
                 .clone()
@@ -249,10 +252,10 @@ impl<'a> ProfileMigrator<'a> {
             }
         }
         let new = self
-            .axes
+            .capability_specs
             .iter()
-            .filter(|axis| !self.defined.contains(&axis.name))
-            .map(|axis| (axis.name.clone(), axis.values.clone()));
+            .filter(|capability_spec| !self.defined.contains(&capability_spec.name))
+            .map(|capability_spec| (capability_spec.name.clone(), capability_spec.values.clone()));
         migrated.vocabulary.extend(new);
         if migrated.vocabulary.is_empty() {
             return Some(());
@@ -293,7 +296,7 @@ impl<'a> ProfileMigrator<'a> {
     ) -> Option<BTreeMap<(String, String), Vec<DeclaredCapabilities>>> {
         let mut all = BTreeMap::new();
         let (Some(part), Some(config)) = (
-            self.provided.and_then(|provided| provided.part.as_ref()),
+            self.extension.and_then(|extension| extension.part.as_ref()),
             editor.layout.tree.get(spec, "providerConfig"),
         ) else {
             return Some(all);
@@ -310,12 +313,17 @@ impl<'a> ProfileMigrator<'a> {
                 continue;
             };
             let items = tree.items(versions);
-            let wanted = |version: &str| self.flavor_requirements(*image.name, version);
+            let requirements = |version: &str| self.flavor_requirements(*image.name, version);
             let MigratedImage {
                 entries,
                 declared,
                 left_out,
-            } = images::migrate_image(editor.layout, &image.versions, (versions, items), wanted);
+            } = images::migrate_image(
+                editor.layout,
+                &image.versions,
+                (versions, items),
+                requirements,
+            );
             all.extend(declared.into_iter().map(|(version, declared)| {
                 (((*image.name).to_owned(), version.to_owned()), declared)
             }));
@@ -354,14 +362,14 @@ impl<'a> ProfileMigrator<'a> {
     fn flavor_requirements(&self, image: &str, version: &str) -> FlavorRequirements<'_> {
         let has_no_architecture_field =
             self.provider.fields.architecture == ArchitectureAt::Nowhere;
-        let offered = |name: &&str| match self.version_in(&self.filled, image, version) {
+        let available = |name: &&str| match self.version_in(&self.defaulted, image, version) {
             Some(found) if self.is_legacy || self.is_bare(image, version) => {
                 found.architectures.iter().any(|value| value.value == *name)
             }
             // In the capability format, an entry without an architecture means amd64.
             Some(_) if has_no_architecture_field => {
                 match self
-                    .version_in(self.written, image, version)
+                    .version_in(self.profile_spec, image, version)
                     .map(|found| &found.capability_flavors)
                     .filter(|flavors| !flavors.is_empty())
                 {
@@ -383,7 +391,7 @@ impl<'a> ProfileMigrator<'a> {
                 .architectures
                 .iter()
                 .map(String::as_str)
-                .filter(offered)
+                .filter(available)
                 .collect(),
             networking: self.networking,
         }
@@ -393,7 +401,7 @@ impl<'a> ProfileMigrator<'a> {
     fn is_bare(&self, image: &str, version: &str) -> bool {
         self.parent.is_some()
             && self
-                .version_in(self.written, image, version)
+                .version_in(self.profile_spec, image, version)
                 .is_some_and(|version| version.capability_flavors.is_empty())
     }
 
@@ -412,7 +420,7 @@ impl<'a> ProfileMigrator<'a> {
             return Some(());
         };
         for (i, (image, node)) in self
-            .filled
+            .defaulted
             .machine_images
             .iter()
             .zip(tree.items(images))
@@ -421,7 +429,7 @@ impl<'a> ProfileMigrator<'a> {
             let Some(versions) = tree.get(*node, "versions").map(|entry| entry.value) else {
                 continue;
             };
-            let written = self.written.machine_images.get(i)?;
+            let profile_spec = self.profile_spec.machine_images.get(i)?;
             for (j, (version, node)) in image.versions.iter().zip(tree.items(versions)).enumerate()
             {
                 if self.overrides(*image.name, *version.version()) {
@@ -431,7 +439,7 @@ impl<'a> ProfileMigrator<'a> {
                     .index(i)
                     .field("versions")
                     .index(j);
-                if written.versions.get(j)?.capability_flavors.is_empty() {
+                if profile_spec.versions.get(j)?.capability_flavors.is_empty() {
                     let mut flavors: Vec<DeclaredCapabilities> = Vec::new();
                     let found =
                         declared.get(&((*image.name).to_owned(), (*version.version()).to_owned()));
@@ -479,24 +487,29 @@ impl<'a> ProfileMigrator<'a> {
         let Some(types) = tree.get(spec, "machineTypes").map(|entry| entry.value) else {
             return Some(());
         };
-        let marked = |name: &str| {
-            let of_parent = self.parent.and_then(|under| under.parent.provided.as_ref());
-            let mut configured = [self.provided, of_parent]
+        let accelerated = |name: &str| {
+            let parent_extension = self
+                .parent
+                .and_then(|migrated_parent| migrated_parent.parent.provided.as_ref());
+            let mut configured = [self.extension, parent_extension]
                 .into_iter()
                 .flatten()
-                .filter_map(|provided| provided.part.as_ref())
+                .filter_map(|extension| extension.part.as_ref())
                 .flat_map(|part| &part.config.machine_types);
             configured.any(|machine| {
                 *machine.name == name && machine.accelerated_networking.value == Some(true)
             })
         };
-        let all = self.written.machine_types.iter();
-        let shared = all.clone().all(|machine| marked(*machine.name));
-        let is_narrow = |axis: &&CapabilitySpec| {
-            all.clone()
-                .any(|machine| self.given.values(axis, *machine.name).len() < axis.values.len())
+        let all = self.profile_spec.machine_types.iter();
+        let shared = all.clone().all(|machine| accelerated(*machine.name));
+        let is_narrow = |capability_spec: &&CapabilitySpec| {
+            all.clone().any(|machine| {
+                self.options.values(capability_spec, *machine.name).len()
+                    < capability_spec.values.len()
+            })
         };
-        let explicit: Vec<&CapabilitySpec> = self.axes.iter().filter(is_narrow).collect();
+        let explicit: Vec<&CapabilitySpec> =
+            self.capability_specs.iter().filter(is_narrow).collect();
         for (i, (machine, node)) in all.zip(tree.items(types)).enumerate() {
             let at = FieldPath::from("spec.machineTypes").index(i);
             let mut declared: DeclaredCapabilities = Vec::new();
@@ -511,16 +524,19 @@ impl<'a> ProfileMigrator<'a> {
             // networking mode.
             let is_first = self
                 .parent
-                .map_or(self.is_legacy && !shared, |under| under.was_legacy);
+                .map_or(self.is_legacy && !shared, |migrated_parent| {
+                    migrated_parent.was_legacy
+                });
             if self.networking && is_first {
-                declared.push(images::networking(marked(*machine.name)));
+                declared.push(images::networking(accelerated(*machine.name)));
             }
-            for axis in &explicit {
-                let current = declared_values(&machine.capabilities, &axis.name).len();
-                let values = self.given.values(axis, *machine.name);
+            for capability_spec in &explicit {
+                let current = declared_values(&machine.capabilities, &capability_spec.name).len();
+                let values = self.options.values(capability_spec, *machine.name);
                 // A machine type that lists every value is as unrestricted as one that lists none.
-                if current == 0 || current == axis.values.len() && values.len() < current {
-                    declared.push((axis.name.clone(), values));
+                if current == 0 || current == capability_spec.values.len() && values.len() < current
+                {
+                    declared.push((capability_spec.name.clone(), values));
                 }
             }
             let finishes = self.includes_step(MigrationStep::Finish);
@@ -531,7 +547,11 @@ impl<'a> ProfileMigrator<'a> {
                 migrated.machine_types += 1;
                 continue;
             }
-            declared.retain(|(name, _)| explicit.iter().any(|axis| axis.name == *name));
+            declared.retain(|(name, _)| {
+                explicit
+                    .iter()
+                    .any(|capability_spec| capability_spec.name == *name)
+            });
             if !declared.is_empty() {
                 let old = tree.get(*node, "capabilities")?.value;
                 let kept = images::pairs(editor.layout, old).into_iter();

@@ -8,10 +8,11 @@ use crate::analysis::landscape::{InputFile, parse_files};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Source, Sources};
 use crate::check::apply::lint_applied;
 use crate::check::lint::LintOutcome;
+use crate::check::rules::size::client_side_apply;
 use crate::gardener::matching::{IndexedMachineType, Matcher};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::Catalog;
@@ -160,18 +161,18 @@ struct VerificationSources {
 }
 
 impl VerificationSources {
-    fn new(question: &VerificationRequest<'_>) -> Self {
+    fn new(verification: &VerificationRequest<'_>) -> Self {
         let mut sources = Sources::default();
         let mut add = |revision: FileRevision<'_>| InputFile {
             file: sources.add(revision.like.with_text(revision.text)),
             fault: None,
         };
         let [before, stored, after] =
-            [question.before, question.stored, question.after].map(&mut add);
-        let around = question
+            [verification.before, verification.stored, verification.after].map(&mut add);
+        let around = verification
             .around
             .map_or_else(Default::default, |texts| texts.map(|text| vec![add(text)]));
-        let users = question.users.iter().map(|text| add(*text)).collect();
+        let users = verification.users.iter().map(|text| add(*text)).collect();
         Self {
             sources,
             before,
@@ -208,15 +209,20 @@ impl VerificationSources {
     }
 }
 
-/// Collects the design and selection findings about `machineCapabilities`.
+/// The size limit of client-side apply is no fault of the profile, so it does not fail verification.
+fn exceeds_apply_limit(finding: &Finding) -> bool {
+    finding.rule == client_side_apply::RULE.name && finding.severity == Severity::Error
+}
+
+/// Collects the findings about the design of `machineCapabilities`, and about the apply mode.
 fn advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
     let own = outcome.findings.iter().filter(|finding| {
-        finding.subject.document == document
-            && matches!(finding.origin, Origin::Design | Origin::Selection)
+        let is_about_design = matches!(finding.origin, Origin::Design | Origin::Selection)
             && finding
                 .field
                 .below(&"spec.machineCapabilities".into())
-                .is_some()
+                .is_some();
+        finding.subject.document == document && (is_about_design || exceeds_apply_limit(finding))
     });
     own.map(|finding| match &finding.help {
         Some(help) => format!("{}; {help}", finding.message),
@@ -228,24 +234,24 @@ fn advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
 /// Compares a profile before and after migration. Returns `None` if either is unreadable.
 #[must_use]
 pub fn prove(
-    question: &VerificationRequest<'_>,
+    verification: &VerificationRequest<'_>,
     settings: &Settings,
 ) -> Option<MigrationVerification> {
-    verify_migration(question, ApplyMode::default(), settings)
+    verify_migration(verification, ApplyMode::default(), settings)
 }
 
 /// Like [`prove`], for a given apply mode.
 pub(super) fn verify_migration(
-    question: &VerificationRequest<'_>,
+    verification: &VerificationRequest<'_>,
     apply_mode: ApplyMode,
     settings: &Settings,
 ) -> Option<MigrationVerification> {
-    let mut ready = VerificationSources::new(question);
-    ready.sources.deployment_mut().apply_mode = apply_mode;
-    let sources = &ready.sources;
-    let files = [&ready.before, &ready.after]
+    let mut revisions = VerificationSources::new(verification);
+    revisions.sources.deployment_mut().apply_mode = apply_mode;
+    let sources = &revisions.sources;
+    let files = [&revisions.before, &revisions.after]
         .map(|input| parse_files(sources, std::slice::from_ref(input)));
-    let around = ready
+    let around = revisions
         .around
         .each_ref()
         .map(|inputs| parse_files(sources, inputs));
@@ -257,36 +263,37 @@ pub(super) fn verify_migration(
         let item = snapshots[side]
             .input
             .all()
-            .get(question.position)
+            .get(verification.position)
             .copied()?;
         Some((item, snapshots[side].profile_for(item).ok()?))
     });
-    let ((a, was), (b, is)) = (old_side?, new_side?);
-    let document = b.document.index;
-    let [update, create] =
-        [Operation::Update, Operation::Create].map(|operation| ready.validate(operation, settings));
-    let told = |outcome: &LintOutcome| {
-        let errors = outcome.errors_of(ready.after.file, document);
-        errors.iter().map(Finding::told).collect()
+    let ((old_item, old_profile), (new_item, new_profile)) = (old_side?, new_side?);
+    let document = new_item.document.index;
+    let [update, create] = [Operation::Update, Operation::Create]
+        .map(|operation| revisions.validate(operation, settings));
+    let describe_errors = |outcome: &LintOutcome| {
+        let errors = outcome.errors_of(revisions.after.file, document);
+        let errors = errors.iter().filter(|error| !exceeds_apply_limit(error));
+        errors.map(Finding::told).collect()
     };
-    let mut proof = MigrationVerification {
+    let mut result = MigrationVerification {
         compared: 0,
         with_artifact: 0,
         differences: Vec::new(),
-        update: told(&update),
-        create: told(&create),
+        update: describe_errors(&update),
+        create: describe_errors(&create),
         advice: advice(&update, document),
-        size: (a.size(), b.size()),
+        size: (old_item.size(), new_item.size()),
     };
-    compare_artifacts((was, is), question.united, &mut proof)?;
-    Some(proof)
+    compare_artifacts((old_profile, new_profile), verification.united, &mut result)?;
+    Some(result)
 }
 
 /// The artifacts of a machine type, by region.
 type ArtifactsByRegion = BTreeMap<String, String>;
 
 fn resolve_artifacts<'t>(
-    usable: &EffectiveProfile<'t>,
+    effective: &EffectiveProfile<'t>,
     catalog: &Catalog<'_, 't>,
     machine: &IndexedMachineType<'_, 't>,
     (image, version): (&str, &str),
@@ -311,8 +318,8 @@ fn resolve_artifacts<'t>(
         if let Some(skip) = artifact.skip_marketplace_agreement {
             text.push_str(&format!(", skipMarketplaceAgreement {skip}"));
         }
-        if usable.artifacts.as_ref().is_some_and(|artifacts| {
-            artifacts.accelerates(&usable.profile, machine.machine_type, &artifact)
+        if effective.artifacts.as_ref().is_some_and(|artifacts| {
+            artifacts.accelerates(&effective.profile, machine.machine_type, &artifact)
         }) {
             text.push_str(", accelerated networking");
         }
@@ -333,20 +340,20 @@ fn follow_merges<'u>(
     places: &BTreeMap<(&str, &str), usize>,
 ) -> Option<(usize, bool)> {
     let mut name = version;
-    let mut is_united = false;
+    let mut was_merged = false;
     for _ in 0..=united.len() {
         let mut merges = united.iter().filter(|group| group.has(image, name));
-        is_united |= merges.clone().next().is_some();
+        was_merged |= merges.clone().next().is_some();
         if let Some(at) = places.get(&(image, name)) {
-            return Some((*at, is_united));
+            return Some((*at, was_merged));
         }
         name = &merges.find(|group| group.version != name)?.version;
     }
     None
 }
 
-fn region_names<'t>(usable: &EffectiveProfile<'t>) -> Vec<&'t str> {
-    let names: BTreeSet<&str> = usable
+fn region_names<'t>(effective: &EffectiveProfile<'t>) -> Vec<&'t str> {
+    let names: BTreeSet<&str> = effective
         .profile
         .regions
         .iter()
@@ -355,8 +362,8 @@ fn region_names<'t>(usable: &EffectiveProfile<'t>) -> Vec<&'t str> {
     names.into_iter().collect()
 }
 
-fn accelerated_machine_types<'a>(usable: &'a EffectiveProfile<'_>) -> BTreeSet<&'a str> {
-    usable
+fn accelerated_machine_types<'a>(effective: &'a EffectiveProfile<'_>) -> BTreeSet<&'a str> {
+    effective
         .artifacts
         .iter()
         .flat_map(|artifacts| artifacts.config.machine_types.iter())
@@ -370,19 +377,19 @@ fn accelerated_machine_types<'a>(usable: &'a EffectiveProfile<'_>) -> BTreeSet<&
 fn compare_artifacts(
     (before, after): (&EffectiveProfile<'_>, &EffectiveProfile<'_>),
     united: &[VersionMerge],
-    proof: &mut MigrationVerification,
+    result: &mut MigrationVerification,
 ) -> Option<()> {
-    let [old, new] = [before, after].map(|usable| Matcher::new(&usable.profile));
-    let catalogs = [before, after].map(|usable| {
-        usable
+    let [old, new] = [before, after].map(|effective| Matcher::new(&effective.profile));
+    let catalogs = [before, after].map(|effective| {
+        effective
             .artifacts
             .as_ref()
-            .map(|artifacts| artifacts.catalog(&usable.profile))
+            .map(|artifacts| artifacts.catalog(&effective.profile))
     });
-    let [Some(was), Some(is)] = &catalogs else {
+    let [Some(old_catalog), Some(new_catalog)] = &catalogs else {
         return None;
     };
-    let regions = if was.is_regional() {
+    let regions = if old_catalog.is_regional() {
         region_names(before)
     } else {
         vec![""]
@@ -401,9 +408,9 @@ fn compare_artifacts(
     let mut successors = Vec::new();
     for version in old.versions() {
         let name = (*version.image.name, *version.version.version());
-        let (at, is_united) = follow_merges(name, united, &places)?;
+        let (at, was_merged) = follow_merges(name, united, &places)?;
         members.entry(at).or_default().push(name);
-        successors.push((version, name, at, is_united));
+        successors.push((version, name, at, was_merged));
     }
     let successor_count = members.len();
     for merge in united.iter().filter(|merge| merge.keeps_variants()) {
@@ -413,61 +420,69 @@ fn compare_artifacts(
         members.entry(at).or_default().extend(variants);
     }
     let accelerated = accelerated_machine_types(before);
-    for (version, name, at, is_united) in successors {
+    for (version, name, at, was_merged) in successors {
         let version_after = &new.versions()[at];
         let name_after = (name.0, *version_after.version.version());
         // Equivalent machine types share their result.
-        let mut answers: BTreeMap<_, ([ArtifactsByRegion; 2], bool)> = BTreeMap::new();
-        for (a, b) in old.machines().iter().zip(new.machines()) {
-            let architectures = [a, b].map(architecture);
+        let mut results: BTreeMap<_, ([ArtifactsByRegion; 2], bool)> = BTreeMap::new();
+        for (old_machine, new_machine) in old.machines().iter().zip(new.machines()) {
+            let architectures = [old_machine, new_machine].map(architecture);
             let rows = (
-                was.machine_row(a.machine_type, architectures[0]),
-                is.machine_row(b.machine_type, architectures[1]),
+                old_catalog.machine_row(old_machine.machine_type, architectures[0]),
+                new_catalog.machine_row(new_machine.machine_type, architectures[1]),
             );
-            let accelerated = accelerated.contains(*a.machine_type.name);
-            let key = (a.class, b.class, architectures, rows, accelerated);
-            let ([x, y], same_compatibility) = answers.entry(key).or_insert_with(|| {
-                let fits = (
-                    old.answer(a, version).compatible,
-                    new.answer(b, version_after).compatible,
-                );
-                let x = if fits.0 {
-                    resolve_artifacts(before, was, a, name, &regions)
-                } else {
-                    ArtifactsByRegion::new()
-                };
-                let y = if fits.1 {
-                    resolve_artifacts(after, is, b, name_after, &regions)
-                } else {
-                    ArtifactsByRegion::new()
-                };
-                ([x, y], fits.0 == fits.1)
-            });
-            proof.compared += regions.len();
-            proof.with_artifact += x.len();
+            let accelerated = accelerated.contains(*old_machine.machine_type.name);
+            let key = (
+                old_machine.class,
+                new_machine.class,
+                architectures,
+                rows,
+                accelerated,
+            );
+            let ([old_images, new_images], same_compatibility) =
+                results.entry(key).or_insert_with(|| {
+                    let fits = (
+                        old.answer(old_machine, version).compatible,
+                        new.answer(new_machine, version_after).compatible,
+                    );
+                    let old_images = if fits.0 {
+                        resolve_artifacts(before, old_catalog, old_machine, name, &regions)
+                    } else {
+                        ArtifactsByRegion::new()
+                    };
+                    let new_images = if fits.1 {
+                        resolve_artifacts(after, new_catalog, new_machine, name_after, &regions)
+                    } else {
+                        ArtifactsByRegion::new()
+                    };
+                    ([old_images, new_images], fits.0 == fits.1)
+                });
+            result.compared += regions.len();
+            result.with_artifact += old_images.len();
             for region in regions
                 .iter()
-                .filter(|region| x.get(**region) != y.get(**region))
+                .filter(|region| old_images.get(**region) != new_images.get(**region))
             {
                 // After a merge, the new image must come from one of the merged versions.
-                let is_merged = is_united
-                    && y.contains_key(*region)
+                let is_merged = was_merged
+                    && new_images.contains_key(*region)
                     && members[&at].iter().any(|member| {
-                        resolve_artifacts(before, was, a, *member, &[region]).get(*region)
-                            == y.get(*region)
+                        resolve_artifacts(before, old_catalog, old_machine, *member, &[region])
+                            .get(*region)
+                            == new_images.get(*region)
                     });
                 // No worker pool can use a version that is merged away.
                 if is_merged && name != name_after {
                     continue;
                 }
-                proof.differences.push(ArtifactDifference {
-                    machine_type: (*a.machine_type.name).to_owned(),
+                result.differences.push(ArtifactDifference {
+                    machine_type: (*old_machine.machine_type.name).to_owned(),
                     image: name.0.to_owned(),
                     version: name.1.to_owned(),
                     region: (*region).to_owned(),
-                    before: x.get(*region).cloned(),
-                    after: y.get(*region).cloned(),
-                    cause: match (*same_compatibility, x.get(*region)) {
+                    before: old_images.get(*region).cloned(),
+                    after: new_images.get(*region).cloned(),
+                    cause: match (*same_compatibility, old_images.get(*region)) {
                         _ if is_merged => DifferenceCause::United,
                         (false, _) => DifferenceCause::Fit,
                         (true, None) if before.parent.is_some() => DifferenceCause::LostInMerge,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::impact::{Impact, ImpactKind};
+use crate::analysis::impact::{Change, Impact, ImpactKind};
 use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind, sibling_versions};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
@@ -25,7 +25,7 @@ impl<'a> Retirement<'a> {
             })
             .filter(|impact| match impact.kind() {
                 ImpactKind::Stuck => impact.before.is_none() && impact.after.is_some(),
-                ImpactKind::Maintenance => impact.after.as_deref() == Some("fails"),
+                ImpactKind::Maintenance => Change::from((*impact).clone()).fails(),
                 _ => false,
             })
             .filter(counts)

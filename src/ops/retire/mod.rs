@@ -215,9 +215,9 @@ pub fn retire<T>(
     plan_retirement(
         texts,
         request,
-        !request.replaces,
+        (!request.replaces, None),
         settings,
-        |retirement, _| report(retirement),
+        |retirement, _, _| report(retirement),
     )
 }
 

@@ -78,13 +78,13 @@ impl NextEdit {
             _ => None,
         };
         let removal = remove_from.as_ref().map(|items| {
-            let provided =
+            let extension =
                 ProfileExtension::new(item, *spec.provider_type, &settings.provider_rules);
             EntryRemoval {
                 texts: removal::remove_entry(
                     items,
                     entry,
-                    provided.map(|provided| provided.provider),
+                    extension.map(|extension| extension.provider),
                 ),
                 refused: Vec::new(),
                 remaining: 0,

@@ -26,16 +26,16 @@ use crate::base::model::version::Version;
 use crate::base::source::{FileId, Place};
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
-use crate::ops::diff::diff;
+use crate::ops::assessment::{Assessment, LandscapePolicy};
 use crate::ops::maintain::{self, MissingUpgradePath};
 
 /// Like [`super::retire`]. Without `allow_removal`, an unused entry is deprecated instead.
 pub(crate) fn plan_retirement<T>(
     texts: EditInputs<'_>,
     request: RetireRequest<'_>,
-    allow_removal: bool,
+    (allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
     settings: &Settings,
-    report: impl FnOnce(&Retirement<'_>, &RetirementDetails) -> T,
+    report: impl FnOnce(&Retirement<'_>, &RetirementDetails, Option<&Assessment<'_>>) -> T,
 ) -> Result<T, EditErrorMessage> {
     let (sources, entry, now) = (texts.sources, request.entry, settings.now);
     let files = parse_files(sources, texts.inputs);
@@ -90,7 +90,7 @@ pub(crate) fn plan_retirement<T>(
         old.zip(profile_of(item, new_snapshot.referred(), &new_profiles))
     });
     let index = old_items.iter().position(|old| std::ptr::eq(old, item));
-    let usable = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
+    let effective = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
     let others = other_versions(spec, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
     let (file, span) = (item.file, deprecation::name_span(spec, entry));
@@ -125,15 +125,21 @@ pub(crate) fn plan_retirement<T>(
             && is_above(entry.name, &others),
         are_elsewhere: uses.shoots > 0 && nearby_shoot.is_none(),
         others,
-        stuck: usable.map_or_else(Vec::new, |usable| missing_upgrade_paths(usable, entry, now)),
+        stuck: effective.map_or_else(Vec::new, |effective| {
+            missing_upgrade_paths(effective, entry, now)
+        }),
         diff: None,
     };
     if edited.copies.is_empty() {
-        return Ok(report(&retirement, &details));
+        return Ok(report(&retirement, &details, None));
     }
-    Ok(diff(edited.revisions(texts.inputs), settings, |diff| {
-        let diff = Some(diff);
-        report(&Retirement { diff, ..retirement }, &details)
+    Ok(edited.assess(texts.inputs, policy, settings, |assessment| {
+        let diff = Some(&assessment.comparison.diff);
+        report(
+            &Retirement { diff, ..retirement },
+            &details,
+            Some(assessment),
+        )
     }))
 }
 
@@ -163,11 +169,11 @@ fn affected_shoots<'a>(
 }
 
 fn missing_upgrade_paths<'a>(
-    usable: &EffectiveProfile<'a>,
+    effective: &EffectiveProfile<'a>,
     entry: EntryKey<'_>,
     now: Time,
 ) -> Vec<MissingUpgradePath<'a>> {
-    let matcher = Matcher::new(&usable.profile);
+    let matcher = Matcher::new(&effective.profile);
     let image = (entry.what != EntryKind::KubernetesVersion).then_some(entry.image);
     maintain::find_missing_upgrade_paths(&Maintenance::new(&matcher), now)
         .filter(|stuck| (stuck.image, stuck.version) == (image, entry.name))
@@ -177,12 +183,12 @@ fn missing_upgrade_paths<'a>(
 /// Returns a Shoot's profile, if all fields that affect its versions are readable.
 fn profile_of<'p, 'v>(
     shoot: &DecodedObject<'v>,
-    referred: &ShootProfiles<'v>,
+    profiles: &ShootProfiles<'v>,
     prepared: &'p BTreeMap<usize, PreparedProfile<'v>>,
 ) -> Option<&'p PreparedProfile<'v>> {
-    let (at, found) = referred.of(shoot)?;
-    let usable = found.as_ref().ok()?;
-    let is_read = shoot.unread.is_empty() && usable.unread(SHOOT_RELEVANT_FIELDS).is_none();
+    let (at, found) = profiles.of(shoot)?;
+    let effective = found.as_ref().ok()?;
+    let is_read = shoot.unread.is_empty() && effective.unread(SHOOT_RELEVANT_FIELDS).is_none();
     prepared.get(&at).filter(|_| is_read)
 }
 

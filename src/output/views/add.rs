@@ -8,6 +8,7 @@ use crate::analysis::uses::{self, EntryKind};
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
 use crate::ops::add::{Addition, FlavorGroup, RelatedChanges};
+use crate::ops::assessment::{Assessment, Verdict};
 use crate::ops::diff::ChangeVerdict;
 use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent, ReportStatus};
 use crate::output::views::retire::{EditedObjectJson, capitalize};
@@ -144,11 +145,11 @@ impl<'a> AddReport<'a> {
                 like: &artifact.before,
             }
         };
-        let flavor = |winner: &'a FlavorGroup| FlavorGroupJson {
-            flavors: &winner.flavors,
-            of: &winner.of,
-            fits: winner.fits,
-            machine_types: &winner.machine_types,
+        let flavor = |group: &'a FlavorGroup| FlavorGroupJson {
+            flavors: &group.flavors,
+            of: &group.of,
+            fits: group.fits,
+            machine_types: &group.machine_types,
         };
         let left_out = addition.left_out.iter().map(|change| LifecycleChangeJson {
             field: change.field,
@@ -186,8 +187,13 @@ impl<'a> AddReport<'a> {
         }
     }
 
-    pub(crate) fn with_related(self, related: &RelatedChanges) -> Self {
+    pub(crate) fn with_related(
+        self,
+        related: &RelatedChanges,
+        assessment: &Assessment<'_>,
+    ) -> Self {
         Self {
+            refused: self.refused || assessment.summary.verdict() == Verdict::Rejected,
             deprecation_helps: related.deprecation_helps,
             deprecated: related
                 .deprecated
@@ -237,16 +243,21 @@ impl<'a> AddReport<'a> {
     /// Returns one line for each blank image reference.
     #[must_use]
     pub fn to_fill(&self) -> Vec<String> {
+        self.describe_blanks(true)
+    }
+
+    pub(crate) fn describe_blanks(&self, with_positions: bool) -> Vec<String> {
         let file = self.profile.place.file;
         let line = |artifact: &BlankReferenceJson<'_>| {
             let what = match describe_reference(artifact) {
                 what if what.is_empty() => what,
                 what => format!(" for {what}"),
             };
-            format!(
-                "{file}:{}:{}: fill in `{}`{what}",
-                artifact.line, artifact.column, artifact.field
-            )
+            let position = match with_positions {
+                true => format!("{file}:{}:{}: ", artifact.line, artifact.column),
+                false => String::new(),
+            };
+            format!("{position}fill in `{}`{what}", artifact.field)
         };
         self.artifacts.iter().map(line).collect()
     }

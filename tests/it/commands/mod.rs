@@ -24,6 +24,8 @@ pub(crate) mod report;
 pub(crate) mod resolve;
 pub(crate) mod retire;
 pub(crate) mod schema;
+#[cfg(unix)]
+mod source_edits;
 pub(crate) mod suppress;
 pub(crate) mod table;
 pub(crate) mod uses;

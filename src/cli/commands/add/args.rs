@@ -107,6 +107,9 @@ pub(in crate::cli) enum AddWhat {
     Kubernetes,
     /// A version of a machine image.
     Image,
+    /// Only accepted in order to point to `cpcap migrate`.
+    #[value(hide = true)]
+    Capability,
 }
 
 /// How a new version is classified.

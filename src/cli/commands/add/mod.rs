@@ -8,9 +8,11 @@ use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::lifecycle::Classification;
 use crate::base::source::Sources;
-use crate::cli::edits::{PendingEdits, expiration_date, focus_inputs};
+use crate::cli::edits::{
+    EditCommand, PendingEdits, expiration_date, focus_inputs, landscape_policy,
+};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{InputRequest, LoadedInputs};
 use crate::cli::values;
 use crate::cli::{CliError, CliResult, Io};
 use crate::cli::{inputs, shoots};
@@ -35,15 +37,24 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         provider: Some(&args.provider),
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
+        per_landscape: args.format == AddFormat::Table,
         ..InputRequest::new(&args.input, &paths)
     };
-    runner::run(&request, io, |loaded, io| execute(args, entry, loaded, io))
+    let command = EditCommand {
+        mode: args.edit,
+        display: args.display,
+        edit_all: args.all_profiles,
+    };
+    command.run(&request, io, |loaded, edits, io| {
+        execute(args, entry, loaded, edits, io)
+    })
 }
 
 fn execute(
     args: &AddArgs,
     entry: EntryKey<'_>,
     loaded: &LoadedInputs<'_>,
+    edits: &mut PendingEdits,
     io: &mut Io<'_>,
 ) -> CliResult {
     let is_incomplete = check_before_editing(AnalysisCommand::Add, loaded, io);
@@ -59,17 +70,17 @@ fn execute(
             .notice
             .map(|notice| expiration_date(notice, loaded.settings.now))
             .transpose()?,
+        policy: Some(landscape_policy(loaded)),
     };
-    let mut edits = PendingEdits::new(&loaded.sources, loaded.stdin);
     // An unreadable file may contain one of the profiles.
     edits.is_blocked = args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
     let mut is_rejected = false;
     for target in select_targets(args, entry, options, loaded, io)? {
-        let (inputs, asked) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
+        let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
         let texts = EditInputs {
             sources: &edits.sources.clone(),
             inputs: &inputs,
-            asked,
+            asked: primary,
         };
         let request = AddRequest {
             entry,
@@ -89,9 +100,9 @@ fn execute(
             request,
             options,
             &loaded.settings,
-            |addition, related| {
-                let changes = EditEffects::new(addition.diff, addition.sources);
-                let report = AddReport::new(addition, &changes).with_related(&related);
+            |addition, related, assessment| {
+                let changes = EditEffects::assessed(assessment, addition.sources);
+                let report = AddReport::new(addition, &changes).with_related(&related, assessment);
                 print_notes(&related.artifact_notes, io);
                 let document = || report.document(addition, &related, &changes);
                 edits.reports.push(match args.format {
@@ -101,7 +112,7 @@ fn execute(
                     AddFormat::Markdown => document().quiet(args.display.quiet).markdown(),
                     AddFormat::Json => json::text(&report)?,
                 });
-                record_edit(args, (addition, &related), &report, &mut edits);
+                record_edit(args, (addition, &related), &report, edits);
                 CliResult::Ok(report.refused)
             },
         );
@@ -124,7 +135,6 @@ fn execute(
         edits.combine_json_reports();
     }
     edits.is_blocked |= args.all_profiles && is_rejected;
-    edits.finish(&args.edit, &args.display, io)?;
     Ok(shoots::exit_code(!is_incomplete, is_rejected))
 }
 
@@ -195,6 +205,11 @@ fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<Path
     let what = match args.what {
         AddWhat::Kubernetes => EntryKind::KubernetesVersion,
         AddWhat::Image => EntryKind::ImageVersion,
+        AddWhat::Capability => {
+            return Err(CliError::usage(
+                "to add a capability, use `cpcap migrate --capability NAME=VALUE,VALUE`",
+            ));
+        }
     };
     values::parse_entry(what, &args.names, "cpcap add image NAME VERSION ", cwd)
 }
@@ -203,7 +218,7 @@ fn record_edit(
     args: &AddArgs,
     (addition, related): (&Addition<'_>, &RelatedChanges),
     report: &AddReport<'_>,
-    edits: &mut PendingEdits<'_>,
+    edits: &mut PendingEdits,
 ) {
     let profile = messages::describe_object(addition.profile);
     edits.record(
@@ -230,6 +245,7 @@ fn record_edit(
         ));
     }
     if args.edit.diff || addition.errors.is_empty() {
-        warnings.extend(report.to_fill());
+        // Positions in rendered output would not match the source file.
+        warnings.extend(report.describe_blanks(addition.profile.source.rendered_from().is_none()));
     }
 }

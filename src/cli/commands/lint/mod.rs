@@ -125,7 +125,7 @@ fn apply_fixes(
         with_unsafe: args.unsafe_fixes,
     };
     let exit_without_fixes = exit_code(&outcome, deny);
-    let mut fixed = fixes::run(sources, outcome, job);
+    let mut fixed = fixes::run(loaded, outcome, job, io);
     if args.diff {
         let color = io.color(io.stdout_terminal, args.display.color);
         let has_changes = fixes::print_fix_diffs(sources, &fixed, color, io)?;

@@ -4,10 +4,12 @@ pub(in crate::cli) mod args;
 
 use std::collections::BTreeSet;
 
-use crate::cli::edits::PendingEdits;
+use crate::cli::edits::{EditCommand, PendingEdits, landscape_policy};
+use crate::cli::io::ColorChoice;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io};
+use crate::ops::editing::EditedFiles;
 use crate::ops::migrate::{
     MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
     plan_migration,
@@ -27,10 +29,22 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+    let command = EditCommand {
+        mode: args.edit,
+        display: args.display,
+        edit_all: false,
+    };
+    command.run(&request, io, |loaded, edits, io| {
+        execute(args, loaded, edits, io)
+    })
 }
 
-fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+fn execute(
+    args: &MigrateArgs,
+    loaded: &LoadedInputs<'_>,
+    edits: &mut PendingEdits,
+    io: &mut Io<'_>,
+) -> CliResult {
     loaded.selection.require_whole_files()?;
     let sources = &loaded.sources;
     let (inputs, context, settings) = (&loaded.primary, &loaded.context, &loaded.settings);
@@ -109,12 +123,20 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
              in use; pass an export with --stored",
         );
     }
+    let are_pools_known = plan
+        .pools
+        .as_ref()
+        .is_some_and(|pools| pools.unjudged.is_empty());
+    if are_pools_known && (holds || args.force) {
+        print_risks(&plan, loaded, io);
+    }
     if args.format == MigrateFormat::Json {
         io.print_json(&view::json(&plan, name))?;
     } else if !holds && !args.force {
         io.complain("verification failed, so nothing was written; use --force to migrate anyway");
+        edits.is_blocked = true;
     } else {
-        emit_migration(args, &plan, loaded, io)?;
+        emit_migration(args, &plan, loaded, edits)?;
     }
     Ok(match (failed || plan.profiles.is_empty(), holds) {
         (true, _) => Exit::Failure,
@@ -123,14 +145,32 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
     })
 }
 
-/// Prints or writes the migrated files.
+/// Prints what `check` would report, if the migration puts a Shoot at risk.
+fn print_risks(plan: &MigrationPlan, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) {
+    let texts = loaded.primary.iter().zip(&plan.texts);
+    let changed = texts
+        .map(|(input, text)| (input.file, text.as_str()))
+        .filter(|(file, text)| loaded.sources.get(*file).text() != *text);
+    let edited = EditedFiles::new(&loaded.sources, changed);
+    let policy = Some(landscape_policy(loaded));
+    edited.assess(&loaded.all(), policy, &loaded.settings, |assessment| {
+        if assessment.summary.shoots_at_risk > 0 {
+            let document = view::risks(assessment, &edited.sources);
+            let text = io.render(document, true, Some(ColorChoice::Never));
+            text.trim_end()
+                .lines()
+                .for_each(|line| io.print_detail(line));
+        }
+    });
+}
+
+/// Records the migrated files as edits, or as the output.
 fn emit_migration(
     args: &MigrateArgs,
     plan: &MigrationPlan,
     loaded: &LoadedInputs<'_>,
-    io: &mut Io<'_>,
+    edits: &mut PendingEdits,
 ) -> CliResult<()> {
-    let (inputs, sources, stdin) = (&loaded.primary, &loaded.sources, loaded.stdin);
     let inputs_with: BTreeSet<usize> = plan.profiles.iter().map(|profile| profile.input).collect();
     let texts: Vec<(usize, &str)> = inputs_with
         .into_iter()
@@ -144,22 +184,21 @@ fn emit_migration(
                 texts.len()
             )));
         };
-        return Ok(io.stdout.write_all(text.as_bytes())?);
+        edits.reports.push(text.to_owned());
+        return Ok(());
     }
-
-    let mut edits = PendingEdits::new(sources, stdin);
     for (input, text) in texts {
         let migrated = plan
             .profiles
             .iter()
             .filter(|profile| profile.input == input && profile.migrated.text.is_some());
         edits.record(
-            inputs[input].file,
+            loaded.primary[input].file,
             text,
             migrated
                 .map(|profile| format!("migrated {}", profile.title))
                 .collect(),
         );
     }
-    edits.finish(&args.edit, &args.display, io)
+    Ok(())
 }

@@ -7,13 +7,15 @@ use std::path::{Path, PathBuf};
 use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::time::Time;
-use crate::cli::edits::{PendingEdits, expiration_date, focus_inputs};
-use crate::cli::io::ColorChoice;
+use crate::cli::edits::{
+    EditCommand, PendingEdits, expiration_date, focus_inputs, landscape_policy,
+};
 use crate::cli::landscapes::find_unevaluated_mentions;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
-use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::runner::{InputRequest, LoadedInputs};
 use crate::cli::values::{self, TimeArg};
 use crate::cli::{CliError, CliResult, Io, shoots};
+use crate::ops::assessment::Assessment;
 use crate::ops::editing::{EditTarget, edit_targets};
 use crate::ops::retire::{
     DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementDetails,
@@ -47,10 +49,16 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         provider: Some(&args.provider),
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
+        per_landscape: args.format == RetireFormat::Table,
         ..InputRequest::new(&args.input, &paths)
     };
-    runner::run(&request, io, |loaded, io| {
-        execute(args, (entry, &paths), notice, loaded, io)
+    let command = EditCommand {
+        mode: args.edit,
+        display: args.display,
+        edit_all: args.all_profiles,
+    };
+    command.run(&request, io, |loaded, edits, io| {
+        execute(args, (entry, &paths), notice, loaded, edits, io)
     })
 }
 
@@ -59,6 +67,7 @@ fn execute(
     (entry, paths): (EntryKey<'_>, &[PathBuf]),
     notice: Time,
     loaded: &LoadedInputs<'_>,
+    edits: &mut PendingEdits,
     io: &mut Io<'_>,
 ) -> CliResult {
     let is_complete = !check_before_editing(AnalysisCommand::Retire, loaded, io);
@@ -71,7 +80,7 @@ fn execute(
         args,
         paths,
         loaded,
-        edits: PendingEdits::new(&loaded.sources, loaded.stdin),
+        edits,
         notifications: Notifications::default(),
         is_complete,
         fails: false,
@@ -87,7 +96,7 @@ fn execute(
     for target in &targets {
         run.retire_from_profile(request, target.as_ref(), io)?;
     }
-    let mut edits = run.edits;
+    let edits = run.edits;
     match args.format {
         RetireFormat::Json if targets.iter().any(Option::is_some) => edits.combine_json_reports(),
         RetireFormat::Csv => edits.reports = vec![run.notifications.csv()],
@@ -99,7 +108,6 @@ fn execute(
         }
         _ => {}
     }
-    edits.finish(&args.edit, &args.display, io)?;
     Ok(shoots::exit_code(
         run.is_complete,
         run.fails || edits.is_blocked,
@@ -118,7 +126,7 @@ struct RetireRun<'a, 'l> {
     args: &'a RetireArgs,
     paths: &'a [PathBuf],
     loaded: &'l LoadedInputs<'l>,
-    edits: PendingEdits<'l>,
+    edits: &'a mut PendingEdits,
     notifications: Notifications,
     is_complete: bool,
     fails: bool,
@@ -144,8 +152,13 @@ impl RetireRun<'_, '_> {
         // While one patch version is in its notice period, the others remain as upgrade targets.
         let needs_notice = |request: &RetireRequest<'_>| {
             matches!(
-                plan_retirement(original, *request, true, &loaded.settings, |plan, _| plan
-                    .state),
+                plan_retirement(
+                    original,
+                    *request,
+                    (true, None),
+                    &loaded.settings,
+                    |plan, _, _| plan.state
+                ),
                 Ok(RetirementState::Announce | RetirementState::Wait(_))
             )
         };
@@ -159,10 +172,10 @@ impl RetireRun<'_, '_> {
             let is_valid = plan_retirement(
                 current,
                 request,
-                allow_removal,
+                (allow_removal, Some(landscape_policy(loaded))),
                 &loaded.settings,
-                |plan, details| {
-                    self.add_plan(plan, details, io)?;
+                |plan, details, assessment| {
+                    self.add_plan(plan, details, assessment, io)?;
                     CliResult::Ok(new_errors(plan).is_empty())
                 },
             )
@@ -179,23 +192,21 @@ impl RetireRun<'_, '_> {
         &mut self,
         plan: &Retirement<'_>,
         details: &RetirementDetails,
+        assessment: Option<&Assessment<'_>>,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
-        let (args, edits) = (self.args, &mut self.edits);
-        let changes = plan.diff.map(|diff| EditEffects::new(diff, plan.sources));
+        let (args, edits) = (self.args, &mut *self.edits);
+        let changes = assessment.map(|assessment| EditEffects::assessed(assessment, plan.sources));
         let report = RetireReport::new(plan, changes.as_ref(), self.loaded.settings.now)
             .with_details(details);
         self.notifications.add(plan, &report, &details.projects);
         match args.format {
             RetireFormat::Json => edits.reports.push(json::text(&report)?),
             // The table has no place for what could not be determined.
-            RetireFormat::Csv => {
-                let mut caveats = Document::default();
-                report.add_caveats(plan, &mut caveats);
-                for line in io.render(caveats, true, Some(ColorChoice::Never)).lines() {
-                    io.complain(line);
-                }
-            }
+            RetireFormat::Csv => report
+                .caveats(plan)
+                .iter()
+                .for_each(|line| io.complain(line)),
             RetireFormat::Table | RetireFormat::Markdown => {
                 let document = report.document(plan, changes.as_ref(), args.group_by.is_none());
                 edits.reports.push(render(args, document, io));
@@ -291,10 +302,11 @@ fn guard_removal(
     plan: &Retirement<'_>,
     (paths, cwd): (&[PathBuf], &Path),
     loaded: &LoadedInputs<'_>,
-    edits: &mut PendingEdits<'_>,
+    edits: &mut PendingEdits,
 ) -> CliResult<()> {
-    let is_rendered =
-        args.input.landscapes.render || !loaded.reader.landscapes().is_empty() && paths.is_empty();
+    let is_rendered = plan.profile.source.rendered_from().is_some()
+        || args.input.landscapes.render
+        || !loaded.reader.landscapes().is_empty() && paths.is_empty();
     if !args.edit.write || plan.removal.is_none() || is_rendered {
         return Ok(());
     }
@@ -335,7 +347,7 @@ fn record_edit(
     args: &RetireArgs,
     plan: &Retirement<'_>,
     report: &RetireReport<'_>,
-    edits: &mut PendingEdits<'_>,
+    edits: &mut PendingEdits,
 ) {
     let (name, profile) = (plan.entry.name, messages::describe_object(plan.profile));
     if !plan.is_editable {
@@ -348,7 +360,7 @@ fn record_edit(
     if plan.text.is_none() && plan.removal.is_none() {
         edits.warnings.push(format!(
             "{name} in {profile} is unchanged: {}",
-            report.why_nothing()
+            report.explain_no_edit()
         ));
         if args.notice.is_some()
             && matches!(
@@ -372,7 +384,19 @@ fn record_edit(
         .map(|text| (&plan.profile.file, text))
         .chain(removed)
     {
-        edits.record(*file, text, vec![report.describe_edit(plan, *file)]);
+        if *file == plan.profile.file || !plan.sources.get(*file).is_stored() {
+            edits.record(*file, text, vec![report.describe_edit(plan, *file)]);
+        }
+    }
+    if report.children_removal.is_some() {
+        let stored = plan
+            .children
+            .iter()
+            .filter(|child| child.source.is_stored());
+        edits.warnings.extend(stored.map(|child| {
+            let child = messages::describe_object(child);
+            format!("warning: {child} has no manifest; remove {name} from it in the cluster")
+        }));
     }
     let errors = new_errors(plan);
     edits.reject(&profile, errors);

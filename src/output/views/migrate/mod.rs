@@ -7,10 +7,14 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::messages::pluralize;
+use crate::base::source::Sources;
+use crate::ops::assessment::{Assessment, Category};
 use crate::ops::migrate::{
     ArtifactDifference, MigrationFailure, MigrationPlan, MigrationStep, MigrationVerification,
     ProfileMigration,
 };
+use crate::output::Document;
+use crate::output::views::diff::{EditEffects, ReportExtent};
 
 pub use pools::{GotReport, PoolReport, PoolsReport, pool_lines, unjudged_line};
 pub use suggestions::{MachineTypesReport, MemberReport, SuggestionReport, UnitedReport};
@@ -157,15 +161,15 @@ pub struct DifferenceReport<'a> {
 impl<'a> Profile<'a> {
     /// Builds the report for one profile.
     #[must_use]
-    pub fn new(file: &'a str, planned: &'a ProfileMigration) -> Self {
+    pub fn new(file: &'a str, migration: &'a ProfileMigration) -> Self {
         let capability = |(name, values): &'a (String, Vec<String>)| Capability { name, values };
-        let done = &planned.migrated;
+        let changes = &migration.migrated;
         Self {
             file,
-            document: planned.document,
-            namespace: &planned.namespace,
-            name: &planned.name,
-            stage: planned.stage.as_ref().map(|stage| StageReport {
+            document: migration.document,
+            namespace: &migration.namespace,
+            name: &migration.name,
+            stage: migration.stage.as_ref().map(|stage| StageReport {
                 step: stage.step.name(),
                 brought_forward: stage
                     .brought_forward
@@ -174,28 +178,28 @@ impl<'a> Profile<'a> {
                     .map(MigrationStep::name)
                     .collect(),
             }),
-            changed: done.text.is_some(),
-            vocabulary: done.vocabulary.iter().map(capability).collect(),
-            machine_types: done.machine_types,
-            image_versions: done.image_versions,
-            provider_entries: done.provider_entries,
-            lost: &done.lost,
-            optional: &done.optional,
-            suggestions: planned
+            changed: changes.text.is_some(),
+            vocabulary: changes.vocabulary.iter().map(capability).collect(),
+            machine_types: changes.machine_types,
+            image_versions: changes.image_versions,
+            provider_entries: changes.provider_entries,
+            lost: &changes.lost,
+            optional: &changes.optional,
+            suggestions: migration
                 .suggestions
                 .iter()
                 .map(SuggestionReport::new)
                 .collect(),
-            proof: planned
+            proof: migration
                 .proof
                 .as_ref()
-                .map(|proof| ProofReport::new(planned, proof)),
+                .map(|proof| ProofReport::new(migration, proof)),
         }
     }
 }
 
 impl<'a> ProofReport<'a> {
-    fn new(planned: &ProfileMigration, proof: &'a MigrationVerification) -> Self {
+    fn new(migration: &ProfileMigration, proof: &'a MigrationVerification) -> Self {
         let difference = |difference: &'a ArtifactDifference| DifferenceReport {
             machine_type: &difference.machine_type,
             image: &difference.image,
@@ -206,7 +210,7 @@ impl<'a> ProofReport<'a> {
             cause: difference.cause.words(),
         };
         Self {
-            holds: planned.holds(),
+            holds: migration.holds(),
             compared: proof.compared,
             with_artifact: proof.with_artifact,
             differences: proof.differences.iter().map(difference).collect(),
@@ -221,7 +225,7 @@ impl<'a> ProofReport<'a> {
 
 /// Builds the JSON report.
 pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> MigrateReport<'a> {
-    let profile = |planned: &'a ProfileMigration| Profile::new(name(planned.input), planned);
+    let profile = |migration: &'a ProfileMigration| Profile::new(name(migration.input), migration);
     let refused = |(input, refusal): &(usize, MigrationFailure)| RefusedReport {
         file: name(*input),
         reason: refusal.to_string(),
@@ -234,12 +238,25 @@ pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> Mig
     }
 }
 
+/// Lists the risks of a migration for the Shoots in the input.
+pub(crate) fn risks(assessment: &Assessment<'_>, sources: &Sources) -> Document {
+    let mut report = EditEffects::assessed(assessment, sources).report();
+    report
+        .entries
+        .retain(|entry| entry.section == Category::Risk);
+    report.document(ReportExtent {
+        expand: false,
+        max_impacts: SHOWN,
+        only_impacts: true,
+    })
+}
+
 /// Describes one profile's migration as text.
 #[must_use]
-pub fn lines(planned: &ProfileMigration) -> Vec<String> {
-    let done = &planned.migrated;
+pub fn lines(migration: &ProfileMigration) -> Vec<String> {
+    let changes = &migration.migrated;
     let mut lines = Vec::new();
-    if let Some(stage) = &planned.stage {
+    if let Some(stage) = &migration.stage {
         let step = |step: &MigrationStep| format!("`{}`", step.name());
         let along: Vec<String> = stage.brought_forward.iter().map(step).collect();
         lines.push(format!("stage: {}", step(&stage.step)));
@@ -251,20 +268,21 @@ pub fn lines(planned: &ProfileMigration) -> Vec<String> {
             ));
         }
     }
-    let Some(proof) = &planned.proof else {
-        lines.push(match &planned.stage {
+    let Some(proof) = &migration.proof else {
+        lines.push(match &migration.stage {
             Some(_) => "nothing changes in this stage".to_owned(),
             None => "nothing is left to migrate".to_owned(),
         });
-        suggestions::lines(&planned.suggestions, &mut lines);
+        suggestions::lines(&migration.suggestions, &mut lines);
         return lines;
     };
     let definition =
         |(name, values): &(String, Vec<String>)| format!("{name} [{}]", values.join(", "));
-    if !done.vocabulary.is_empty() {
+    if !changes.vocabulary.is_empty() {
         lines.push(format!(
             "capabilities: {}",
-            done.vocabulary
+            changes
+                .vocabulary
                 .iter()
                 .map(definition)
                 .collect::<Vec<_>>()
@@ -273,26 +291,27 @@ pub fn lines(planned: &ProfileMigration) -> Vec<String> {
     }
     lines.push(format!(
         "changed: {}, {}, {} in `providerConfig`",
-        pluralize(done.machine_types, "machine type"),
-        pluralize(done.image_versions, "image version"),
-        match done.provider_entries {
+        pluralize(changes.machine_types, "machine type"),
+        pluralize(changes.image_versions, "image version"),
+        match changes.provider_entries {
             1 => "1 entry".to_owned(),
             entries => format!("{entries} entries"),
         }
     ));
-    suggestions::lines(&planned.suggestions, &mut lines);
-    lines.extend(done.lost.iter().map(|lost| format!("dropped: {lost}")));
+    suggestions::lines(&migration.suggestions, &mut lines);
+    lines.extend(changes.lost.iter().map(|lost| format!("dropped: {lost}")));
     lines.extend(
-        done.optional
+        changes
+            .optional
             .iter()
             .map(|fields| format!("optional: {fields}")),
     );
-    add_verification(planned, proof, &mut lines);
+    add_verification(migration, proof, &mut lines);
     lines
 }
 
 fn add_verification(
-    planned: &ProfileMigration,
+    migration: &ProfileMigration,
     proof: &MigrationVerification,
     lines: &mut Vec<String>,
 ) {
@@ -331,7 +350,7 @@ fn add_verification(
         ));
     }
     lines.extend(more(listed.len()));
-    let (update, create) = match &planned.stage {
+    let (update, create) = match &migration.stage {
         Some(_) => (
             "as an update of the previous stage",
             "as a new object (not required for a stage)",

@@ -86,14 +86,14 @@ impl<'a> PoolReport<'a> {
 }
 
 impl<'a> GotReport<'a> {
-    fn new(got: &'a PoolImageResult) -> Self {
-        let found = got.artifact.as_ref().map(|found| found.as_deref());
+    fn new(result: &'a PoolImageResult) -> Self {
+        let found = result.artifact.as_ref().map(|found| found.as_deref());
         Self {
-            image: &got.image,
-            version: &got.version,
+            image: &result.image,
+            version: &result.version,
             artifact: found.and_then(Result::ok),
             no_artifact: found.and_then(Result::err).map(String::as_str),
-            refused: got.is_refused,
+            refused: result.is_refused,
         }
     }
 }
@@ -153,16 +153,16 @@ pub fn unjudged_line(pools: &PoolVerification) -> Option<String> {
 }
 
 /// `linux 1.0.0 with ami a`
-fn text(got: &PoolImageResult) -> String {
-    let artifact = match &got.artifact {
+fn text(result: &PoolImageResult) -> String {
+    let artifact = match &result.artifact {
         Some(Ok(artifact)) => format!(" with {artifact}"),
         Some(Err(why)) => format!(" without an image reference ({why})"),
         None => String::new(),
     };
-    let refused = if got.is_refused {
+    let refused = if result.is_refused {
         ", rejected in new Shoots"
     } else {
         ""
     };
-    format!("{} {}{artifact}{refused}", got.image, got.version)
+    format!("{} {}{artifact}{refused}", result.image, result.version)
 }

@@ -77,13 +77,14 @@ impl RetireReport<'_> {
         };
         (self.is_unannounced_removal && self.removal_blocker().is_none()).then(|| {
             format!(
-                "warning: {} is still {}, and is removed without notice because {evidence}; pass \
-                 any other Shoots with --stored, or use --notice to deprecate it first",
+                "warning: {} is still {} in `{}`, and the edit removes it without notice because \
+                 {evidence}; pass any other Shoots with --stored, or use --notice to deprecate it",
                 self.name,
                 match self.classification {
                     Some("preview") => "in preview",
                     _ => "supported",
-                }
+                },
+                self.profile.name
             )
         })
     }

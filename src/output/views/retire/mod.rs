@@ -18,7 +18,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::just_after;
 use crate::ops::maintain::{
-    self, DocumentLocation, ForecastOptions, MissingUpgradePath, ShootForecast,
+    DocumentLocation, FleetSimulator, ForecastOptions, MissingUpgradePath, ShootForecast,
 };
 use crate::ops::retire::{Retirement, RetirementDetails, RetirementShoot, RetirementState};
 use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent};
@@ -272,16 +272,11 @@ impl<'a> RetireReport<'a> {
             settle: true,
             explain: true,
         };
+        let mut simulator = FleetSimulator::new(options, sources);
         let user = |shoot: &'a RetirementShoot<'a>| RetirementShootJson {
             control_plane: shoot.whole,
             pools: &shoot.pools,
-            maintenance: maintain::forecast_shoot(
-                shoot.item,
-                &shoot.stored,
-                shoot.profile,
-                options,
-                sources,
-            ),
+            maintenance: simulator.forecast(shoot.item, &shoot.stored, shoot.profile),
         };
         let place = plan.place;
         let mut report = Self {
@@ -405,73 +400,8 @@ impl<'a> RetireReport<'a> {
                 only_impacts: true,
             }));
         }
-        self.add_caveats(plan, &mut out);
-        out
-    }
-
-    /// Lists what could not be determined from the input.
-    pub(crate) fn add_caveats(&self, plan: &Retirement<'_>, out: &mut Document) {
-        for shoot in &plan.unjudged {
-            let shoot = plain(&messages::describe_object(shoot));
-            out.wrapped(
-                0,
-                format!("{shoot} also uses it, but its maintenance cannot be simulated."),
-            );
-        }
-        for object in &plan.dangling {
-            let object = plain(&messages::describe_object(object));
-            out.wrapped(
-                0,
-                format!(
-                    "{object} may use it through a NamespacedCloudProfile that is not in the \
-                     input. Pass that profile with --with."
-                ),
-            );
-        }
-        if !plan.untold.is_empty() {
-            let values: Vec<String> = plan
-                .untold
-                .iter()
-                .map(|value| describe_unreadable_field(value, plan))
-                .collect();
-            let values =
-                messages::join_truncated(&values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
-            out.wrapped(
-                0,
-                format!(
-                    "Cannot determine {values}, so the entry may be in use. Fix or exclude \
-                     the file."
-                ),
-            );
-        }
-        if plan.hides_objects || self.hides_users && plan.untold.is_empty() {
-            out.wrapped(
-                0,
-                "Unreadable documents may also use it. Fix or exclude those files.",
-            );
-        }
-        if plan.errors > 0 && plan.remaining == 0 {
-            let errors = pluralize(plan.errors, "error");
-            out.wrapped(
-                0,
-                format!("The profile already has {errors}; run `cpcap lint` for details."),
-            );
-        }
-        if plan.are_elsewhere {
-            out.wrapped(0, plain(&messages::describe_shadowed_profile(plan.profile)));
-        } else if !self.knows_shoots {
-            out.wrapped(
-                0,
-                "The input contains no Shoots from this profile's landscape, so usage is \
-                 unknown. Pass them with --with.",
-            );
-        }
-        if self.may_be_used {
-            out.wrapped(
-                0,
-                "Shoots with an omitted or partial version may also use it; their manifests \
-                 do not show the stored version.",
-            );
+        for caveat in self.caveats(plan) {
+            out.wrapped(0, caveat);
         }
         if !self.others.is_empty() && !self.shoots.is_empty() {
             let shown = self.others.len().min(NAMED);
@@ -482,6 +412,66 @@ impl<'a> RetireReport<'a> {
             let names = self.others[..shown].join(", ");
             out.remark(|out| out.wrapped(0, format!("Other supported versions: {names}{more}.")));
         }
+        out
+    }
+
+    /// Lists what could not be determined from the input.
+    pub(crate) fn caveats(&self, plan: &Retirement<'_>) -> Vec<String> {
+        let mut lines = Vec::new();
+        for shoot in &plan.unjudged {
+            let shoot = plain(&messages::describe_object(shoot));
+            lines.push(format!(
+                "{shoot} also uses it, but its maintenance cannot be simulated."
+            ));
+        }
+        for object in &plan.dangling {
+            let object = plain(&messages::describe_object(object));
+            lines.push(format!(
+                "{object} may use it through a NamespacedCloudProfile that is not in the \
+                     input. Pass that profile with --with."
+            ));
+        }
+        if !plan.untold.is_empty() {
+            let values: Vec<String> = plan
+                .untold
+                .iter()
+                .map(|value| describe_unreadable_field(value, plan))
+                .collect();
+            let values =
+                messages::join_truncated(&values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
+            lines.push(format!(
+                "Cannot determine {values}, so the entry may be in use. Fix or exclude \
+                     the file."
+            ));
+        }
+        if plan.hides_objects || self.hides_users && plan.untold.is_empty() {
+            lines.push(
+                "Unreadable documents may also use it. Fix or exclude those files.".to_owned(),
+            );
+        }
+        if plan.errors > 0 && plan.remaining == 0 {
+            let errors = pluralize(plan.errors, "error");
+            lines.push(format!(
+                "The profile already has {errors}; run `cpcap lint` for details."
+            ));
+        }
+        if plan.are_elsewhere {
+            lines.push(plain(&messages::describe_shadowed_profile(plan.profile)));
+        } else if !self.knows_shoots {
+            lines.push(
+                "The input contains no Shoots from this profile's landscape, so usage is \
+                 unknown. Pass an export with --stored, or manifests with --with."
+                    .to_owned(),
+            );
+        }
+        if self.may_be_used {
+            lines.push(
+                "Shoots with an omitted or partial version may also use it; their manifests \
+                 do not show the stored version."
+                    .to_owned(),
+            );
+        }
+        lines
     }
 
     fn summary(&self, plan: &Retirement<'_>) -> String {

@@ -10,8 +10,8 @@ use crate::output::{ColumnWidths, DocumentTable};
 
 /// The maintenance forecast for a Shoot.
 pub(super) enum ShootOutlook<'u> {
-    /// The window, the target version and the kind of update.
-    Moves(&'u WindowForecast<'u>, &'u str, &'u str),
+    /// The window, the versions that consecutive windows update to, and the kind of update.
+    Moves(&'u WindowForecast<'u>, Vec<&'u str>, &'u str),
     /// The failing window and the reason.
     Fails(&'u WindowForecast<'u>, &'u str),
     Stays,
@@ -80,7 +80,7 @@ impl RetireReport<'_> {
             .collect();
         let (window, target, update) = match self.outlook(user) {
             ShootOutlook::Moves(window, target, update) => {
-                (Some(window), Some(target), update.to_owned())
+                (Some(window), Some(target.join(" → ")), update.to_owned())
             }
             ShootOutlook::Fails(window, reason) => (Some(window), None, format!("fails: {reason}")),
             ShootOutlook::Stays if self.is_version() => (None, None, "unchanged".to_owned()),
@@ -91,7 +91,7 @@ impl RetireReport<'_> {
             window: window.map_or(UpdateWindow::Never, |window| {
                 window.date.map_or(UpdateWindow::Next, UpdateWindow::After)
             }),
-            target: target.map(str::to_owned),
+            target,
             update,
         }
     }
@@ -108,15 +108,33 @@ impl RetireReport<'_> {
                     .is_none_or(|pool| user.pools.is_empty() || user.pools.contains(&pool))
         };
         let shoot = &user.maintenance;
-        for window in shoot.windows.iter().filter(|_| self.is_version()) {
-            for version in window.versions.iter().filter(|version| is_retired(version)) {
-                if let Some(after) = &version.after {
-                    return ShootOutlook::Moves(window, after.version, version.outcome.code());
-                }
-                if version.fails() {
-                    return ShootOutlook::Fails(window, &version.reason);
+        for (index, window) in shoot
+            .windows
+            .iter()
+            .enumerate()
+            .filter(|_| self.is_version())
+        {
+            let mut versions = window.versions.iter().filter(|version| is_retired(version));
+            let Some(first) = versions.find(|version| version.after.is_some() || version.fails())
+            else {
+                continue;
+            };
+            // If the target has expired too, the following windows update the Shoot again.
+            let consecutive = shoot.windows[index..]
+                .iter()
+                .take_while(|next| next.date == window.date);
+            let updates = consecutive
+                .flat_map(|next| &next.versions)
+                .filter(|version| (version.what, version.pool) == (first.what, first.pool));
+            let mut targets = Vec::new();
+            for version in updates {
+                match &version.after {
+                    Some(after) => targets.push(after.version),
+                    None if version.fails() => return ShootOutlook::Fails(window, &version.reason),
+                    None => {}
                 }
             }
+            return ShootOutlook::Moves(window, targets, first.outcome.code());
         }
         ShootOutlook::Stays
     }

@@ -112,7 +112,10 @@ impl RetireReport<'_> {
                 Some(_) => now.clone(),
                 None => format!("Then, {after}when none of their Shoots uses it"),
             };
-            let write = self.write(RetirementAction::Children);
+            let write = match plan.children.iter().any(|child| child.source.is_stored()) {
+                true => " Those without a manifest must be edited in the cluster.",
+                false => self.write(RetirementAction::Children),
+            };
             step(
                 &mut steps,
                 RetirementAction::Children,
@@ -162,7 +165,7 @@ impl RetireReport<'_> {
 
     /// Describes what happens before and after the expiration date.
     fn forced(&self, day: &str) -> String {
-        let by_hand = "Shoots are upgraded manually";
+        let manual = "Shoots are upgraded manually";
         let (mut stuck, mut others) = (Vec::new(), !self.unjudged.is_empty());
         for user in &self.shoots {
             let shoot = &user.maintenance;
@@ -189,13 +192,13 @@ impl RetireReport<'_> {
                 })
                 .collect();
             return format!(
-                "Until {day}: {by_hand}. After {day}, {}. First {ADD_VERSION}.",
+                "Until {day}: {manual}. After {day}, {}. First {ADD_VERSION}.",
                 all.join("; ")
             );
         }
         if stuck.is_empty() {
             return format!(
-                "Until {day}: {by_hand} or by automatic updates. After {day}, maintenance \
+                "Until {day}: {manual} or by automatic updates. After {day}, maintenance \
                  force-updates the remaining Shoots."
             );
         }
@@ -206,7 +209,7 @@ impl RetireReport<'_> {
             ""
         };
         format!(
-            "Until {day}: {by_hand}{rest}. After {day}, maintenance fails for {names}: first \
+            "Until {day}: {manual}{rest}. After {day}, maintenance fails for {names}: first \
              {ADD_VERSION}."
         )
     }
@@ -222,14 +225,14 @@ impl RetireReport<'_> {
 
     /// Describes how Shoots leave an expired version, with a date if that happens later.
     fn moves(&self) -> (Option<Time>, String) {
-        let (mut next, mut later, mut by_hand) = (Vec::new(), false, Vec::new());
+        let (mut next, mut later, mut manual) = (Vec::new(), false, Vec::new());
         for user in &self.shoots {
             let shoot = &user.maintenance;
             let name = qualified_name(shoot.namespace.unwrap_or_default(), shoot.name);
             match self.outlook(user) {
                 ShootOutlook::Moves(window, ..) if window.date.is_none() => next.push(name),
                 ShootOutlook::Moves(..) => later = true,
-                ShootOutlook::Fails(..) | ShootOutlook::Stays => by_hand.push(name),
+                ShootOutlook::Fails(..) | ShootOutlook::Stays => manual.push(name),
             }
         }
         let names =
@@ -241,7 +244,7 @@ impl RetireReport<'_> {
                 names(&next)
             ));
         }
-        if !by_hand.is_empty() {
+        if !manual.is_empty() {
             parts.push(format!(
                 "{} {} manually, because maintenance will not upgrade {}.",
                 if parts.is_empty() {
@@ -249,8 +252,8 @@ impl RetireReport<'_> {
                 } else {
                     "Upgrade"
                 },
-                names(&by_hand),
-                if by_hand.len() == 1 { "it" } else { "them" },
+                names(&manual),
+                if manual.len() == 1 { "it" } else { "them" },
             ));
         }
         let date = self.until.filter(|_| later && parts.is_empty());
@@ -267,7 +270,7 @@ impl RetireReport<'_> {
     }
 
     /// Explains why there is nothing to edit.
-    pub(crate) fn why_nothing(&self) -> String {
+    pub(crate) fn explain_no_edit(&self) -> String {
         match (self.state, self.end()) {
             (RetirementState::InUse, _) if !self.users().is_empty() => {
                 let users = self.shoots.len() + self.unjudged.len();

@@ -1,0 +1,396 @@
+//! Collects edits in memory, then prints them for `--diff` or writes them for `--write`.
+
+mod resolution;
+
+use std::collections::BTreeMap;
+use std::io;
+use std::path::Path;
+
+use owo_colors::{OwoColorize, Style};
+
+use crate::analysis::landscape::InputFile;
+use crate::analysis::messages;
+use crate::base::model::time::Time;
+use crate::base::sanitize::{escape_line as on_one_line, escape_text as escaped};
+use crate::base::source::{FileId, Source, Sources};
+use crate::cli::disk::{replace_input, with_signals_deferred};
+use crate::cli::flags::{DisplayArgs, EditArgs};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::values::TimeArg;
+use crate::cli::{CliError, CliResult, Exit, Io};
+use crate::edit::{FileTexts, unified_diff};
+use crate::ops::assessment::LandscapePolicy;
+use crate::ops::editing::EditTarget;
+use crate::ops::retire::next_midnight;
+
+pub(super) use resolution::FileEdits;
+use resolution::{LandscapeEdits, SourceEditError};
+
+/// The last midnight that RFC 3339 can represent, 9999-12-31.
+const LAST_MIDNIGHT: i64 = 253_402_214_400;
+
+/// Converts `--notice` to an expiration date.
+pub(super) fn expiration_date(notice: TimeArg, now: Time) -> CliResult<Time> {
+    let date = notice.resolve(now);
+    let problem = if date < now {
+        "is in the past"
+    } else if date > Time::from_unix(LAST_MIDNIGHT) {
+        "is after the year 9999"
+    } else {
+        return Ok(next_midnight(date));
+    };
+    Err(CliError::usage(format!(
+        "--notice {} {problem}",
+        date.date()
+    )))
+}
+
+/// Returns the policy by which `check` would assess an edit.
+pub(super) fn landscape_policy<'a>(loaded: &'a LoadedInputs<'_>) -> LandscapePolicy<'a> {
+    let policy = loaded.reader.config().map(|config| &config.file.policy);
+    LandscapePolicy::new(policy, loaded.landscape(), loaded.settings.now)
+}
+
+/// Returns the inputs and the number of primary ones. With a `target`, only its file is primary.
+pub(super) fn focus_inputs(
+    mut inputs: Vec<InputFile>,
+    primary: usize,
+    target: Option<&EditTarget>,
+) -> (Vec<InputFile>, usize) {
+    match target.and_then(|target| inputs.iter().position(|input| input.file == target.file)) {
+        Some(index) => {
+            inputs[..=index].rotate_right(1);
+            (inputs, 1)
+        }
+        None => (inputs, primary),
+    }
+}
+
+/// The planned edits of a command in one landscape. Each edit builds on the previous ones.
+pub(super) struct PendingEdits {
+    pub sources: Sources,
+    descriptions: BTreeMap<FileId, Vec<String>>,
+    /// The output without `--write` and `--diff`.
+    pub reports: Vec<String>,
+    /// The messages to print with `--write` and `--diff`, even under `--quiet`.
+    pub warnings: Vec<String>,
+    /// Whether an edit failed verification, so that none may be written.
+    pub is_blocked: bool,
+}
+
+impl PendingEdits {
+    pub fn new(original: &Sources) -> Self {
+        Self {
+            sources: original.clone(),
+            descriptions: BTreeMap::new(),
+            reports: Vec::new(),
+            warnings: Vec::new(),
+            is_blocked: false,
+        }
+    }
+
+    pub fn record(&mut self, file: FileId, text: &str, descriptions: Vec<String>) {
+        if self.sources.get(file).text() != text {
+            self.sources.replace(file, text);
+            self.descriptions
+                .entry(file)
+                .or_default()
+                .extend(descriptions);
+        }
+    }
+
+    /// Blocks all edits because one of them introduces `errors` in `object`.
+    pub fn reject(&mut self, object: &str, errors: &[String]) {
+        if !errors.is_empty() {
+            self.is_blocked = true;
+            self.warnings
+                .push(format!("the edit to {object} fails validation:"));
+            self.warnings
+                .extend(errors.iter().map(|error| format!("  {error}")));
+        }
+    }
+
+    /// Combines the reports, which must be JSON, into one array.
+    pub fn combine_json_reports(&mut self) {
+        let items: Vec<&str> = self
+            .reports
+            .iter()
+            .map(|report| report.trim_end())
+            .collect();
+        self.reports = vec![format!("[{}]\n", items.join(", "))];
+    }
+
+    /// Returns the edited files that are, or are not, rendered output.
+    fn files(&self, is_rendered: bool) -> impl Iterator<Item = FileId> {
+        let files = self.descriptions.keys().copied();
+        files.filter(move |file| self.sources.get(*file).rendered_from().is_some() == is_rendered)
+    }
+}
+
+/// A command that edits manifests.
+#[derive(Clone, Copy)]
+pub(super) struct EditCommand {
+    pub mode: EditArgs,
+    pub display: DisplayArgs,
+    /// Whether landscapes with separate sources are all edited.
+    pub edit_all: bool,
+}
+
+impl EditCommand {
+    /// Calls `plan` for each landscape, then prints the reports, prints the diff, or writes the files.
+    pub fn run(
+        self,
+        request: &InputRequest<'_>,
+        io: &mut Io<'_>,
+        mut plan: impl FnMut(&LoadedInputs<'_>, &mut PendingEdits, &mut Io<'_>) -> CliResult,
+    ) -> CliResult {
+        if !self.mode.write && !self.mode.diff {
+            return runner::run(request, io, |loaded, io| {
+                let mut edits = PendingEdits::new(&loaded.sources);
+                let exit = plan(loaded, &mut edits, io)?;
+                io.stdout.write_all(edits.reports.join("\n").as_bytes())?;
+                Ok(exit)
+            });
+        }
+        runner::run_all(request, io, |landscapes, io| {
+            let (mut plans, mut worst) = (Vec::new(), Exit::Success);
+            for loaded in landscapes {
+                let mut edits = PendingEdits::new(&loaded.sources);
+                let exit = plan(loaded, &mut edits, io).inspect_err(|_| {
+                    if let Some(name) = loaded.landscape().filter(|_| landscapes.len() > 1) {
+                        io.complain(&format!(
+                            "cannot edit landscape `{name}`; no files were changed"
+                        ));
+                    }
+                })?;
+                worst = std::cmp::max_by_key(worst, exit, |exit| exit.code());
+                plans.push((loaded, edits));
+            }
+            Ok(if self.finish(&plans, io)? {
+                worst
+            } else {
+                Exit::Failure
+            })
+        })
+    }
+
+    /// Prints the diff or writes the files. Returns `false` if the source files cannot be edited.
+    fn finish(self, plans: &[LandscapeEdits<'_>], io: &mut Io<'_>) -> CliResult<bool> {
+        if self.mode.write && plans.iter().any(|(_, edits)| edits.is_blocked) {
+            print_warnings(plans, &[], io);
+            io.complain("no files were changed");
+            return Ok(true);
+        }
+        let (loaded, color) = (
+            plans[0].0,
+            Io::color(io, io.stdout_terminal, self.display.color),
+        );
+        let resolved = match FileEdits::resolve(plans, self.edit_all, io) {
+            Ok(resolved) => resolved,
+            // The edit of the rendered output shows what to do by hand.
+            Err(error) if self.mode.diff && plans.len() == 1 => {
+                let edits = &plans[0].1;
+                let text = |file: &FileId| (*file, edits.sources.get(*file).text().to_owned());
+                let texts = edits.descriptions.keys().map(text).collect();
+                print_diffs(&loaded.sources, &texts, color, io)?;
+                print_warnings(
+                    plans,
+                    &[format!("warning: this diff shows rendered output: {error}")],
+                    io,
+                );
+                return Ok(true);
+            }
+            Err(error) => {
+                // They explain why the plans differ.
+                if matches!(error, SourceEditError::Conflict { .. }) {
+                    print_warnings(plans, &[], io);
+                }
+                report_error(&error, io);
+                return Ok(false);
+            }
+        };
+        if self.mode.diff {
+            print_diffs(&loaded.sources, &resolved.texts, color, io)?;
+        } else {
+            write_files(&loaded.sources, &resolved.texts, loaded.stdin, io)?;
+            if !self.display.quiet {
+                print_summary(&resolved, &loaded.sources, io);
+            }
+        }
+        print_warnings(plans, &resolved.warnings, io);
+        Ok(true)
+    }
+}
+
+fn report_error(error: &SourceEditError, io: &mut Io<'_>) {
+    io.complain(&error.to_string());
+    match error {
+        SourceEditError::SeparateSources { landscapes } => {
+            for name in landscapes {
+                io.print_detail(&format!("--landscape {name}"));
+            }
+        }
+        SourceEditError::SideEffect {
+            is_selected: false, ..
+        } => io.print_detail(
+            "help: omit --landscape to edit every landscape that shares the source, or make \
+                 the edit by hand",
+        ),
+        SourceEditError::SideEffect { .. } => io.print_detail(
+            "help: if profiles share the source, edit them together; otherwise make the edit \
+                 by hand",
+        ),
+        SourceEditError::Conflict { .. } => io.print_detail(
+            "help: run the command without --write to compare the plans of the landscapes",
+        ),
+        SourceEditError::Embedded { .. } => io.print_detail("help: --diff shows the edit"),
+        SourceEditError::Untraceable { .. } => io.print_detail(
+            "help: a template or patch may drop or override the field; --diff shows the \
+                 intended result",
+        ),
+        SourceEditError::Render(_) => {}
+    }
+    io.complain("no files were changed");
+}
+
+fn print_summary(edits: &FileEdits, sources: &Sources, io: &mut Io<'_>) {
+    for (file, descriptions) in &edits.descriptions {
+        io.complain(&format!("changed {}", sources.get(*file).name()));
+        descriptions.iter().for_each(|line| io.print_detail(line));
+    }
+    if !edits.verified.is_empty() {
+        let plural = if edits.verified.len() == 1 { "" } else { "s" };
+        let names = messages::quoted_list(edits.verified.iter().map(String::as_str));
+        io.complain(&format!("verified by rendering landscape{plural} {names}"));
+    }
+}
+
+/// Prints each landscape's warnings, or one copy if they are all the same, followed by `others`.
+fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'_>) {
+    let are_equal = plans
+        .iter()
+        .all(|(_, edits)| edits.warnings == plans[0].1.warnings);
+    for (loaded, edits) in plans.iter().take(if are_equal { 1 } else { plans.len() }) {
+        let prefix = match loaded.landscape().filter(|_| !are_equal) {
+            Some(name) => format!("landscape `{name}`: "),
+            None => String::new(),
+        };
+        for warning in &edits.warnings {
+            match warning.strip_prefix("  ") {
+                Some(detail) => io.print_detail(detail),
+                None => io.complain(&format!("{prefix}{warning}")),
+            }
+        }
+    }
+    let is_new = |warning: &&String| {
+        plans
+            .iter()
+            .all(|(_, edits)| !edits.warnings.contains(warning))
+    };
+    others
+        .iter()
+        .filter(is_new)
+        .for_each(|warning| io.complain(warning));
+}
+
+fn print_diffs(
+    sources: &Sources,
+    texts: &FileTexts,
+    color: bool,
+    io: &mut Io<'_>,
+) -> io::Result<()> {
+    for (file, text) in texts {
+        let old = sources.get(*file);
+        print_diff((old.name(), old.text(), text), color, io)?;
+    }
+    Ok(())
+}
+
+/// Writes all files or none. If one cannot be written, the earlier ones are restored, and a
+/// termination signal takes effect after the last.
+fn write_files(
+    sources: &Sources,
+    texts: &FileTexts,
+    stdin: Option<FileId>,
+    io: &mut Io<'_>,
+) -> CliResult<()> {
+    with_signals_deferred(|| {
+        let mut written: Vec<(&Source, &str)> = Vec::new();
+        for (file, new) in texts.iter().filter(|(file, _)| Some(**file) != stdin) {
+            let old = sources.get(*file);
+            if let Err(error) = write_source(old, new, &io.cwd) {
+                for (old, new) in written {
+                    if write_source(&old.with_text(new), old.text(), &io.cwd).is_err() {
+                        io.complain(&format!("changed {} and could not restore it", old.name()));
+                    }
+                }
+                return Err(CliError::write(old.name(), error));
+            }
+            written.push((old, new));
+        }
+        Ok(())
+    })?;
+    if let Some((file, text)) = stdin.and_then(|file| texts.get_key_value(&file)) {
+        io.stdout
+            .write_all(&sources.get(*file).encoding().encode(text))?;
+    }
+    Ok(())
+}
+
+/// Replaces the file that `source` was read from, keeping its encoding.
+pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result<()> {
+    if source.rendered_from().is_some() {
+        return Err(io::Error::other("it is rendered output"));
+    }
+    if source.is_stored() {
+        return Err(io::Error::other(
+            "it is an export of live objects; edit their manifests",
+        ));
+    }
+    if source.is_escaped() {
+        return Err(io::Error::other("its name is not UTF-8; rename it first"));
+    }
+    let encoding = source.encoding();
+    replace_input(
+        &cwd.join(source.name()),
+        &encoding.encode(source.text()),
+        &encoding.encode(new),
+    )
+}
+
+/// Prints a unified diff. Returns whether the texts differ.
+pub(super) fn print_diff(
+    (name, old, new): (&str, &str, &str),
+    color: bool,
+    io: &mut Io<'_>,
+) -> io::Result<bool> {
+    // `patch` ends a file name at the first space unless a tab terminates it.
+    let end = if name.contains(' ') { "\t" } else { "" };
+    let name = format!("{}{end}", on_one_line(name));
+    if old == new {
+        return Ok(false);
+    }
+    let text = format!("--- {name}\n+++ {name}\n{}", unified_diff(old, new));
+    for (n, line) in text.split_inclusive('\n').enumerate() {
+        let style = match line.as_bytes().first() {
+            _ if n < 2 => Style::new().bold(),
+            Some(b'+') => Style::new().green(),
+            Some(b'-') => Style::new().red(),
+            Some(b'@') => Style::new().cyan(),
+            _ => Style::new(),
+        };
+        let (bare, end) = line.split_at(line.trim_end_matches(['\r', '\n']).len());
+        // Escape control characters for display only, so that a piped diff still applies.
+        let shown = if io.stdout_terminal || color {
+            escaped(bare)
+        } else {
+            bare.into()
+        };
+        if color {
+            write!(io.stdout, "{}{end}", shown.style(style))?;
+        } else {
+            write!(io.stdout, "{shown}{end}")?;
+        }
+    }
+    Ok(true)
+}

@@ -1,0 +1,364 @@
+//! Turns the edits that were planned for each landscape into edits of files on disk.
+//!
+//! An edit of rendered output is transferred to its source files. Every landscape that uses them is
+//! then rendered again, and must differ by exactly the edits that were planned for it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use super::PendingEdits;
+use crate::analysis::messages;
+use crate::base::model::object::GROUP;
+use crate::base::source::{Embedding, FileId, Source, Sources};
+use crate::cli::landscapes::{LandscapePreview, RenderedLandscape};
+use crate::cli::runner::LoadedInputs;
+use crate::cli::{CliError, Io};
+use crate::edit::{FileTexts, Transfer, first_difference, lost_comments};
+
+/// The edits that a command planned for one landscape.
+pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits);
+
+/// Edits that can be written.
+#[derive(Default)]
+pub(in crate::cli) struct FileEdits {
+    pub texts: FileTexts,
+    pub descriptions: BTreeMap<FileId, Vec<String>>,
+    pub warnings: Vec<String>,
+    /// The named landscapes that were rendered again.
+    pub verified: Vec<String>,
+}
+
+/// Why the planned edits cannot be written.
+#[derive(Debug)]
+pub(in crate::cli) enum SourceEditError {
+    /// The manifest is part of another object.
+    Embedded { manifest: String },
+    /// No edit of the source files produces the change.
+    Untraceable {
+        manifest: String,
+        field: String,
+        location: String,
+    },
+    /// The edit also changes something else.
+    SideEffect {
+        location: String,
+        manifest: String,
+        field: String,
+        landscape: Option<String>,
+        is_selected: bool,
+    },
+    /// Another landscape needs a different edit of the same source.
+    Conflict {
+        location: String,
+        manifest: String,
+        field: String,
+    },
+    /// The landscapes need different edits, and the user has not asked for all of them.
+    SeparateSources { landscapes: Vec<String> },
+    /// A landscape cannot be rendered, so the edit cannot be verified.
+    Render(Box<CliError>),
+}
+
+impl fmt::Display for SourceEditError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Embedded { manifest } => write!(
+                f,
+                "cannot write {manifest}: it is embedded in another object; make the edit by hand"
+            ),
+            Self::Untraceable {
+                manifest,
+                field,
+                location,
+            } => write!(
+                f,
+                "cannot change {field} of {manifest} through its source files; edit {location} by hand"
+            ),
+            Self::SideEffect {
+                location,
+                manifest,
+                field,
+                landscape,
+                ..
+            } => {
+                write!(
+                    f,
+                    "editing {location} would also change {field} of {manifest}"
+                )?;
+                landscape
+                    .iter()
+                    .try_for_each(|name| write!(f, " in landscape `{name}`"))
+            }
+            Self::Conflict {
+                location,
+                manifest,
+                field,
+            } => write!(
+                f,
+                "the landscapes share {location}, but {manifest} needs a different edit of {field}"
+            ),
+            Self::SeparateSources { .. } => {
+                f.write_str("the landscapes do not share the edited source; select one:")
+            }
+            Self::Render(error) => write!(f, "cannot verify the edit: {error}"),
+        }
+    }
+}
+
+impl std::error::Error for SourceEditError {}
+
+impl From<CliError> for SourceEditError {
+    fn from(error: CliError) -> Self {
+        Self::Render(Box::new(error))
+    }
+}
+
+impl FileEdits {
+    /// Without `edit_all`, only the first landscape's edits are made, so they must also produce
+    /// those of the others.
+    pub fn resolve(
+        plans: &[LandscapeEdits<'_>],
+        edit_all: bool,
+        io: &Io<'_>,
+    ) -> Result<Self, SourceEditError> {
+        let changed = plans
+            .iter()
+            .filter(|(_, edits)| !edits.descriptions.is_empty());
+        let leaders: Vec<_> = changed
+            .take(if edit_all { plans.len() } else { 1 })
+            .collect();
+        let mut resolved = Self::default();
+        for (_, edits) in &leaders {
+            for file in edits.files(false) {
+                resolved
+                    .texts
+                    .insert(file, edits.sources.get(file).text().to_owned());
+                resolved.describe(file, &edits.descriptions[&file]);
+            }
+        }
+        let is_as_planned = |(loaded, edits): &LandscapeEdits<'_>| {
+            let files = loaded.all().into_iter().map(|input| input.file);
+            let mut shared = files.filter(|file| resolved.texts.contains_key(file));
+            edits
+                .files(false)
+                .all(|file| resolved.texts.contains_key(&file))
+                && shared.all(|file| resolved.texts[&file] == edits.sources.get(file).text())
+        };
+        if !plans.iter().all(is_as_planned) {
+            return Err(separate_sources(plans));
+        }
+        let mut rendered = plans
+            .iter()
+            .flat_map(|(loaded, edits)| edits.files(true).map(move |file| (*loaded, file)));
+        let Some((loaded, file)) = rendered.next() else {
+            return Ok(resolved);
+        };
+        let source = loaded.sources.get(file);
+        if source.embedding.is_some() && !loaded.reader.renders() {
+            let manifest = source.name().to_owned();
+            return Err(SourceEditError::Embedded { manifest });
+        }
+        let renderer = Renderer {
+            preview: LandscapePreview::new(&loaded.reader, source, &io.cwd)?,
+            sources: &loaded.sources,
+            io,
+        };
+        let plain = resolved.texts.clone();
+        for plan in leaders {
+            for file in plan.1.files(true) {
+                resolved.transfer(&renderer, plan, file)?;
+            }
+        }
+        for name in renderer.preview.names(io)? {
+            resolved.verify(&renderer, name.as_deref(), plans, &plain)?;
+        }
+        Ok(resolved)
+    }
+
+    fn describe(&mut self, file: FileId, descriptions: &[String]) {
+        let known = self.descriptions.entry(file).or_default();
+        // Landscapes that share a source plan the same edit.
+        if !(0..known.len()).any(|start| known[start..].starts_with(descriptions)) {
+            known.extend_from_slice(descriptions);
+        }
+    }
+
+    /// Edits the source files of the rendered `file`.
+    fn transfer(
+        &mut self,
+        renderer: &Renderer<'_, '_>,
+        (loaded, edits): &LandscapeEdits<'_>,
+        file: FileId,
+    ) -> Result<(), SourceEditError> {
+        let (sources, intended) = (renderer.sources, edits.sources.get(file));
+        let manifest = intended.name().to_owned();
+        // The text around such a manifest may be secret.
+        if matches!(intended.embedding, Some(Embedding::Text)) {
+            return Err(SourceEditError::Embedded { manifest });
+        }
+        let render = |texts: &FileTexts| {
+            let landscape = renderer.render(loaded.landscape(), texts)?;
+            Ok::<_, CliError>(landscape.text(intended.path()).to_owned())
+        };
+        let (before, inputs) = (self.texts.clone(), input_files(intended, sources));
+        let transfer = Transfer {
+            sources,
+            inputs: &inputs,
+            intended: intended.text(),
+        };
+        let result = transfer.run(&mut self.texts, render(&before)?, &mut |texts| {
+            render(texts).ok().filter(|text| !text.is_empty())
+        });
+        result.map_err(|change| SourceEditError::Untraceable {
+            location: match (change.origin, inputs.first()) {
+                (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
+                (None, Some(file)) => sources.get(*file).name().to_owned(),
+                (None, None) => "its source".to_owned(),
+            },
+            manifest,
+            field: change.path,
+        })?;
+        let text = |texts: &FileTexts, file| {
+            let text = texts.get(&file).map(String::as_str);
+            text.unwrap_or(sources.get(file).text()).to_owned()
+        };
+        // If an earlier edit already produced this one, the two share their source.
+        let mut changed: Vec<FileId> = self.texts.keys().copied().collect();
+        changed.retain(|file| match before == self.texts {
+            true => inputs.contains(file),
+            false => before.get(file) != self.texts.get(file),
+        });
+        for source in changed {
+            self.describe(source, &edits.descriptions[&file]);
+            let lost = lost_comments(&text(&before, source), &text(&self.texts, source));
+            let warning = |comment| format!("the edit deletes the comment `{comment}`");
+            self.warnings.extend(lost.iter().map(warning));
+        }
+        Ok(())
+    }
+
+    /// Compares a landscape before and after the edit. `plain` holds the edits of plain manifests.
+    fn verify(
+        &mut self,
+        renderer: &Renderer<'_, '_>,
+        name: Option<&str>,
+        plans: &[LandscapeEdits<'_>],
+        plain: &FileTexts,
+    ) -> Result<(), SourceEditError> {
+        let sources = renderer.sources;
+        let plan = plans.iter().find(|(loaded, _)| loaded.landscape() == name);
+        let mut intended: BTreeMap<&str, &str> = plain
+            .iter()
+            .map(|(file, text)| (sources.get(*file).path(), text.as_str()))
+            .collect();
+        if let Some((_, edits)) = plan {
+            let edited = edits.files(true).map(|file| edits.sources.get(file));
+            intended.extend(edited.map(|source| (source.path(), source.text())));
+        }
+        let before = renderer.render(name, &FileTexts::new())?;
+        let is_input = |file: &FileId| renderer.preview.is_input(&before, sources.get(*file));
+        if intended.len() == plain.len() && !self.texts.keys().any(is_input) {
+            return Ok(());
+        }
+        let after = renderer.render(name, &self.texts)?;
+        let mut repeated = None;
+        let paths: BTreeSet<&String> = before
+            .manifests
+            .keys()
+            .chain(after.manifests.keys())
+            .collect();
+        for path in paths {
+            let (old, new) = (before.text(path), after.text(path));
+            let expected = intended.get(path.as_str()).copied();
+            let Some(field) = first_difference(new, expected.unwrap_or(old)) else {
+                continue;
+            };
+            let is_wrapper = |edited: &&str| {
+                edited
+                    .strip_prefix(path.as_str())
+                    .is_some_and(|rest| rest.starts_with('#'))
+            };
+            if expected.is_some() && old == new {
+                return Err(separate_sources(plans));
+            } else if expected.is_none() {
+                // A chart may generate passwords or certificates, which differ in every run.
+                let repeated: &RenderedLandscape = match &mut repeated {
+                    Some(repeated) => repeated,
+                    empty => empty.insert(renderer.render(name, &FileTexts::new())?),
+                };
+                let is_random = repeated.text(path) != old && !old.contains(GROUP);
+                if is_random || intended.keys().any(is_wrapper) {
+                    continue;
+                }
+            }
+            let manifest = after.manifests.get(path).or(before.manifests.get(path));
+            let manifest = manifest.map_or("", Source::name).to_owned();
+            let location = self.describe_locations(sources);
+            return Err(match expected {
+                Some(_) => SourceEditError::Conflict {
+                    location,
+                    manifest,
+                    field,
+                },
+                None => SourceEditError::SideEffect {
+                    location,
+                    manifest,
+                    field,
+                    landscape: name.map(str::to_owned),
+                    is_selected: plan.is_some(),
+                },
+            });
+        }
+        self.verified.extend(name.map(str::to_owned));
+        Ok(())
+    }
+
+    /// Returns the first changed line of each file.
+    fn describe_locations(&self, sources: &Sources) -> String {
+        let location = |(file, text): (&FileId, &String)| {
+            let source = sources.get(*file);
+            let lines = source.text().lines().zip(text.lines());
+            let unchanged = lines.take_while(|(old, new)| old == new).count();
+            format!("{}:{}", source.name(), unchanged + 1)
+        };
+        messages::join_with_and(&self.texts.iter().map(location).collect::<Vec<_>>())
+    }
+}
+
+struct Renderer<'a, 'io> {
+    preview: LandscapePreview<'a>,
+    sources: &'a Sources,
+    io: &'a Io<'io>,
+}
+
+impl Renderer<'_, '_> {
+    fn render(&self, name: Option<&str>, texts: &FileTexts) -> Result<RenderedLandscape, CliError> {
+        let edited = texts
+            .iter()
+            .map(|(file, text)| (self.sources.get(*file), text.as_str()));
+        self.preview.render(name, edited, self.io)
+    }
+}
+
+fn separate_sources(plans: &[LandscapeEdits<'_>]) -> SourceEditError {
+    let names = plans.iter().filter_map(|(loaded, _)| loaded.landscape());
+    SourceEditError::SeparateSources {
+        landscapes: names.map(str::to_owned).collect(),
+    }
+}
+
+/// Returns the files on disk that a manifest was rendered from, or had variables substituted in.
+fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
+    let mut on_disk: BTreeMap<&str, FileId> = BTreeMap::new();
+    for (file, source) in sources
+        .iter()
+        .filter(|(_, source)| source.rendered_from().is_none())
+    {
+        on_disk.entry(source.path()).or_insert(file);
+    }
+    let inputs = rendered.rendered_from().unwrap_or_default().iter();
+    let paths = inputs
+        .map(|file| sources.get(*file).path())
+        .chain([rendered.path()]);
+    paths.filter_map(|path| on_disk.remove(path)).collect()
+}

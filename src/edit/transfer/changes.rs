@@ -1,0 +1,249 @@
+//! Compares two revisions of a manifest, and lists the changed entries and list items.
+
+use std::collections::HashMap;
+
+use crate::base::yaml::{NodeId, NodeValue, Tree, YamlDocument};
+use crate::edit::layout::SourceLayout;
+
+/// The fields that identify a list item, in order of precedence.
+const IDENTIFYING_FIELDS: [&str; 2] = ["version", "name"];
+
+/// The name of a list item, and the number of earlier items with the same name.
+pub(super) type Identity<'t> = (&'t str, usize);
+
+/// How a collection is reached from its parent.
+#[derive(Clone, Copy)]
+pub(super) enum Step<'t> {
+    Root,
+    Key(&'t str),
+    Item(Identity<'t>),
+    Index(usize),
+}
+
+/// Node IDs refer to the intended tree unless stated otherwise.
+pub(super) enum Operation<'t> {
+    /// Sets an entry of `map`.
+    Set {
+        map: NodeId,
+        key: &'t str,
+    },
+    Remove(&'t str),
+    Rename {
+        from: &'t str,
+        to: &'t str,
+    },
+    /// Inserts the item at `index` of `list`.
+    Insert {
+        list: NodeId,
+        index: usize,
+    },
+    Delete(Identity<'t>),
+    /// The documents have nothing in common.
+    Replace,
+}
+
+pub(super) struct Change<'t> {
+    pub current: &'t Tree<'t>,
+    pub intended: SourceLayout<'t>,
+    /// The collections of the current tree from its root to the changed one.
+    pub ancestors: Vec<(Step<'t>, NodeId)>,
+    pub operation: Operation<'t>,
+    /// The path of the changed entry or item. It identifies the change between rounds.
+    pub path: String,
+    /// The last part of `path`.
+    pub member: String,
+    /// The path of the outermost list around the change, or else of its map.
+    pub section: String,
+}
+
+/// Returns the scalar that names a list item.
+pub(super) fn identity_node(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
+    let field = IDENTIFYING_FIELDS
+        .iter()
+        .find_map(|name| tree.get(item, name));
+    let node = field.map_or(item, |entry| entry.value);
+    (!is_collection(tree, node) && !tree.key(node).is_empty()).then_some(node)
+}
+
+pub(super) fn is_collection(tree: &Tree<'_>, node: NodeId) -> bool {
+    matches!(tree.value(node), NodeValue::Mapping | NodeValue::Sequence)
+}
+
+/// Returns the identity of each item that has one, with its index.
+pub(super) fn identities<'t>(tree: &'t Tree<'t>, list: NodeId) -> Vec<(Identity<'t>, usize)> {
+    let mut counts: HashMap<&str, usize> = HashMap::new();
+    let identify = |(index, item): (usize, &NodeId)| {
+        let name = tree.key(identity_node(tree, *item)?);
+        let count = counts.entry(name).or_default();
+        *count += 1;
+        Some(((name, *count - 1), index))
+    };
+    let items = tree.items(list).iter().enumerate();
+    items.filter_map(identify).collect()
+}
+
+pub(super) fn find_changes<'t>(
+    current: &'t [YamlDocument<'t>],
+    (text, intended): (&'t str, &'t [YamlDocument<'t>]),
+) -> Vec<Change<'t>> {
+    let mut changes = Vec::new();
+    for (index, (old, new)) in current.iter().zip(intended).enumerate() {
+        let mut comparison = Comparison {
+            current: &old.tree,
+            intended: SourceLayout::for_document(text, new),
+            ancestors: Vec::new(),
+            prefix: match current.len() {
+                1 => String::new(),
+                _ => format!("document {}: ", index + 1),
+            },
+            changes: &mut changes,
+        };
+        let is_comparable = current.len() == intended.len()
+            && match (old.tree.root(), new.tree.root()) {
+                (Some(old), Some(new)) => comparison.compare(Step::Root, old, new),
+                (old, new) => old == new,
+            };
+        if !is_comparable {
+            comparison.push(Step::Key("the document"), Operation::Replace);
+        }
+    }
+    changes
+}
+
+struct Comparison<'t, 'c> {
+    current: &'t Tree<'t>,
+    intended: SourceLayout<'t>,
+    ancestors: Vec<(Step<'t>, NodeId)>,
+    prefix: String,
+    changes: &'c mut Vec<Change<'t>>,
+}
+
+fn format_steps<'t>(steps: impl Iterator<Item = Step<'t>>) -> String {
+    let parts = steps.map(|step| match step {
+        Step::Root => String::new(),
+        Step::Key(key) => format!(".{key}"),
+        Step::Item((name, 0)) => format!("[{name}]"),
+        Step::Item((name, earlier)) => format!("[{name}#{}]", earlier + 1),
+        Step::Index(index) => format!("[{index}]"),
+    });
+    parts.collect::<String>().trim_start_matches('.').to_owned()
+}
+
+impl<'t> Comparison<'t, '_> {
+    fn push(&mut self, member: Step<'t>, operation: Operation<'t>) {
+        let steps = || self.ancestors.iter().map(|(step, _)| *step);
+        let outside_lists = steps().take_while(|step| matches!(step, Step::Root | Step::Key(_)));
+        let change = Change {
+            current: self.current,
+            intended: self.intended,
+            ancestors: self.ancestors.clone(),
+            operation,
+            path: self.prefix.clone() + &format_steps(steps().chain([member])),
+            member: format_steps([member].into_iter()),
+            section: self.prefix.clone() + &format_steps(outside_lists),
+        };
+        self.changes.push(change);
+    }
+
+    /// Records the changes within a node. Returns `false` if it has to be replaced as a whole.
+    fn compare(&mut self, step: Step<'t>, old: NodeId, new: NodeId) -> bool {
+        let (current, intended) = (self.current, self.intended.tree);
+        let known = self.changes.len();
+        self.ancestors.push((step, old));
+        let is_comparable = match (current.value(old), intended.value(new)) {
+            (NodeValue::Mapping, NodeValue::Mapping) => {
+                self.compare_maps(old, new);
+                true
+            }
+            (NodeValue::Sequence, NodeValue::Sequence) => {
+                self.compare_lists(old, new, matches!(step, Step::Key("versions")))
+            }
+            // A template renders an unquoted empty string as null.
+            (NodeValue::Null, NodeValue::String("")) => true,
+            _ => current.to_json(old) == intended.to_json(new),
+        };
+        self.ancestors.pop();
+        if !is_comparable {
+            self.changes.truncate(known);
+        }
+        is_comparable
+    }
+
+    fn compare_maps(&mut self, old: NodeId, new: NodeId) {
+        let (current, intended) = (self.current, self.intended.tree);
+        // A template renders a missing value as null, which the API server treats as unset.
+        let mut removed: Vec<_> = current
+            .entries(old)
+            .filter(|entry| intended.get(new, current.key(entry.key)).is_none())
+            .filter(|entry| current.value(entry.value) != NodeValue::Null)
+            .collect();
+        for entry in intended.entries(new) {
+            let key = intended.key(entry.key);
+            let set = Operation::Set { map: new, key };
+            if let Some(previous) = current.get(old, key) {
+                if !self.compare(Step::Key(key), previous.value, entry.value) {
+                    self.push(Step::Key(key), set);
+                }
+            } else if let Some(index) = removed
+                .iter()
+                .position(|other| current.to_json(other.value) == intended.to_json(entry.value))
+            {
+                let from = current.key(removed.remove(index).key);
+                self.push(Step::Key(key), Operation::Rename { from, to: key });
+            } else if intended.value(entry.value) != NodeValue::Null {
+                self.push(Step::Key(key), set);
+            }
+        }
+        for entry in removed {
+            let key = current.key(entry.key);
+            self.push(Step::Key(key), Operation::Remove(key));
+        }
+    }
+
+    fn compare_lists(&mut self, old: NodeId, new: NodeId, is_unordered: bool) -> bool {
+        let (current, intended) = (self.current, self.intended.tree);
+        let (old_items, new_items) = (current.items(old), intended.items(new));
+        let (old_names, new_names) = (identities(current, old), identities(intended, new));
+        if (old_names.len(), new_names.len()) != (old_items.len(), new_items.len()) {
+            let mut pairs = old_items.iter().zip(new_items).enumerate();
+            return old_items.len() == new_items.len()
+                && pairs.all(|(index, (old, new))| self.compare(Step::Index(index), *old, *new));
+        }
+        let mut unmatched: HashMap<Identity<'t>, usize> = old_names.iter().copied().collect();
+        let mut matches: Vec<_> = new_names
+            .iter()
+            .map(|(name, _)| unmatched.remove(name))
+            .collect();
+        // A map that takes the place of another has only been renamed.
+        for (index, matched) in matches.iter_mut().enumerate() {
+            if matched.is_none()
+                && old_items.len() == new_items.len()
+                && is_collection(intended, new_items[index])
+            {
+                *matched = unmatched.remove(&old_names[index].0);
+            }
+        }
+        if !is_unordered && !matches.iter().flatten().is_sorted()
+            || matches.iter().all(Option::is_none)
+        {
+            return old_items.is_empty() && new_items.is_empty();
+        }
+        for ((name, index), matched) in new_names.into_iter().zip(matches) {
+            let Some(matched) = matched else {
+                self.push(Step::Item(name), Operation::Insert { list: new, index });
+                continue;
+            };
+            let step = Step::Item(old_names[matched].0);
+            if !self.compare(step, old_items[matched], new_items[index]) {
+                return false;
+            }
+        }
+        for (name, _) in old_names
+            .iter()
+            .filter(|(name, _)| unmatched.contains_key(name))
+        {
+            self.push(Step::Item(*name), Operation::Delete(*name));
+        }
+        true
+    }
+}

@@ -1,0 +1,199 @@
+//! Transfers an edit of rendered output to the files that it was rendered from.
+//!
+//! Helm and Kustomize do not record where a value came from. `changes` lists how the rendered text
+//! differs from the intended one, `origins` ranks the source collections that resemble the changed
+//! ones, and `rewrite` makes a change in one of them. Rendering again shows whether the guess was
+//! right. A new list item starts as a copy of its neighbour in the source, and later rounds correct
+//! its fields, so the source may have a different shape than the output.
+
+mod changes;
+mod origins;
+mod rewrite;
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use super::object::merge_adjacent;
+use super::patch::{Patch, spans_conflict};
+use crate::analysis::embedded::string_field;
+use crate::base::finding::Edit;
+use crate::base::source::{FileId, Sources, Span};
+use crate::base::yaml;
+
+use changes::{Change, find_changes};
+use origins::{OriginIndex, SourceDocument};
+
+/// The number of origins that are tried for one change. Each costs a run of the renderer.
+const MAX_ATTEMPTS: usize = 12;
+/// The maximum number of renderer runs for one object.
+const MAX_ROUNDS: usize = 100;
+
+/// The new contents of edited files.
+pub(crate) type FileTexts = BTreeMap<FileId, String>;
+
+/// A change that no source file could be made to produce.
+#[derive(Debug)]
+pub(crate) struct UnresolvedChange {
+    /// The changed field or list item, such as `spec.kubernetes.versions[1.34.3]`.
+    pub path: String,
+    /// Its most likely origin, as a file and a line of the unedited text.
+    pub origin: Option<(FileId, u32)>,
+}
+
+/// An object to edit through its source files.
+#[derive(Clone, Copy)]
+pub(crate) struct Transfer<'a> {
+    pub sources: &'a Sources,
+    /// The files that the object is rendered from.
+    pub inputs: &'a [FileId],
+    /// The text that the object should be rendered as.
+    pub intended: &'a str,
+}
+
+impl Transfer<'_> {
+    /// Extends `texts` until the object is rendered as intended. `rendered` is the result of the
+    /// initial `texts`, and `render` returns the result of others unless they fail to render.
+    pub fn run(
+        self,
+        texts: &mut FileTexts,
+        mut rendered: String,
+        render: &mut dyn FnMut(&FileTexts) -> Option<String>,
+    ) -> Result<(), UnresolvedChange> {
+        let original = rendered.clone();
+        // The number of origins that had no effect, by path.
+        let mut failures: HashMap<String, usize> = HashMap::new();
+        let mut rounds = 0..MAX_ROUNDS;
+        while let Some(path) = first_difference(&rendered, self.intended) {
+            let attempt = rounds.next().ok_or(path);
+            let (trial, paths) = attempt
+                .and_then(|_| self.attempt(texts, &rendered, &failures))
+                .map_err(|path| self.locate(path, &original))?;
+            let result = (trial != *texts).then(|| render(&trial)).flatten();
+            let remaining = result
+                .as_ref()
+                .map(|text| changed_paths(text, self.intended));
+            let mut failed = paths;
+            failed.retain(|path| remaining.as_ref().is_none_or(|all| all.contains(path)));
+            // An edit without an effect must not stay in the file, so the others are repeated.
+            match result {
+                Some(result) if failed.is_empty() => (*texts, rendered) = (trial, result),
+                _ => failed
+                    .into_iter()
+                    .for_each(|path| *failures.entry(path).or_default() += 1),
+            }
+        }
+        Ok(())
+    }
+
+    fn text<'t>(&'t self, texts: &'t FileTexts, file: FileId) -> &'t str {
+        texts
+            .get(&file)
+            .map_or(self.sources.get(file).text(), String::as_str)
+    }
+
+    fn parse<'t>(&'t self, texts: &'t FileTexts) -> Vec<SourceDocument<'t>> {
+        let parse = |file: &FileId| SourceDocument::parse_all(*file, self.text(texts, *file));
+        self.inputs.iter().flat_map(parse).collect()
+    }
+
+    /// Makes the outermost changes to one list, each in its best untried origin. Returns the new texts and the
+    /// attempted paths, or else a path that has no origin left.
+    fn attempt(
+        &self,
+        texts: &FileTexts,
+        rendered: &str,
+        failures: &HashMap<String, usize>,
+    ) -> Result<(FileTexts, HashSet<String>), String> {
+        let (current, intended) = (yaml::read(rendered), yaml::read(self.intended));
+        let changes = find_changes(&current, (self.intended, &intended));
+        let documents = self.parse(texts);
+        let mut index = OriginIndex::new(&documents);
+        let mut edits: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
+        let (mut paths, mut targets) = (HashSet::new(), HashSet::new());
+        // Edits at the end of a collection and at the end of its last member would get mixed up.
+        let section = || {
+            changes
+                .iter()
+                .filter(|change| change.section == changes[0].section)
+        };
+        let depth = section().map(|change| change.ancestors.len()).min();
+        for change in section().filter(|change| Some(change.ancestors.len()) == depth) {
+            let rank = failures.get(&change.path).copied().unwrap_or_default();
+            let mut candidates = index.origins(change).into_iter().filter_map(|origin| {
+                let document = &documents[origin.document];
+                Some((
+                    origin,
+                    document.file,
+                    rewrite::edit(change, document, origin.node)?,
+                ))
+            });
+            let candidate = candidates.nth(rank).filter(|_| rank < MAX_ATTEMPTS);
+            let (origin, file, edit) = candidate.ok_or_else(|| change.path.clone())?;
+            let known = edits.entry(file).or_default();
+            // A change that overlaps another, or shares its origin, waits for the next round.
+            if !known.iter().any(|other| overlap(other.span, edit.span))
+                && targets.insert((origin.document, origin.node, change.member.as_str()))
+            {
+                known.push(edit);
+                paths.insert(change.path.clone());
+            }
+        }
+        let mut trial = texts.clone();
+        for (file, edits) in edits {
+            let edits = merge_adjacent(&edits);
+            let text = Patch::new(&edits).and_then(|patch| patch.apply(self.text(texts, file)));
+            trial.insert(file, text.ok_or_else(|| changes[0].path.clone())?);
+        }
+        Ok((trial, paths))
+    }
+
+    /// Finds where to make a change by hand. If `path` is part of a new item, that is its list.
+    fn locate(&self, path: String, original: &str) -> UnresolvedChange {
+        let (current, intended) = (yaml::read(original), yaml::read(self.intended));
+        let changes = find_changes(&current, (self.intended, &intended));
+        let unedited = FileTexts::new();
+        let documents = self.parse(&unedited);
+        let origin = changes
+            .iter()
+            .find(|change| path.starts_with(&change.path))
+            .or(changes.first())
+            .and_then(|change| {
+                let template = self.find_template(change);
+                template.or_else(|| OriginIndex::new(&documents).best_location(change))
+            })
+            .map(|(file, offset)| (file, self.sources.get(file).position(offset).line));
+        UnresolvedChange { path, origin }
+    }
+
+    /// Finds the `spec` of the object's template, if the change adds a section to it.
+    fn find_template(&self, change: &Change<'_>) -> Option<(FileId, u32)> {
+        let [(_, root), _] = change.ancestors[..] else {
+            return None;
+        };
+        let kind = format!("kind: {}", string_field(change.current, root, "kind")?);
+        self.inputs.iter().find_map(|file| {
+            let text = self.sources.get(*file).text();
+            let spec = text.find("\nspec:").filter(|_| text.contains(&kind))?;
+            Some((*file, Span::at(spec + 1).start))
+        })
+    }
+}
+
+/// Insertions at the same offset are concatenated, so they do not overlap.
+fn overlap(left: Span, right: Span) -> bool {
+    spans_conflict(left, right) && !(left.is_empty() && right.is_empty())
+}
+
+fn changed_paths(current: &str, intended: &str) -> Vec<String> {
+    if current == intended {
+        return Vec::new();
+    }
+    let (old, new) = (yaml::read(current), yaml::read(intended));
+    let changes = find_changes(&old, (intended, &new));
+    changes.into_iter().map(|change| change.path).collect()
+}
+
+/// Returns the first field in which two manifests differ. The order of versions does not count,
+/// because a chart may sort them.
+pub(crate) fn first_difference(current: &str, intended: &str) -> Option<String> {
+    changed_paths(current, intended).into_iter().next()
+}

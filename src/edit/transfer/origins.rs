@@ -1,0 +1,279 @@
+//! Ranks the collections in source files by how much they resemble one in the rendered output.
+
+use std::collections::{BTreeMap, HashMap};
+
+use super::changes::{Change, Identity, Operation, Step, identities, identity_node, is_collection};
+use crate::analysis::embedded::string_field;
+use crate::base::source::FileId;
+use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree, TreeStep, YamlDocument};
+use crate::edit::layout::SourceLayout;
+
+/// How many origins of a collection are kept for ranking its members.
+const MAX_ORIGINS: usize = 32;
+/// The share of its parent's score that a collection inherits.
+const PARENT_WEIGHT: f64 = 0.5;
+/// The score for each enclosing key or name that also occurs in the rendered path.
+const LABEL_WEIGHT: f64 = 0.05;
+
+/// A document of a source file, or of a block scalar in it, such as an inline Kustomize patch.
+pub(super) struct SourceDocument<'t> {
+    pub file: FileId,
+    /// The offset of the parsed text in the file.
+    pub offset: u32,
+    text: &'t str,
+    document: YamlDocument<'t>,
+}
+
+impl<'t> SourceDocument<'t> {
+    pub fn parse_all(file: FileId, text: &'t str) -> Vec<Self> {
+        let parse = |text: &'t str, offset| {
+            let documents = yaml::read(text).into_iter().filter(YamlDocument::readable);
+            documents.map(move |document| Self {
+                file,
+                offset,
+                text,
+                document,
+            })
+        };
+        let mut documents: Vec<Self> = parse(text, 0).collect();
+        let mut blocks = Vec::new();
+        for source in &documents {
+            let layout = source.layout();
+            for node in layout.tree.ids() {
+                if let NodeKind::Scalar {
+                    style: Style::Literal,
+                    ..
+                } = layout.tree.node(node).kind
+                {
+                    blocks.push(layout.block_scalar_content(node));
+                }
+            }
+        }
+        for block in blocks {
+            documents.extend(parse(
+                text.get(block.range()).unwrap_or_default(),
+                block.start,
+            ));
+        }
+        documents
+    }
+
+    pub fn layout(&self) -> SourceLayout<'_> {
+        SourceLayout::for_document(self.text, &self.document)
+    }
+
+    pub fn tree(&self) -> &Tree<'_> {
+        &self.document.tree
+    }
+}
+
+/// A collection in a source file that may be the origin of a rendered one.
+#[derive(Clone, Copy)]
+pub(super) struct Origin {
+    pub document: usize,
+    pub node: NodeId,
+    score: f64,
+}
+
+/// Returns the source's counterparts of list items, with their indices. Helm values may hold a list
+/// as a map from names to items.
+pub(super) fn members<'t>(
+    tree: &'t Tree<'t>,
+    collection: NodeId,
+) -> HashMap<Identity<'t>, (usize, NodeId)> {
+    let items = tree.items(collection);
+    let listed = identities(tree, collection).into_iter();
+    let keyed = tree.entries(collection).enumerate();
+    listed
+        .map(|(name, index)| (name, (index, items[index])))
+        .chain(keyed.map(|(index, entry)| ((tree.key(entry.key), 0), (index, entry.value))))
+        .collect()
+}
+
+/// Returns the share of a node's content that `other` has in the same place, from 0 to 1.
+pub(super) fn similarity(
+    (tree, node): (&Tree<'_>, NodeId),
+    (other_tree, other): (&Tree<'_>, NodeId),
+) -> f64 {
+    let pairs: Vec<(NodeId, Option<NodeId>)> = match tree.value(node) {
+        NodeValue::Mapping => tree
+            .entries(node)
+            .map(|entry| {
+                let counterpart = other_tree.get(other, tree.key(entry.key));
+                (entry.value, counterpart.map(|entry| entry.value))
+            })
+            .collect(),
+        NodeValue::Sequence => {
+            let (items, named) = (tree.items(node), members(other_tree, other));
+            let mut counterparts: Vec<_> = (0..items.len())
+                .map(|index| other_tree.items(other).get(index).copied())
+                .collect();
+            for (name, index) in identities(tree, node) {
+                counterparts[index] = named.get(&name).map(|(_, item)| *item);
+            }
+            items.iter().copied().zip(counterparts).collect()
+        }
+        _ => return f64::from(u8::from(tree.key(node) == other_tree.key(other))),
+    };
+    let (mut sum, mut count) = (0.0, 0.0_f64);
+    for (child, counterpart) in pairs {
+        // A counterpart with different content is better than none.
+        sum += counterpart.map_or(0.0, |counterpart| {
+            0.25 + 0.75 * similarity((tree, child), (other_tree, counterpart))
+        });
+        count += 1.0;
+    }
+    sum / count.max(1.0)
+}
+
+/// Collections by document index.
+type Occurrences<'t> = HashMap<&'t str, Vec<(usize, NodeId)>>;
+
+pub(super) struct OriginIndex<'t> {
+    documents: &'t [SourceDocument<'t>],
+    /// The collections that have a key or an item with a given name.
+    containers: Occurrences<'t>,
+    /// The maps that have a given name, or are stored under it.
+    items: Occurrences<'t>,
+    /// The ranked origins of rendered collections. All belong to one rendered document.
+    ranked: HashMap<NodeId, Vec<Origin>>,
+}
+
+impl<'t> OriginIndex<'t> {
+    pub fn new(documents: &'t [SourceDocument<'t>]) -> Self {
+        let (mut containers, mut items) = (Occurrences::new(), Occurrences::new());
+        for (number, document) in documents.iter().enumerate() {
+            let tree = document.tree();
+            let collections = tree.ids().filter(|node| is_collection(tree, *node));
+            for node in collections.filter(|node| tree.target(*node) == *node) {
+                for ((name, _), (_, member)) in members(tree, node) {
+                    containers.entry(name).or_default().push((number, node));
+                    if tree.value(member) == NodeValue::Mapping {
+                        items.entry(name).or_default().push((number, member));
+                    }
+                }
+                if let Some(name) = identity_node(tree, node) {
+                    items
+                        .entry(tree.key(name))
+                        .or_default()
+                        .push((number, node));
+                }
+            }
+        }
+        Self {
+            documents,
+            containers,
+            items,
+            ranked: HashMap::new(),
+        }
+    }
+
+    /// Returns the origins of the changed collection, most likely first.
+    pub fn origins(&mut self, change: &Change<'_>) -> Vec<Origin> {
+        self.rank(change.current, &change.ancestors)
+    }
+
+    /// Returns the most likely position of the changed item, or of the nearest collection around it.
+    pub fn best_location(&mut self, change: &Change<'_>) -> Option<(FileId, u32)> {
+        let mut ancestors = change.ancestors.clone();
+        if let (Operation::Delete(name), Some((_, list))) = (&change.operation, ancestors.last()) {
+            let (_, item) = *members(change.current, *list).get(name)?;
+            ancestors.push((Step::Item(*name), item));
+        }
+        let mut depths = (1..=ancestors.len()).rev();
+        let origin = depths.find_map(|depth| {
+            self.rank(change.current, &ancestors[..depth])
+                .first()
+                .copied()
+        })?;
+        let document = &self.documents[origin.document];
+        let start = document.tree().span(origin.node).start;
+        Some((document.file, document.offset + start))
+    }
+
+    fn rank(&mut self, tree: &Tree<'_>, ancestors: &[(Step<'_>, NodeId)]) -> Vec<Origin> {
+        let Some((&(step, node), parents)) = ancestors.split_last() else {
+            return Vec::new();
+        };
+        if let Some(ranked) = self.ranked.get(&node) {
+            return ranked.clone();
+        }
+        let mut inherited: BTreeMap<(usize, NodeId), f64> = BTreeMap::new();
+        for (document, found) in self.search(tree, step, node) {
+            let found = self.documents[document].tree().target(found);
+            inherited.insert((document, found), 0.0);
+        }
+        for parent in self.rank(tree, parents).into_iter().rev() {
+            let source = self.documents[parent.document].tree();
+            let child = follow(source, parent.node, step).map(|child| source.target(child));
+            if let Some(child) = child.filter(|child| is_collection(source, *child)) {
+                inherited.insert((parent.document, child), parent.score * PARENT_WEIGHT);
+            }
+        }
+        let labels = labels(tree, ancestors);
+        let score = |((document, candidate), inherited): ((usize, NodeId), f64)| {
+            let source = self.documents[document].tree();
+            let own = similarity((tree, node), (source, candidate));
+            Origin {
+                document,
+                node: candidate,
+                score: own + inherited + label_score(source, candidate, &labels),
+            }
+        };
+        let mut origins: Vec<Origin> = inherited.into_iter().map(score).collect();
+        origins.sort_by(|left, right| right.score.total_cmp(&left.score));
+        origins.truncate(MAX_ORIGINS);
+        self.ranked.insert(node, origins.clone());
+        origins
+    }
+
+    /// Finds the collections anywhere in the sources that share a name or a key with `node`.
+    fn search(&self, tree: &Tree<'_>, step: Step<'_>, node: NodeId) -> Vec<(usize, NodeId)> {
+        let (index, names) = match step {
+            Step::Item((name, _)) => (&self.items, vec![name]),
+            _ => {
+                let names = members(tree, node).into_keys().map(|(name, _)| name);
+                (&self.containers, names.collect())
+            }
+        };
+        let found = names.into_iter().filter_map(|name| index.get(name));
+        found.flatten().copied().collect()
+    }
+}
+
+fn follow(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId> {
+    match step {
+        Step::Root => None,
+        Step::Key(key) => tree.get(parent, key).map(|entry| entry.value),
+        Step::Index(index) => tree.items(parent).get(index).copied(),
+        Step::Item((name, earlier)) => {
+            let is_named = |item: &&NodeId| {
+                identity_node(tree, **item).is_some_and(|node| tree.key(node) == name)
+            };
+            let listed = tree.items(parent).iter().filter(is_named).nth(earlier);
+            listed
+                .copied()
+                .or_else(|| Some(tree.get(parent, name)?.value))
+        }
+    }
+}
+
+/// Returns the object's name, and the keys and names on the way to a rendered collection.
+fn labels<'t>(tree: &'t Tree<'_>, ancestors: &[(Step<'t>, NodeId)]) -> Vec<&'t str> {
+    let label = |(step, node): &(Step<'t>, NodeId)| match *step {
+        Step::Root => string_field(tree, tree.get(*node, "metadata")?.value, "name"),
+        Step::Key(name) | Step::Item((name, _)) => Some(name),
+        Step::Index(_) => None,
+    };
+    ancestors.iter().filter_map(label).collect()
+}
+
+fn label_score(tree: &Tree<'_>, node: NodeId, labels: &[&str]) -> f64 {
+    let steps = tree.way_to(tree.span(node).start).into_iter();
+    let names = steps.filter_map(|step| match step {
+        TreeStep::Key(key) => Some(key),
+        TreeStep::Item(_, item) => identity_node(tree, item),
+    });
+    let shared = names.filter(|name| labels.contains(&tree.key(*name)));
+    shared.map(|_| LABEL_WEIGHT).sum()
+}

@@ -1,0 +1,253 @@
+//! Makes a change in a source collection, in the style of that file.
+
+use super::changes::{Change, Identity, Operation, identities, identity_node, is_collection};
+use super::origins::{SourceDocument, members, similarity};
+use crate::base::finding::Edit;
+use crate::base::source::Span;
+use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::edit::copies::ItemCopy;
+use crate::edit::fragment::{Fragment, FragmentEntry, FragmentItem};
+use crate::edit::layout::SourceLayout;
+use crate::edit::scalar::quote_like;
+
+/// Returns the edit that makes `change` in the collection `origin`, if it has a suitable shape.
+pub(super) fn edit(
+    change: &Change<'_>,
+    document: &SourceDocument<'_>,
+    origin: NodeId,
+) -> Option<Edit> {
+    let layout = document.layout();
+    let edit = match change.operation {
+        Operation::Set { map, key } => set_entry(layout, origin, (change.intended, map), key)?,
+        Operation::Remove(key) => remove_entry(layout, origin, key)?,
+        Operation::Rename { from, to } => {
+            replace_string(layout, layout.own_entry(origin, from)?.0, to)
+        }
+        Operation::Insert { list, index } => insert_item(layout, origin, change, (list, index))?,
+        Operation::Delete(name) => match layout.tree.value(origin) {
+            NodeValue::Mapping => remove_entry(layout, origin, name.0)?,
+            _ => {
+                let (_, item) = *members(layout.tree, origin).get(&name)?;
+                deletion(layout.item_removal_span(origin, item)?)
+            }
+        },
+        Operation::Replace => return None,
+    };
+    // Overwriting an expression with its result would disconnect it from its variable.
+    let replaced = layout.text.get(edit.span.range())?;
+    let is_literal = !replaced.contains("{{") && !replaced.contains("${");
+    (is_literal || matches!(change.operation, Operation::Delete(_))).then(|| Edit {
+        span: Span {
+            start: edit.span.start + document.offset,
+            end: edit.span.end + document.offset,
+        },
+        ..edit
+    })
+}
+
+fn deletion(span: Span) -> Edit {
+    Edit {
+        span,
+        text: String::new(),
+    }
+}
+
+fn replace_string(layout: SourceLayout<'_>, node: NodeId, text: &str) -> Edit {
+    Edit {
+        span: layout.tree.span(node),
+        text: quote_like(layout.tree.raw(node, layout.text), layout.json, text),
+    }
+}
+
+fn remove_entry(layout: SourceLayout<'_>, map: NodeId, key: &str) -> Option<Edit> {
+    let (key, _) = layout.own_entry(map, key)?;
+    layout.entry_removal_span(map, key).map(deletion)
+}
+
+/// Gives `map` the entry `key` of the intended map, after the same neighbour.
+fn set_entry(
+    layout: SourceLayout<'_>,
+    map: NodeId,
+    (intended, intended_map): (SourceLayout<'_>, NodeId),
+    key: &str,
+) -> Option<Edit> {
+    let (tree, new_tree) = (layout.tree, intended.tree);
+    let value = new_tree.get(intended_map, key)?.value;
+    if let (Some((_, old)), NodeValue::String(text)) =
+        (layout.own_entry(map, key), new_tree.value(value))
+        && matches!(tree.value(old), NodeValue::String(_))
+        && tree.raw(old, layout.text).lines().count() == 1
+    {
+        return Some(replace_string(layout, old, text));
+    }
+    let mut builder = FragmentBuilder {
+        source: layout,
+        intended,
+        moved_entries: Vec::new(),
+        moved_maps: Vec::new(),
+    };
+    for &(name, old) in layout.pairs(map) {
+        if tree.key(name) == key || new_tree.get(intended_map, tree.key(name)).is_none() {
+            builder.moved_entries.push((name, old));
+            collect_maps(tree, old, &mut builder.moved_maps);
+        }
+    }
+    let keys = new_tree
+        .entries(intended_map)
+        .map(|entry| new_tree.key(entry.key));
+    let earlier = keys.take_while(|name| *name != key);
+    let previous = earlier
+        .filter(|name| layout.own_entry(map, name).is_some())
+        .last();
+    layout.set_entry(
+        map,
+        key,
+        builder.build(value),
+        (previous.unwrap_or_default(), false),
+    )
+}
+
+fn collect_maps(tree: &Tree<'_>, node: NodeId, maps: &mut Vec<NodeId>) {
+    if tree.target(node) != node {
+        return;
+    }
+    if tree.value(node) == NodeValue::Mapping {
+        maps.push(node);
+    }
+    let values = tree.entries(node).map(|entry| entry.value);
+    for child in values.chain(tree.items(node).iter().copied()) {
+        collect_maps(tree, child, maps);
+    }
+}
+
+/// Builds a new value. Parts that only move, as in a migration, keep their text and comments.
+struct FragmentBuilder<'a> {
+    source: SourceLayout<'a>,
+    intended: SourceLayout<'a>,
+    /// The source entries that the change replaces or removes.
+    moved_entries: Vec<(NodeId, NodeId)>,
+    /// The maps inside those entries.
+    moved_maps: Vec<NodeId>,
+}
+
+impl FragmentBuilder<'_> {
+    fn build(&self, node: NodeId) -> Fragment {
+        self.build_item(node).value
+    }
+
+    fn build_item(&self, node: NodeId) -> FragmentItem {
+        let tree = self.intended.tree;
+        if !is_collection(tree, node) {
+            let value = Fragment::Flow(tree.to_json(node));
+            return FragmentItem { lead: None, value };
+        }
+        if tree.value(node) == NodeValue::Sequence {
+            let items = tree.items(node).iter().map(|item| self.build_item(*item));
+            let value = Fragment::List(items.collect()).flow_if(self.intended.is_flow(node));
+            return FragmentItem { lead: None, value };
+        }
+        if let Some(item) = self
+            .moved_maps
+            .iter()
+            .find_map(|map| self.reuse_map(*map, node))
+        {
+            return item;
+        }
+        let is_flow = self.intended.is_flow(node);
+        let entries = tree.entries(node).map(|entry| {
+            let moved = self
+                .moved_entries
+                .iter()
+                .find(|moved| self.is_part_of(**moved, node));
+            let name = tree.key(entry.key);
+            match moved.filter(|(key, _)| !is_flow && self.source.tree.key(*key) == name) {
+                Some((key, value)) => FragmentEntry::Kept(*key, *value),
+                None => FragmentEntry::Named(name.to_owned(), self.build(entry.value)),
+            }
+        });
+        let value = Fragment::Map(entries.collect()).flow_if(is_flow);
+        FragmentItem { lead: None, value }
+    }
+
+    /// Reuses a source map that has all entries of the intended one.
+    fn reuse_map(&self, source: NodeId, intended: NodeId) -> Option<FragmentItem> {
+        let pairs = self.source.pairs(source).iter().copied();
+        let kept: Vec<_> = pairs
+            .filter(|pair| self.is_part_of(*pair, intended))
+            .map(|(key, value)| FragmentEntry::Kept(key, value))
+            .collect();
+        (kept.len() == self.intended.tree.entries(intended).count()).then(|| FragmentItem {
+            lead: Some(source),
+            value: Fragment::Map(kept).flow_if(self.source.is_flow(source)),
+        })
+    }
+
+    /// Whether the intended map has a source entry.
+    fn is_part_of(&self, (key, value): (NodeId, NodeId), map: NodeId) -> bool {
+        let (source, intended) = (self.source.tree, self.intended.tree);
+        intended
+            .get(map, source.key(key))
+            .is_some_and(|entry| intended.to_json(entry.value) == source.to_json(value))
+    }
+}
+
+/// Inserts a renamed copy of the source item that is rendered most like the new one.
+fn insert_item(
+    layout: SourceLayout<'_>,
+    origin: NodeId,
+    change: &Change<'_>,
+    (list, index): (NodeId, usize),
+) -> Option<Edit> {
+    let (tree, intended) = (layout.tree, change.intended.tree);
+    let (new_names, new_item) = (identities(intended, list), intended.items(list)[index]);
+    let (name, _) = new_names[index].0;
+    let source = members(tree, origin);
+    let rendered = members(change.current, change.ancestors.last()?.1);
+    let scored = new_names.iter().filter_map(|(sibling, position)| {
+        let counterpart = (change.current, rendered.get(sibling)?.1);
+        let score = similarity((intended, new_item), counterpart);
+        Some((score, position.abs_diff(index), *source.get(sibling)?))
+    });
+    let (.., (template_index, template)) =
+        scored.max_by(|left, right| left.0.total_cmp(&right.0).then(right.1.cmp(&left.1)))?;
+    let source_index = |(name, _): &(Identity<'_>, usize)| source.get(name).map(|found| found.0);
+    let before: Vec<usize> = new_names[..index].iter().filter_map(source_index).collect();
+    let after: Vec<usize> = new_names[index + 1..]
+        .iter()
+        .filter_map(source_index)
+        .collect();
+    // A chart may render the items in the opposite order.
+    let is_reversed = before.first().or(after.first()) > after.last().or(before.last());
+    let position = match (before.last(), after.first()) {
+        (Some(previous), _) => previous + usize::from(!is_reversed),
+        (None, next) => next? + usize::from(is_reversed),
+    };
+    if tree.value(origin) == NodeValue::Mapping {
+        let pairs = layout.pairs(origin);
+        let raw_key = tree.raw(pairs.get(template_index)?.0, layout.text);
+        let value = match layout.is_flow(template) && tree.anchor(template).is_none() {
+            true => Fragment::Node(template),
+            false => layout.expand(template, &tree.to_json(template)),
+        };
+        let entry = [FragmentEntry::Raw(
+            quote_like(raw_key, layout.json, name),
+            value,
+        )];
+        return Some(match position.checked_sub(1) {
+            Some(previous) => layout.insert_after(origin, *pairs.get(previous)?, &entry),
+            None => layout.insert_above(origin, pairs.first()?.0, &entry),
+        });
+    }
+    let old_name = identity_node(tree, template)?;
+    let mut expected = tree.to_json(template);
+    match tree.entries(template).find(|entry| entry.value == old_name) {
+        Some(entry) => *expected.get_mut(tree.key(entry.key))? = name.into(),
+        None => expected = name.into(),
+    }
+    let copy = ItemCopy {
+        item: template,
+        edits: vec![replace_string(layout, old_name, name)],
+        expected,
+    };
+    layout.copy_items(origin, position, &[copy])
+}

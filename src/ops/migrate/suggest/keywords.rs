@@ -1,0 +1,166 @@
+//! The keywords in version suffixes and machine type names that imply capability values.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{CapabilitySuggestion, SuggestionContext, is_built_in};
+use crate::analysis::messages;
+use crate::gardener::capability::traits::{self, FAMILIAR, WellKnownCapability};
+use crate::ops::migrate::CapabilitySpec;
+
+/// The only well-known capability of which a machine type has exactly one value. Most support
+/// several generations, boot modes and storage interfaces.
+const HOST_TYPE: &str = "machineHostType";
+
+/// A capability, and the keywords that imply its values.
+pub(super) struct CapabilityKeywords {
+    pub capability: CapabilitySpec,
+    /// The value of a version without a keyword, if known.
+    pub default_value: Option<String>,
+    /// The values by lower-case keyword.
+    pub values: BTreeMap<String, String>,
+    /// The keywords that also apply to machine type names.
+    machine_type_keywords: Vec<String>,
+    /// Whether a machine type without a keyword has only the default value.
+    is_exclusive: bool,
+    /// Whether machine types have their values already.
+    pub is_assigned: bool,
+}
+
+/// Returns the requested and defined capabilities, followed by the other well-known ones.
+pub(super) fn collect_keywords(context: &SuggestionContext<'_>) -> Vec<CapabilityKeywords> {
+    let is_assigned = |name: &str| context.assignments.iter().any(|set| set.axis == name);
+    let definitions = context.spec.machine_capabilities.iter();
+    let defined: Vec<CapabilitySpec> = definitions.map(CapabilitySpec::from_definition).collect();
+    let mut all: Vec<CapabilityKeywords> = Vec::new();
+    let contains = |all: &[CapabilityKeywords], name: &str| {
+        all.iter().any(|keywords| keywords.capability.name == name)
+    };
+    for capability in context.capabilities.iter().chain(&defined) {
+        if !contains(&all, &capability.name) && !is_built_in(&capability.name) {
+            let is_assigned = is_assigned(&capability.name) || defined.contains(capability);
+            all.push(CapabilityKeywords::from_spec(capability, is_assigned));
+        }
+    }
+    for well_known in &FAMILIAR {
+        if !contains(&all, well_known.name) {
+            let mut keywords =
+                CapabilityKeywords::from_well_known(well_known, is_assigned(well_known.name));
+            keywords
+                .values
+                .retain(|keyword, _| all.iter().all(|other| !other.values.contains_key(keyword)));
+            all.push(keywords);
+        }
+    }
+    all
+}
+
+/// Whether a word looks like the `G2` in `Standard_G2` or the `v2` in `Standard_F4s_v2`.
+fn is_size_or_series(word: &str) -> bool {
+    word.bytes().skip(1).all(|byte| byte.is_ascii_digit())
+}
+
+fn to_strings(texts: &[&str]) -> Vec<String> {
+    texts.iter().map(|text| (*text).to_owned()).collect()
+}
+
+impl CapabilityKeywords {
+    fn from_well_known(well_known: &WellKnownCapability, is_assigned: bool) -> Self {
+        // If the value of unsuffixed versions is preferred, a merge does not change their images.
+        let mut values = to_strings(well_known.values);
+        values.sort_by_key(|value| value != well_known.plain);
+        let keywords = well_known.words.iter();
+        Self {
+            capability: CapabilitySpec {
+                name: well_known.name.to_owned(),
+                values,
+            },
+            default_value: Some(well_known.plain.to_owned()),
+            values: keywords
+                .map(|(keyword, value)| ((*keyword).to_owned(), (*value).to_owned()))
+                .collect(),
+            machine_type_keywords: to_strings(well_known.of_machine_types),
+            is_exclusive: well_known.name == HOST_TYPE,
+            is_assigned,
+        }
+    }
+
+    /// Each value is its own keyword. A well-known capability adds its synonyms.
+    fn from_spec(capability: &CapabilitySpec, is_assigned: bool) -> Self {
+        let mut keywords = match FAMILIAR.iter().find(|known| known.name == capability.name) {
+            Some(well_known) => Self::from_well_known(well_known, is_assigned),
+            None => Self {
+                capability: capability.clone(),
+                default_value: None,
+                values: BTreeMap::new(),
+                machine_type_keywords: Vec::new(),
+                is_exclusive: true,
+                is_assigned,
+            },
+        };
+        keywords.capability = capability.clone();
+        keywords
+            .default_value
+            .take_if(|value| !capability.values.contains(value));
+        keywords
+            .values
+            .retain(|_, value| capability.values.contains(value));
+        for value in &capability.values {
+            let keyword = value.to_ascii_lowercase();
+            if !is_size_or_series(&keyword) {
+                keywords.machine_type_keywords.push(keyword.clone());
+            }
+            keywords.values.insert(keyword, value.clone());
+        }
+        keywords
+    }
+
+    /// Returns the value of a name without a keyword: the default, or else the only value left.
+    pub fn remaining_value(&self, is_used: impl Fn(&String) -> bool) -> Option<String> {
+        let mut unused = self
+            .capability
+            .values
+            .iter()
+            .filter(|value| !is_used(value));
+        let only = unused.next().filter(|_| unused.next().is_none());
+        self.default_value.as_ref().or(only).cloned()
+    }
+
+    /// Assigns values to the machine types whose names imply them.
+    pub fn suggest_machine_types(
+        &self,
+        context: &SuggestionContext<'_>,
+        suggestion: &mut CapabilitySuggestion,
+    ) {
+        let mut groups: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        let mut others = Vec::new();
+        for machine_type in context.spec.machine_types.iter() {
+            let name = (*machine_type.name).to_owned();
+            let values: BTreeSet<&str> = traits::words(&name)
+                .filter(|word| self.machine_type_keywords.contains(word))
+                .filter_map(|word| Some(self.values.get(&word)?.as_str()))
+                .collect();
+            if values.len() > 1 {
+                suggestion.hurdles.push(format!(
+                    "the name of machine type {} implies several values of `{}`: {}; assign the \
+                     values with --capability and --set",
+                    messages::quoted(&name),
+                    self.capability.name,
+                    messages::quoted_list(values.iter().copied())
+                ));
+            }
+            match values.first() {
+                Some(value) => groups.entry((*value).to_owned()).or_default().push(name),
+                None => others.push(name),
+            }
+        }
+        // A value that all machine types share distinguishes nothing.
+        if groups.is_empty() || (groups.len() == 1 && others.is_empty()) {
+            return;
+        }
+        let remaining = self.remaining_value(|value| groups.contains_key(value));
+        if let Some(value) = remaining.filter(|_| self.is_exclusive && !others.is_empty()) {
+            groups.entry(value).or_default().extend(others);
+        }
+        suggestion.machine_types = groups.into_iter().collect();
+    }
+}

@@ -1,0 +1,171 @@
+//! Suggests capabilities to replace version suffixes, machine type naming conventions and
+//! provider-specific fields.
+
+mod keywords;
+mod suffixes;
+
+use super::capability_options::{CapabilityAssignment, CapabilitySpec};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
+
+/// The fields that a merged version takes from the unsuffixed one. Only one version per minor can
+/// be `supported`, so they usually differ.
+pub(super) const LIFECYCLE_FIELDS: [&str; 3] = ["classification", "expirationDate", "lifecycle"];
+
+/// Selects the suggestions to apply.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum SuggestionSelection<'r> {
+    #[default]
+    Nothing,
+    All,
+    /// Only the suggestions with these names.
+    Named(&'r [String]),
+}
+
+impl SuggestionSelection<'_> {
+    pub(super) fn includes(self, name: &str) -> bool {
+        match self {
+            Self::Nothing => false,
+            Self::All => true,
+            Self::Named(names) => names.iter().any(|known| known == name),
+        }
+    }
+}
+
+/// A capability that a profile could have.
+#[derive(Clone, Debug)]
+pub struct CapabilitySuggestion {
+    /// Its name and values.
+    pub axis: CapabilitySpec,
+    /// For each value, the machine types whose names imply it.
+    pub machine_types: Vec<(String, Vec<String>)>,
+    /// The versions that become flavors of one version.
+    pub united: Vec<VersionMerge>,
+    /// The ambiguities that prevent applying it.
+    pub hurdles: Vec<String>,
+    /// Whether it is applied.
+    pub is_taken: bool,
+}
+
+/// Versions that become flavors of one version.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct VersionMerge {
+    pub image: String,
+    /// The resulting version.
+    pub version: String,
+    /// The original versions, each with its capability value.
+    pub members: Vec<(String, String)>,
+    /// The objects that use a suffixed version.
+    pub users: Vec<String>,
+}
+
+impl VersionMerge {
+    /// Whether the suffixed versions remain after their flavors are copied, because they are in use.
+    pub(crate) fn keeps_variants(&self) -> bool {
+        !self.users.is_empty() && self.has(&self.image, &self.version)
+    }
+
+    /// Whether a version is part of this merge.
+    pub(super) fn has(&self, image: &str, version: &str) -> bool {
+        self.image == image && self.members.iter().any(|(member, _)| member == version)
+    }
+}
+
+impl CapabilitySuggestion {
+    fn new(capability: CapabilitySpec) -> Self {
+        Self {
+            axis: capability,
+            machine_types: Vec::new(),
+            united: Vec::new(),
+            hurdles: Vec::new(),
+            is_taken: false,
+        }
+    }
+
+    /// Returns the values to assign to machine types.
+    pub(super) fn assignments(&self) -> impl Iterator<Item = CapabilityAssignment> {
+        self.machine_types.iter().flat_map(|(value, names)| {
+            let assign = |name: &String| {
+                CapabilityAssignment::for_machine_type(&self.axis.name, value, name)
+            };
+            names.iter().filter_map(assign)
+        })
+    }
+}
+
+/// The inputs for one profile's suggestions.
+pub(super) struct SuggestionContext<'a> {
+    pub item: &'a DecodedObject<'a>,
+    pub spec: &'a CloudProfile<'a>,
+    pub extension: Option<&'a ProfileExtension<'a>>,
+    /// The capabilities from the command line.
+    pub capabilities: &'a [CapabilitySpec],
+    pub assignments: &'a [CapabilityAssignment],
+    /// Whether the migration adds the networking capability anyway.
+    pub accelerates: bool,
+}
+
+/// Returns the suggestions for a CloudProfile.
+pub(super) fn suggest_capabilities(context: &SuggestionContext<'_>) -> Vec<CapabilitySuggestion> {
+    let capabilities = keywords::collect_keywords(context);
+    let mut suggestions = Vec::new();
+    suffixes::suggest_merges(context, &capabilities, &mut suggestions);
+    for keywords in capabilities.iter().filter(|keywords| !keywords.is_assigned) {
+        keywords
+            .suggest_machine_types(context, find_or_add(&mut suggestions, &keywords.capability));
+    }
+    suggestions.retain(|suggestion| {
+        !(suggestion.machine_types.is_empty()
+            && suggestion.united.is_empty()
+            && suggestion.hurdles.is_empty())
+    });
+    suggestions.extend(suggest_networking(context));
+    suggestions
+}
+
+fn find_or_add<'s>(
+    suggestions: &'s mut Vec<CapabilitySuggestion>,
+    capability: &CapabilitySpec,
+) -> &'s mut CapabilitySuggestion {
+    let known = suggestions
+        .iter()
+        .position(|other| other.axis.name == capability.name);
+    let index = known.unwrap_or_else(|| {
+        suggestions.push(CapabilitySuggestion::new(capability.clone()));
+        suggestions.len() - 1
+    });
+    &mut suggestions[index]
+}
+
+/// Suggests the networking capability if only machine types enable acceleration.
+fn suggest_networking(context: &SuggestionContext<'_>) -> Option<CapabilitySuggestion> {
+    let extension = context.extension?;
+    extension.provider.accelerates?;
+    if context.accelerates || !context.spec.machine_capabilities.is_empty() {
+        return None;
+    }
+    let accelerated = extension.part.as_ref()?.config.machine_types.iter();
+    let names: Vec<String> = accelerated
+        .filter(|machine| machine.accelerated_networking.value == Some(true))
+        .map(|machine| (*machine.name).to_owned())
+        .collect();
+    if names.is_empty() {
+        return None;
+    }
+    let mut suggestion = CapabilitySuggestion::new(CapabilitySpec {
+        name: NETWORKING.to_owned(),
+        values: [ACCELERATED, BASIC].map(str::to_owned).to_vec(),
+    });
+    suggestion
+        .machine_types
+        .push((ACCELERATED.to_owned(), names));
+    Some(suggestion)
+}
+
+/// Whether the migration adds this capability automatically.
+pub(super) fn is_built_in(name: &str) -> bool {
+    name == ARCHITECTURE || name == NETWORKING
+}

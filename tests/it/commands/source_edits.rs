@@ -1,0 +1,263 @@
+//! Edits of profiles that are rendered from other files.
+
+use std::fs;
+use std::os::unix::process::ExitStatusExt as _;
+use std::process::{Command, Stdio};
+
+use serde_json::Value;
+
+use crate::common::cases::{git, run_page};
+use crate::common::{Dir, root};
+
+const SIGTERM: i32 = 15;
+
+fn fixture(name: &str) -> String {
+    fs::read_to_string(root().join("testdata/version-rollout").join(name)).unwrap()
+}
+
+fn read(dir: &Dir, name: &str) -> String {
+    fs::read_to_string(dir.path().join(name)).unwrap()
+}
+
+#[test]
+#[ignore = "requires kustomize"]
+fn kustomize_sources() {
+    run_page(&root().join("testdata/sources/kustomize.md"));
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn helm_sources() {
+    run_page(&root().join("testdata/sources/helm.md"));
+}
+
+#[test]
+#[ignore = "requires helm and kustomize"]
+fn flux_sources() {
+    run_page(&root().join("testdata/sources/flux.md"));
+}
+
+/// Runs the commands of the rollout guide in `dir`, with the Shoots in an export outside of it.
+fn follow_rollout_guide(dir: &Dir) {
+    let guide = fs::read_to_string(root().join("docs/guide/version-rollout.md")).unwrap();
+    let cluster = Dir::new();
+    let export = cluster.path().join("export.yaml");
+    let write_export = |extension: &str| {
+        let shoots = ["batch", "web"].map(|name| fixture(&format!("{name}.{extension}")));
+        cluster.write("export.yaml", shoots.join("---\n"));
+    };
+    write_export("yaml");
+    dir.write("amis.csv", fixture("amis.csv"));
+    let (mut edits, mut checks) = (0, 0);
+    for command in guide.lines().filter_map(|line| line.strip_prefix("$ ")) {
+        let words = shlex::split(command).unwrap();
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        match &words[..] {
+            ["cpcap", args @ ..] => {
+                let ran = dir.run(&[args, &["--stored", export.to_str().unwrap()]].concat());
+                let output = ran.stdout + &ran.stderr;
+                assert_eq!(ran.exit.code(), 0, "{command}\n{output}");
+                if args[0] == "check" {
+                    assert!(
+                        output.contains("1 changed since main"),
+                        "{command}\n{output}"
+                    );
+                    checks += 1;
+                }
+                edits += usize::from(args.contains(&"--write"));
+            }
+            ["git", "commit", ..] => drop(git(
+                dir.path(),
+                &["commit", "--allow-empty", "-qam", "Edit"],
+            )),
+            ["git", args @ ..] => drop(git(dir.path(), args)),
+            ["cp", ..] => write_export("upgraded"),
+            ["cat" | "cd", ..] => {}
+            _ => panic!("unsupported command in the guide: {command}"),
+        }
+    }
+    assert_eq!((edits, checks), (4, 4));
+}
+
+/// The profile of the guide, with comments and quotes that the edits must keep.
+fn commented_profile() -> String {
+    fixture("profile.yaml")
+        .replace("  kubernetes:\n", "  # Newest first\n  kubernetes:\n")
+        .replace("version: 1.34.3", "version: '1.34.3' # default")
+}
+
+fn plain_result() -> String {
+    let dir = Dir::with(&[("profile.yaml", &commented_profile())]);
+    follow_rollout_guide(&dir);
+    read(&dir, "profile.yaml")
+}
+
+#[test]
+fn rollout_with_plain_manifests() {
+    let profile = plain_result();
+    let documents = cpcap::yaml::read(&profile);
+    let tree = &documents[0].tree;
+    let spec = &tree.to_json(tree.root().unwrap())["spec"];
+    let versions = |list: &Value| -> Vec<Value> {
+        let items = list["versions"].as_array().unwrap().iter();
+        items.map(|item| item["version"].clone()).collect()
+    };
+    assert_eq!(
+        versions(&spec["kubernetes"]),
+        ["1.34.4", "1.34.3", "1.33.7"]
+    );
+    assert_eq!(
+        versions(&spec["machineImages"][0]),
+        ["1877.2.0", "1877.3.0"]
+    );
+    assert!(profile.contains("version: '1.34.3' # default"), "{profile}");
+}
+
+#[test]
+#[ignore = "requires kustomize"]
+fn rollout_with_kustomize() {
+    let dir = Dir::with(&[
+        (
+            ".cpcap.yaml",
+            "landscapes: [{name: live, sources: [{kustomize: live}]}]\n",
+        ),
+        ("base/kustomization.yaml", "resources: [profile.yaml]\n"),
+        ("base/profile.yaml", &commented_profile()),
+        (
+            "live/kustomization.yaml",
+            "resources: [../base]\ncommonAnnotations: {stage: live}\n",
+        ),
+    ]);
+    follow_rollout_guide(&dir);
+    assert_eq!(read(&dir, "base/profile.yaml"), plain_result());
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn rollout_with_helm() {
+    let values = |profile: &str| format!("aws:\n{}", profile.split_once("spec:\n").unwrap().1);
+    let profile = commented_profile();
+    let header = profile.split_once("spec:\n").unwrap().0;
+    let template = format!("{header}spec:\n  {{{{- toYaml .Values.aws | nindent 2 }}}}\n");
+    let dir = Dir::with(&[
+        (
+            ".cpcap.yaml",
+            "landscapes: [{name: live, sources: [{helm: {chart: chart, values: [live.yaml]}}]}]\n",
+        ),
+        (
+            "chart/Chart.yaml",
+            "apiVersion: v2\nname: profiles\nversion: 1.0.0\n",
+        ),
+        ("chart/templates/profile.yaml", &template),
+        ("chart/values.yaml", &values(&profile)),
+        ("live.yaml", &values(&profile)),
+    ]);
+    follow_rollout_guide(&dir);
+    assert_eq!(read(&dir, "live.yaml"), values(&plain_result()));
+    assert_eq!(read(&dir, "chart/values.yaml"), values(&profile));
+}
+
+/// Adds a version to a shared base. The mock renderer runs `fault` on its `nth` call. Returns whether
+/// the command succeeded, and the base.
+fn add_with_faulty_renderer(fault: &str, nth: usize) -> (bool, String) {
+    let overlay = "resources: [../base/profile.yaml]\n";
+    let dir = Dir::with(&[
+        (
+            ".cpcap.yaml",
+            "landscapes:\n- {name: dev, sources: [{kustomize: dev}]}\n\
+             - {name: live, sources: [{kustomize: live}]}\n",
+        ),
+        ("base/profile.yaml", &fixture("profile.yaml")),
+        ("dev/kustomization.yaml", overlay),
+        ("live/kustomization.yaml", overlay),
+    ]);
+    let bin = Dir::new();
+    let (calls, base) = (
+        bin.path().join("calls"),
+        dir.path().join("base/profile.yaml"),
+    );
+    bin.write(
+        "script",
+        format!(
+            "#!/bin/sh\nPATH=/usr/bin:/bin\nbase={base:?}\necho >> {calls:?}\n\
+             if [ \"$(wc -l < {calls:?})\" -eq {nth} ]; then {fault}; fi\ncat base/profile.yaml\n"
+        ),
+    );
+    // A file that this process wrote can still be open in a child that another test has forked.
+    let install = Command::new("install")
+        .args(["script", "kustomize"])
+        .current_dir(bin.path())
+        .status();
+    assert!(install.unwrap().success());
+    let output = Command::new(env!("CARGO_BIN_EXE_cpcap"))
+        .args([
+            "add",
+            "kubernetes",
+            "1.35.0",
+            "--write",
+            "--now",
+            "2026-11-27",
+        ])
+        .env("PATH", bin.path())
+        .env("TMPDIR", bin.path())
+        .current_dir(dir.path())
+        .output()
+        .unwrap();
+    assert_eq!(fs::read_dir(dir.path().join("base")).unwrap().count(), 1);
+    (output.status.success(), read(&dir, "base/profile.yaml"))
+}
+
+#[test]
+fn a_fault_during_verification_leaves_the_source_unchanged() {
+    let original = fixture("profile.yaml");
+    let (succeeded, edited) = add_with_faulty_renderer("true", 1);
+    assert!(succeeded && edited.contains("version: 1.35.0"), "{edited}");
+    // Two calls load the landscapes, two transfer the edit, and four verify it.
+    for nth in 1..=8 {
+        for fault in ["exit 1", "kill -KILL $PPID"] {
+            let result = add_with_faulty_renderer(fault, nth);
+            assert_eq!(result, (false, original.clone()), "{fault} in call {nth}");
+        }
+    }
+    // Someone saves the file in the meantime.
+    let result = add_with_faulty_renderer("echo '# saved' >> \"$base\"", 8);
+    assert_eq!(result, (false, original + "# saved\n"));
+}
+
+#[test]
+fn an_interrupt_does_not_separate_the_files_of_one_edit() {
+    let dir = Dir::new();
+    let names: Vec<String> = (10..40).map(|number| format!("p{number}")).collect();
+    for name in &names {
+        let profile = fixture("profile.yaml").replace("name: aws", &format!("name: {name}"));
+        dir.write(&format!("{name}.yaml"), profile);
+    }
+    let is_edited = |name: &String| read(&dir, &format!("{name}.yaml")).contains("1.35.0");
+    let mut child = Command::new(env!("CARGO_BIN_EXE_cpcap"))
+        .args(["add", "kubernetes", "1.35.0", "--all-profiles", "--write"])
+        .current_dir(dir.path())
+        .stderr(Stdio::null())
+        .spawn()
+        .unwrap();
+    while child.try_wait().unwrap().is_none() {
+        if is_edited(&names[0]) {
+            let kill = format!("kill -TERM {}", child.id());
+            assert!(
+                Command::new("sh")
+                    .args(["-c", &kill])
+                    .status()
+                    .unwrap()
+                    .success()
+            );
+            break;
+        }
+        std::thread::sleep(std::time::Duration::from_millis(1));
+    }
+    let status = child.wait().unwrap();
+    assert!(
+        status.success() || status.signal() == Some(SIGTERM),
+        "{status}"
+    );
+    assert!(names.iter().all(is_edited));
+    assert_eq!(fs::read_dir(dir.path()).unwrap().count(), names.len());
+}
