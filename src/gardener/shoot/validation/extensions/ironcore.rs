@@ -95,18 +95,16 @@ fn validate_network_update(context: &ValidationContext<'_, '_>, configs: &Provid
 /// The webhook checks the reference even if another field of the configuration has the wrong type.
 fn validate_ignition_secrets(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let resources = context.new.spec.get("resources");
-    let is_resource = |name: &str| {
-        resources
-            .items()
-            .any(|entry| entry.get("name").text() == name)
-    };
     for pool in context.new.workers.items() {
         configs.extension.decode_worker_config(pool);
+    }
+    let names = shared::index_by_name(resources);
+    for pool in context.new.workers.items() {
         let secret = pool.get("providerConfig.extraIgnition.secretRef");
         context.collector.isolate(|| {
             if let NodeValue::String(name) = secret.read().value()
                 && !name.is_empty()
-                && !is_resource(name)
+                && !names.contains_key(name)
             {
                 let predicate = format!("is `{name}`, which is not a `name` in `spec.resources`");
                 secret

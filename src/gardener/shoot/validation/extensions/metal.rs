@@ -1,6 +1,7 @@
 //! The metal-stack webhooks. The validator runs in stages and returns after the first one that finds
 //! an error. The lists that the profile allows are compared in `provider::metal::shoots`.
 
+use std::collections::HashSet;
 use std::net::IpAddr;
 
 use super::Extension;
@@ -203,12 +204,13 @@ fn validate_firewall_defaults(context: &ValidationContext<'_, '_>, configs: &Pro
 fn validate_firewall_rules(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let firewall = configs.infrastructure.get("firewall");
     let networks = firewall.get("networks");
+    let names: HashSet<_> = networks.texts().collect();
     // The webhook misspells `rateLimits`, and reports every error on the list item.
     for (list, reported_list) in [("rateLimits", "rateLimit"), ("egressRules", "egressRules")] {
         for (index, rule) in firewall.get(list).items().enumerate() {
             let reported = || firewall.get(reported_list).path().index(index);
             let network = rule.get("networkID");
-            if network.is_empty() || !networks.texts().any(|name| name == network.text()) {
+            if network.is_empty() || !names.contains(network.text()) {
                 network
                     .invalid(Conflict, "must be one of `firewall.networks`")
                     .related(networks, "the firewall's networks")

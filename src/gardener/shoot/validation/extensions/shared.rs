@@ -1,6 +1,6 @@
 //! Checks that several provider extensions have in common.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use super::decoding::ProviderConfigs;
 use crate::base::finding::ErrorType::{NotSupported, TooLong};
@@ -77,10 +77,13 @@ fn require_whole_amount(amount: ShootField<'_>) {
     }
 }
 
-pub(super) fn find_data_volume<'a>(pool: ShootField<'a>, name: &str) -> Option<ShootField<'a>> {
-    pool.get("dataVolumes")
-        .items()
-        .find(|volume| volume.get("name").text() == name)
+/// Indexes the items of a list by their `name`. The first of equal names wins.
+pub(super) fn index_by_name(list: ShootField<'_>) -> HashMap<&str, ShootField<'_>> {
+    let mut items = HashMap::new();
+    for item in list.items() {
+        items.entry(item.get("name").text()).or_insert(item);
+    }
+    items
 }
 
 pub(super) fn uses_calico(context: &ValidationContext<'_, '_>) -> bool {

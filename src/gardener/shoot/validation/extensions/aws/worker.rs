@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use super::is_id;
 use crate::base::finding::ErrorType::{Forbidden, Invalid};
-use crate::gardener::shoot::validation::extensions::shared::NODE_TEMPLATE;
+use crate::gardener::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
 use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
 use crate::gardener::shoot::validation::table::FieldRequirement::{
@@ -137,6 +137,7 @@ fn validate_volume(volume: ShootField<'_>, settings: ShootField<'_>) {
 
 fn validate_data_volumes(pool: ShootField<'_>, config: ShootField<'_>) {
     let (volumes, entries) = (pool.get("dataVolumes"), config.get("dataVolumes"));
+    let settings = index_by_name(entries);
     let mut typed_names = HashSet::new();
     for (index, volume) in volumes.items().enumerate() {
         let (name, volume_type) = (volume.get("name").text(), volume.get("type"));
@@ -146,10 +147,7 @@ fn validate_data_volumes(pool: ShootField<'_>, config: ShootField<'_>) {
         typed_names.insert(name);
         // The webhook reports the index of the volume, not that of its settings.
         let reported = entries.path().index(index);
-        match entries
-            .items()
-            .find(|entry| entry.get("name").text() == name)
-        {
+        match settings.get(name).copied() {
             Some(entry) => {
                 let check = || validate_volume(volume, entry);
                 config.collector.report_under(entry, reported, check);

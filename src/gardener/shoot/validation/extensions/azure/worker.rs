@@ -1,7 +1,7 @@
 //! The Azure `WorkerConfig`.
 
 use super::resource_id::ResourceId;
-use crate::gardener::shoot::validation::extensions::shared::{NODE_TEMPLATE, find_data_volume};
+use crate::gardener::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
 use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::formats::{
     StringFormat, is_alphanumeric_or, is_lowercase_or,
@@ -80,16 +80,13 @@ fn is_storage_uri(text: &str) -> bool {
 
 pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_>) {
     check_rows(config, WORKER_CONFIG);
+    config
+        .collector
+        .isolate(|| validate_volume_names(pool, config));
     for entry in config.get("dataVolumes").items() {
-        let (name, Some(image)) = (entry.get("name"), entry.find("imageRef")) else {
+        let Some(image) = entry.find("imageRef") else {
             continue;
         };
-        config.collector.isolate(|| {
-            if find_data_volume(pool, name.text()).is_none() {
-                name.invalid(Conflict, "must name a data volume of the pool")
-                    .related(pool.get("dataVolumes"), "the pool's data volumes");
-            }
-        });
         if !image.entries().any(|(_, value)| value.is_set()) {
             image.invalid(
                 Missing,
@@ -109,6 +106,17 @@ pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_
             parsed.validate_subscription();
             parsed.validate_group();
         });
+    }
+}
+
+fn validate_volume_names(pool: ShootField<'_>, config: ShootField<'_>) {
+    let volumes = index_by_name(pool.get("dataVolumes"));
+    for entry in config.get("dataVolumes").items() {
+        let name = entry.get("name");
+        if entry.has("imageRef") && !volumes.contains_key(name.text()) {
+            name.invalid(Conflict, "must name a data volume of the pool")
+                .related(pool.get("dataVolumes"), "the pool's data volumes");
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::base::finding::ErrorType::Forbidden;
 use crate::base::model::path::FieldPath;
-use crate::gardener::shoot::validation::extensions::shared::{NODE_TEMPLATE, find_data_volume};
+use crate::gardener::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
 use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
 use crate::gardener::shoot::validation::formats::{
     StringFormat, is_alphanumeric_or, is_lowercase_or,
@@ -143,10 +143,11 @@ fn validate_local_ssd(volume_type: ShootField<'_>, settings: ShootField<'_>) {
 
 fn validate_data_volumes(pool: ShootField<'_>, config: ShootField<'_>) {
     let entries = config.get("dataVolumes");
+    let volumes = index_by_name(pool.get("dataVolumes"));
     let mut names = SeenValues::default();
     for entry in entries.items() {
         let name = entry.get("name");
-        let Some(volume) = find_data_volume(pool, name.text()) else {
+        let Some(volume) = volumes.get(name.text()).copied() else {
             name.invalid(Conflict, "must name a data volume of the pool")
                 .related(pool.get("dataVolumes"), "the pool's data volumes")
                 .reported_as(entries);

@@ -1,5 +1,7 @@
 //! The OpenStack `WorkerConfig`.
 
+use std::collections::HashMap;
+
 use super::NAME;
 use crate::base::finding::ErrorType::Invalid;
 use crate::gardener::shoot::validation::extensions::shared::NODE_TEMPLATE;
@@ -35,18 +37,15 @@ pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_
 }
 
 fn validate_machine_labels(pool: ShootField<'_>, config: ShootField<'_>) {
+    let labels: HashMap<_, _> = pool.get("labels").entries().collect();
     let mut names = SeenValues::default();
     for name in config
         .get("machineLabels")
         .items()
         .map(|label| label.get("name"))
     {
-        match pool
-            .get("labels")
-            .entries()
-            .find(|(key, _)| *key == name.text())
-        {
-            Some((_, label)) => name
+        match labels.get(name.text()).copied() {
+            Some(label) => name
                 .invalid(Conflict, "must not be a key of the pool's `labels`")
                 .related(label, "the pool's label"),
             None => names.require_unique(name.text(), name),
