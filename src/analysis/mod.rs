@@ -6,7 +6,6 @@ pub(crate) mod garden;
 #[allow(missing_docs)]
 pub mod impact;
 pub mod landscape;
-pub(crate) mod maintenance_update;
 pub(crate) mod manifest_gaps;
 #[doc(hidden)]
 pub mod messages;

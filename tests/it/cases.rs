@@ -14,7 +14,7 @@ macro_rules! areas {
 }
 
 areas!(
-    apply, check, cli, compat, edit, input, nodes, releases, rules, shoot, views
+    apply, check, cli, compat, edit, forecast, input, nodes, releases, rules, shoot, views
 );
 
 #[test]

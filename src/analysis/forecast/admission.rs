@@ -47,6 +47,12 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         }
     }
 
+    /// Validates an update that changes no field of the spec, such as a new label.
+    pub fn check_unrelated_update(&self) -> Vec<Rejection<'a>> {
+        let ForecastSubject { item, shoot } = self.subject;
+        self.check_update(shoot, (shoot, item.cursor()), self.forecaster.catalog)
+    }
+
     /// Validates the one request in which the controller sends all updates of a window.
     pub fn check_window(&self, window: &SimulatedWindow<'a>) -> Vec<Rejection<'a>> {
         if !window.plan.moves() {
@@ -121,8 +127,14 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
             ..ExtensionInputs::default()
         };
         if catalog.is_some() {
-            let images = (forecaster.image_lookup).get_or_init(|| build_image_lookup(profile));
-            (extension.images, extension.profile) = (images.as_ref(), profile.terms());
+            let build = || {
+                (forecaster
+                    .image_lookup
+                    .get_or_init(|| build_image_lookup(profile)))
+                .as_ref()
+            };
+            extension.images = forecaster.shared_lookup.or_else(build);
+            extension.profile = profile.terms();
         }
         let gaps = ManifestGaps(&item.unread, &item.refused);
         let previous = SubmittedShoot {

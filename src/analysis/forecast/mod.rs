@@ -3,7 +3,13 @@
 //! (`docs/gardener/maintenance.md`).
 
 mod admission;
+mod edits;
 mod equivalence;
+mod harm;
+mod image_regressions;
+mod images;
+mod regressions;
+mod steps;
 mod windows;
 
 use std::sync::{Arc, OnceLock};
@@ -15,10 +21,21 @@ use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, Maintenance};
-use crate::gardener::shoot::{ImageLookupCache, ProfileCatalog};
+use crate::gardener::provider::lookup::Catalog;
+use crate::gardener::provider::lookup::architectures::ArchitectureUse;
+use crate::gardener::shoot::{
+    ImageLookupCache, ProfileCatalog, Rejection, find_unavailable_entries,
+};
+use images::{SelectedImage, SelectionKey};
+use regressions::ForecastComparison;
+use steps::UpdateStep;
 
 pub(crate) use admission::{UpdateSimulator, build_image_lookup};
+pub(crate) use edits::ProfileEdits;
 pub(crate) use equivalence::equivalence_key;
+pub(crate) use harm::{Harm, Regression, VersionMove};
+pub(crate) use images::{ArtifactFields, FlavorValues};
+pub(crate) use steps::Component;
 pub(crate) use windows::ForecastWindow;
 
 /// A Shoot as the API server stores it.
@@ -28,6 +45,25 @@ pub(crate) struct ForecastSubject<'s, 'a> {
     pub item: &'a DecodedObject<'a>,
     /// Its typed fields, after defaulting.
     pub shoot: &'s Shoot<'a>,
+}
+
+/// What happens to one Shoot.
+struct Forecast<'a> {
+    /// The current versions.
+    cluster: Cluster<'a>,
+    /// Whether an unrelated update, such as a new label, is admitted.
+    updatable: Result<(), Vec<Rejection<'a>>>,
+    /// What the Shoot uses although it could not be created with it.
+    unavailable: Vec<Rejection<'a>>,
+    /// For each pool, its current image and then the target of each planned update.
+    images: Vec<Vec<Arc<SelectedImage<'a>>>>,
+    windows: Arc<[ForecastWindow<'a>]>,
+}
+
+impl<'a> Forecast<'a> {
+    fn blockers(&self) -> &[Rejection<'a>] {
+        self.updatable.as_ref().err().map_or(&[], Vec::as_slice)
+    }
 }
 
 /// Computes the forecasts for the Shoots of one profile. Indexes are built on first use.
@@ -41,7 +77,12 @@ pub(crate) struct Forecaster<'p, 'a> {
     start: Time,
     /// The end of the forecast.
     until: Time,
+    /// The caller's image lookup, which saves building `image_lookup`.
+    shared_lookup: Option<&'p ImageLookupCache<'a, 'a>>,
     image_lookup: OnceLock<Option<ImageLookupCache<'a, 'a>>>,
+    artifacts: OnceLock<Option<Catalog<'a, 'a>>>,
+    architectures: OnceLock<Vec<ArchitectureUse<'a>>>,
+    selections: Memo<SelectionKey<'a>, Arc<SelectedImage<'a>>>,
     transitions: OnceLock<Vec<windows::VersionTransition>>,
     /// The planned windows, by the cluster without pool names.
     schedules: Memo<Cluster<'a>, Arc<[ForecastWindow<'a>]>>,
@@ -65,9 +106,97 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             },
             start,
             until,
+            shared_lookup: None,
             image_lookup: OnceLock::new(),
+            artifacts: OnceLock::new(),
+            architectures: OnceLock::new(),
+            selections: Memo::new(),
             transitions: OnceLock::new(),
             schedules: Memo::new(),
         }
     }
+
+    /// Uses the result of [`build_image_lookup`] for this profile, if the caller has it.
+    pub fn with_image_lookup(mut self, lookup: Option<&'p ImageLookupCache<'a, 'a>>) -> Self {
+        self.shared_lookup = lookup;
+        self
+    }
+
+    fn forecast(&self, subject: ForecastSubject<'_, 'a>) -> Forecast<'a> {
+        let simulator = UpdateSimulator::new(self, subject);
+        let windows =
+            self.admit_schedule(self.plan_schedule(Cluster::new(subject.shoot)), &simulator);
+        let blockers = simulator.check_unrelated_update();
+        Forecast {
+            updatable: if blockers.is_empty() {
+                Ok(())
+            } else {
+                Err(blockers)
+            },
+            unavailable: find_unavailable_entries(subject.shoot, self.catalog),
+            ..self.select_images(subject.shoot, windows)
+        }
+    }
+
+    /// A forecast in which every update is admitted. It is much cheaper than the real one.
+    fn forecast_optimistically(&self, shoot: &Shoot<'a>) -> Forecast<'a> {
+        self.select_images(shoot, self.plan_schedule(Cluster::new(shoot)))
+    }
+
+    fn select_images(&self, shoot: &Shoot<'a>, windows: Arc<[ForecastWindow<'a>]>) -> Forecast<'a> {
+        let cluster = Cluster::new(shoot);
+        let mut images = vec![Vec::new(); cluster.pools.len()];
+        for ((index, pool), selected) in cluster.pools.iter().enumerate().zip(&mut images) {
+            let Some(image) = pool.image else { continue };
+            let targets = (windows.iter())
+                .filter_map(|window| UpdateStep::find(window, Component::Image(index))?.target());
+            let select = |version| self.select_image(pool, (image.name, version), *shoot.region);
+            selected.extend(std::iter::once(image.version).chain(targets).map(select));
+        }
+        Forecast {
+            cluster,
+            updatable: Ok(()),
+            unavailable: Vec::new(),
+            images,
+            windows,
+        }
+    }
+}
+
+/// Lists the ways in which a Shoot is worse off. Each array holds the old and the new revision.
+pub(crate) fn find_regressions<'a>(
+    forecasters: [&Forecaster<'_, 'a>; 2],
+    [old, new]: [ForecastSubject<'_, 'a>; 2],
+) -> Vec<Regression<'a>> {
+    let after = forecasters[1].forecast(new);
+    let compare = |before: Forecast<'a>| {
+        let comparison = ForecastComparison {
+            forecasters,
+            old: &before,
+            new: &after,
+            regressions: Vec::new(),
+        };
+        comparison.find_regressions()
+    };
+    // If nothing is worse than the best that could have happened, the old Shoot is not validated.
+    if compare(forecasters[0].forecast_optimistically(old.shoot)).is_empty() {
+        return Vec::new();
+    }
+    compare(forecasters[0].forecast(old))
+}
+
+/// Whether a profile change certainly leaves the forecast of an unchanged Shoot as it is.
+pub(crate) fn is_unaffected<'a>(
+    forecasters: [&Forecaster<'_, 'a>; 2],
+    edits: &ProfileEdits<'_>,
+    shoot: &Shoot<'a>,
+) -> bool {
+    if !edits.may_affect(shoot) {
+        return true;
+    }
+    let [old, new] = forecasters.map(|forecaster| forecaster.plan_schedule(Cluster::new(shoot)));
+    let is_same = |(old, new): (&ForecastWindow<'a>, &ForecastWindow<'a>)| {
+        old.simulated.at == new.simulated.at && old.has_same_updates(new)
+    };
+    old.len() == new.len() && old.iter().zip(new.iter()).all(is_same) && !edits.affects(shoot, &new)
 }

@@ -7,7 +7,9 @@ use super::{ForecastSubject, Forecaster, UpdateSimulator};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, MaintenancePlan, SimulatedWindow, just_after};
+use crate::gardener::maintenance::{
+    Cluster, MaintenancePlan, SimulatedWindow, UpdateCause, just_after,
+};
 use crate::gardener::shoot::Rejection;
 
 /// A maintenance window that updates something or fails, or the first window.
@@ -34,6 +36,22 @@ impl<'a> ForecastWindow<'a> {
         } else {
             cluster.clone()
         }
+    }
+
+    /// Compares the targets and whether updates are forced, but not the indexes or states of versions.
+    pub(super) fn has_same_updates(&self, other: &Self) -> bool {
+        let results = |window: &'_ Self| -> Vec<_> {
+            let outcomes = window.simulated.plan.outcomes();
+            outcomes
+                .map(|outcome| {
+                    (
+                        outcome.moves().map(|update| update.to),
+                        outcome.cause().map(UpdateCause::forces),
+                    )
+                })
+                .collect()
+        };
+        results(self) == results(other)
     }
 
     fn fails(&self) -> bool {
@@ -75,7 +93,7 @@ impl<'a> Forecaster<'_, 'a> {
     }
 
     /// The windows that result if every update is admitted.
-    pub fn plan_schedule(&self, mut cluster: Cluster<'a>) -> Arc<[ForecastWindow<'a>]> {
+    pub(super) fn plan_schedule(&self, mut cluster: Cluster<'a>) -> Arc<[ForecastWindow<'a>]> {
         for pool in &mut cluster.pools {
             pool.name = "";
         }
@@ -137,8 +155,8 @@ impl<'a> Forecaster<'_, 'a> {
             };
             cluster = window.resulting_cluster();
             let is_new = windows.last().is_none_or(|last| {
-                let is_repeated = plan.says_the_same(&last.simulated.plan)
-                    && window.rejections == last.rejections;
+                let is_repeated =
+                    window.has_same_updates(last) && window.rejections == last.rejections;
                 window.updates_shoot() || window.fails() && !is_repeated
             });
             if is_new {

@@ -17,6 +17,8 @@ pub(crate) struct Change<'a> {
     pub after: Option<ChangeValue>,
     /// The harm to the Shoots in `pools`.
     pub risk: Option<Risk>,
+    /// Whether [`ShootRisk`](super::ShootRisk)s describe that harm more precisely.
+    pub is_superseded: bool,
 }
 
 /// The harm that an impact does to the Shoots in [`Impact::pools`].
@@ -80,6 +82,7 @@ impl<'a> Change<'a> {
             before: None,
             after: None,
             risk: None,
+            is_superseded: false,
         }
     }
 

@@ -1,4 +1,5 @@
-//! Classifies changes by the harm that they do to existing Shoots.
+//! Names the harm that a change can do. For Shoots in the input, `confirmation` checks it against
+//! their forecasts.
 
 use std::collections::HashSet;
 
@@ -129,7 +130,9 @@ impl<'a> RiskClassifier<'a> {
             ImpactDetail::Impossible { refusal, .. } => match refusal {
                 // The Shoot's own update is rejected, so the running Shoot is unaffected.
                 Some(RejectionScope::Change) => return None,
-                Some(RejectionScope::EveryUpdate) => RiskKind::UpdatesBlocked,
+                Some(RejectionScope::EveryUpdate | RejectionScope::Webhook) => {
+                    RiskKind::UpdatesBlocked
+                }
                 _ => RiskKind::Unavailable,
             },
             ImpactDetail::NoArtifact(missing, _) if missing.webhook.is_some() => {

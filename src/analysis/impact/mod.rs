@@ -4,18 +4,20 @@
 mod artifacts;
 mod causes;
 mod change;
+mod codes;
 mod compatibility;
+mod confirmation;
 mod entries;
+mod forecasts;
 pub(crate) mod harm;
-mod later_windows;
 mod merging;
 mod pools;
 mod properties;
-mod rejected_pools;
-mod rejected_upgrades;
+mod rejections;
 mod released;
 mod revision;
 mod risk;
+mod risk_messages;
 mod shoots;
 mod upgrade_paths;
 mod users;
@@ -27,7 +29,9 @@ use crate::base::source::Place;
 
 pub use change::Risk;
 pub(crate) use change::{Change, ChangeValue, Lifecycle};
+pub(crate) use confirmation::confirm_changes;
 pub(crate) use entries::format_lifecycle;
+pub(crate) use forecasts::find_shoot_risks;
 pub(crate) use merging::ChangeMerger;
 pub use released::{ImpactMerger, compare_profiles, compare_shoots};
 pub use revision::ProfileRevision;
@@ -420,7 +424,7 @@ pub(crate) fn profile_changes<'a>(
     new: &ProfileRevision<'a>,
     users: &[ReferencingShoot<'a>],
     now: Time,
-) -> Vec<Change<'a>> {
+) -> (Vec<Change<'a>>, Vec<ShootRisk<'a>>) {
     let mut found = Vec::new();
     let vocabulary = revision::vocabulary_causes(old, new);
     let choice = causes::ProfileComparison {
@@ -434,11 +438,11 @@ pub(crate) fn profile_changes<'a>(
     let machines = compatibility::compare_compatibility(choice, &mut found);
     artifacts::compare_artifacts(old, new, &machines, &vocabulary, &mut found);
     upgrade_paths::compare_upgrade_paths(choice, &mut found);
-    pools::compare_pools(choice, users, &mut found);
+    let risks = pools::compare_pools(choice, users, &mut found);
     entries::report_reordering(old, new, &vocabulary, &mut found);
     merging::merge_removals(&mut found);
     merging::sort_impacts(&mut found);
-    found
+    (found, risks)
 }
 
 // Names from earlier releases.

@@ -1,29 +1,28 @@
-//! Finds the worker pools that a profile change invalidates or affects, and compares their next
+//! Finds the worker pools that a profile change affects, their risks, and the changes to their next
 //! maintenance window. Equivalent pools are compared once.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
-use crate::analysis::impact::later_windows::compare_later_windows;
+use crate::analysis::impact::causes::ProfileComparison;
+use crate::analysis::impact::forecasts::{ProfileForecasts, collect_risks};
 use crate::analysis::impact::merging::ChangeMerger;
-use crate::analysis::impact::properties::PROVIDER_TYPE;
-use crate::analysis::impact::rejected_pools::RejectedPools;
-use crate::analysis::impact::rejected_upgrades::{
-    add_maintenance_impact, report_rejected_upgrades,
+use crate::analysis::impact::properties::ZONE_PINNING;
+use crate::analysis::impact::rejections::{
+    add_failing_updates, add_invalid_pools, add_later_dead_ends,
 };
-use crate::analysis::impact::revision::{machine_key, missing_artifact, version_key};
+use crate::analysis::impact::revision::missing_artifact;
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
-    ProfileRevision, RejectionScope,
+    ProfileRevision, ShootRisk,
 };
-use crate::base::model::shoot::Worker;
+use crate::analysis::uses::in_use::has_full_versions;
+use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::{
     Cluster, ImageStep, ImagesFault, MaintainedPool, MaintenancePlan, Outcome,
 };
 use crate::gardener::provider::lookup::MissingArtifact;
-use crate::gardener::shoot::{PoolAdmissionKey, StandalonePool, StoredShoot};
 
 /// A worker pool with a given machine type and image version.
 struct RunningPool<'a> {
@@ -48,11 +47,50 @@ struct PoolIndex<'a> {
     restrictions: BTreeMap<(&'a str, &'a str), Vec<AffectedPool<'a>>>,
     /// Shoots that pin their control plane zones.
     pinned: Vec<AffectedPool<'a>>,
-    /// Shoots that keep the profile's old provider type.
-    mistyped: Vec<AffectedPool<'a>>,
 }
 
 impl<'a> PoolIndex<'a> {
+    /// Adds a stored Shoot, except for what its `changed` revision stops using.
+    fn add_shoot(
+        &mut self,
+        stored: &Shoot<'a>,
+        changed: Option<&Shoot<'a>>,
+        whole: AffectedPool<'a>,
+    ) {
+        let cluster = Cluster::new(stored);
+        if changed.is_none_or(|changed| *changed.kubernetes_version == cluster.kubernetes) {
+            self.kubernetes
+                .entry(cluster.kubernetes)
+                .or_default()
+                .push(whole);
+        }
+        for restriction in stored.access_restrictions.iter() {
+            let key = (*stored.region, restriction.value);
+            self.restrictions.entry(key).or_default().push(whole);
+        }
+        if !stored.control_plane_zones.is_empty() {
+            self.pinned.push(whole);
+        }
+        let changed: Option<HashMap<_, _>> = changed.map(|changed| {
+            let pools = Cluster::new(changed).pools.into_iter();
+            pools
+                .map(|pool| (pool.name, machine_and_image(&pool)))
+                .collect()
+        });
+        for (pool, worker) in cluster.pools.iter().zip(stored.workers.iter()) {
+            if changed
+                .as_ref()
+                .is_none_or(|changed| changed.get(pool.name) == Some(&machine_and_image(pool)))
+            {
+                let user = AffectedPool {
+                    pool: pool.name,
+                    ..whole
+                };
+                self.add(pool, worker, user, cluster.kubernetes);
+            }
+        }
+    }
+
     /// Adds a worker pool. `kubernetes` is the control plane's version.
     fn add(
         &mut self,
@@ -90,108 +128,102 @@ impl<'a> PoolIndex<'a> {
     }
 }
 
+/// Adds the affected pools and their changes to `found`, and returns their risks.
 pub(super) fn compare_pools<'a>(
-    choice: ProfileComparison<'_, 'a>,
+    comparison: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
     found: &mut Vec<Change<'a>>,
-) {
-    // Groups equivalent worker pools.
-    let mut alike: BTreeMap<Cluster<'a>, Vec<AffectedPool<'a>>> = BTreeMap::new();
-    let (mut uses, mut refused) = (PoolIndex::default(), RejectedPools::new(choice));
+) -> Vec<ShootRisk<'a>> {
+    if users.is_empty() {
+        return Vec::new();
+    }
+    let (forecasts, mut regressions) = (ProfileForecasts::new(comparison), Vec::new());
+    // Equivalent pools, by a cluster with only that pool, or with none for control planes.
+    let mut groups: BTreeMap<Cluster<'a>, Vec<AffectedPool<'a>>> = BTreeMap::new();
+    let mut index = PoolIndex::default();
     for user in users
         .iter()
         .filter(|user| !user.new.object.meta.is_deleted())
     {
-        let Some((stored, changed)) = user.stored(choice.old, choice.new) else {
+        let Some((stored, changed)) = user.stored(comparison.old, comparison.new) else {
             continue;
         };
-        let cluster = Cluster::new(&stored.shoot);
-        let whole = AffectedPool::whole(user.new);
-        if changed
-            .as_ref()
-            .is_none_or(|changed| *changed.shoot.kubernetes_version == cluster.kubernetes)
-        {
-            uses.kubernetes
-                .entry(cluster.kubernetes)
-                .or_default()
-                .push(whole);
+        let (stored, whole) = (stored.shoot, AffectedPool::whole(user.new));
+        index.add_shoot(
+            &stored,
+            changed.as_ref().map(|changed| &changed.shoot),
+            whole,
+        );
+        let cluster = Cluster::new(&stored);
+        if loses_assumed_version(comparison, user, &cluster) {
+            continue;
         }
-        for restriction in stored.shoot.access_restrictions.iter() {
-            let key = (*stored.shoot.region, restriction.value);
-            uses.restrictions.entry(key).or_default().push(whole);
-        }
-        if !stored.shoot.control_plane_zones.is_empty() {
-            uses.pinned.push(whole);
-        }
-        let [was, is] = [choice.old, choice.new].map(|side| *side.usable.profile.provider_type);
-        let stays = |revision: &StoredShoot<'a>| *revision.shoot.provider.provider_type == was;
-        if was != is && stays(&stored) && changed.as_ref().is_none_or(stays) {
-            uses.mistyped.push(whole);
-        }
-        let mut add = |pools: Vec<MaintainedPool<'a>>, user| {
-            let one = Cluster { pools, ..cluster };
-            alike.entry(one).or_default().push(user);
-        };
+        regressions.extend(forecasts.compare(user, &stored));
         if changed.is_none() {
-            add(Vec::new(), whole);
-        }
-        let pools_changed: Option<BTreeMap<&str, (MaintainedPool<'a>, PoolAdmissionKey<'a>)>> =
-            changed.as_ref().map(|changed| {
-                let pools = Cluster::new(&changed.shoot)
-                    .pools
-                    .into_iter()
-                    .zip(StandalonePool::all(changed));
-                pools
-                    .map(|(pool, alone)| (pool.name, (pool, alone.key())))
-                    .collect()
-            });
-        for (pool, alone) in cluster.pools.iter().zip(StandalonePool::all(&stored)) {
-            let of_pool = AffectedPool {
-                pool: pool.name,
-                ..whole
+            let mut add = |pools, pool| {
+                let key = Cluster { pools, ..cluster };
+                groups
+                    .entry(key)
+                    .or_default()
+                    .push(AffectedPool { pool, ..whole });
             };
-            let asks = alone.key();
-            let mut same = true;
-            if let Some(changed) = &pools_changed {
-                let Some((_, asks_after)) = changed
-                    .get(pool.name)
-                    .filter(|(after, _)| machine_and_image(after) == machine_and_image(pool))
-                else {
-                    continue;
-                };
-                same = *asks_after == asks;
-            }
-            uses.add(pool, alone.worker, of_pool, cluster.kubernetes);
-            if same {
-                refused.add(asks, alone, of_pool);
-            }
-            if changed.is_none() {
-                let nameless = MaintainedPool {
-                    name: "",
-                    ..pool.clone()
-                };
-                add(vec![nameless], of_pool);
+            add(Vec::new(), "");
+            for pool in &cluster.pools {
+                add(
+                    vec![MaintainedPool {
+                        name: "",
+                        ..pool.clone()
+                    }],
+                    pool.name,
+                );
             }
         }
     }
-    attach_affected_pools(found, &uses);
-    let mut united = ChangeMerger::default();
-    let rejected = report_rejected_upgrades(choice, &alike, users, &mut united);
-    for (cluster, users) in &alike {
-        let pool = cluster.pools.first();
-        if let Some(impact) = pool.and_then(|pool| {
-            invalidated_pools(choice, pool, users)
-                .or_else(|| blocked_by_new_capabilities(choice, pool, users))
-        }) {
-            united.add(impact);
-        }
-        for impact in compare_maintenance(choice, cluster, users) {
-            add_maintenance_impact(impact, &rejected, &mut united);
+    attach_affected_pools(found, &index);
+    add_later_dead_ends(&regressions, found);
+    let mut merger = ChangeMerger::default();
+    add_invalid_pools(comparison, &regressions, found, &mut merger);
+    let failing = add_failing_updates(comparison, &regressions, &mut merger);
+    for (cluster, pools) in &groups {
+        for mut change in compare_maintenance(comparison, cluster, pools) {
+            if change.missing().is_none()
+                && change
+                    .after
+                    .as_ref()
+                    .and_then(ChangeValue::target)
+                    .is_some()
+            {
+                change
+                    .pools
+                    .retain(|pool| !failing.contains(&(pool.at, pool.pool)));
+            }
+            if !change.pools.is_empty() {
+                merger.add(change);
+            }
         }
     }
-    compare_later_windows(choice, &alike, found, &mut united);
-    refused.done(&mut united);
-    found.extend(united.done());
+    found.extend(merger.done());
+    collect_risks(&regressions, comparison.new)
+}
+
+/// Whether the change removes a version that the manifest omits or abbreviates. The Shoot may well
+/// run another one, so nothing can be forecast. The comparison reports that as an open question.
+fn loses_assumed_version<'a>(
+    ProfileComparison { old, new, .. }: ProfileComparison<'_, 'a>,
+    user: &ReferencingShoot<'a>,
+    cluster: &Cluster<'a>,
+) -> bool {
+    let has_versions = |profile: &ProfileRevision<'a>| {
+        let mut images = cluster.pools.iter().filter_map(|pool| pool.image);
+        profile.kubernetes.contains_key(cluster.kubernetes)
+            && images.all(|image| profile.versions.contains_key(&(image.name, image.version)))
+    };
+    !has_versions(new)
+        && has_versions(old)
+        && user
+            .old
+            .shoot()
+            .is_some_and(|shoot| !has_full_versions(&shoot))
 }
 
 /// The machine type, image and image version of a pool.
@@ -271,16 +303,9 @@ fn attach_affected_pools<'a>(found: &mut [Change<'a>], uses: &PoolIndex<'a>) {
             (ImpactKind::Removed, Some(ImpactEntryKind::AccessRestriction)) => {
                 uses.restrictions.get(&within).cloned()
             }
-            (ImpactKind::Changed, Some(ImpactEntryKind::Setting)) if name == PROVIDER_TYPE => {
-                if !uses.mistyped.is_empty() {
-                    impact.what = ImpactDetail::Impossible {
-                        refusal: Some(RejectionScope::EveryUpdate),
-                        gone: false,
-                    };
-                }
-                Some(uses.mistyped.clone())
+            (ImpactKind::Changed, Some(ImpactEntryKind::Setting)) if name == ZONE_PINNING => {
+                Some(uses.pinned.clone())
             }
-            (ImpactKind::Changed, Some(ImpactEntryKind::Setting)) => Some(uses.pinned.clone()),
             _ => continue,
         };
         impact.pools = users.unwrap_or_default();
@@ -314,118 +339,6 @@ fn pools_with_changed_artifact<'a>(
         );
     }
     users
-}
-
-/// Reports pools whose combination of machine type and image version is no longer valid.
-fn invalidated_pools<'a>(
-    choice: ProfileComparison<'_, 'a>,
-    pool: &MaintainedPool<'a>,
-    users: &[AffectedPool<'a>],
-) -> Option<Change<'a>> {
-    let ProfileComparison { old, new, .. } = choice;
-    let image = pool.image?;
-    let runs = |side: &ProfileRevision<'a>| {
-        let machine = &side.matcher.machines()[*side.machines.get(pool.machine_type)?];
-        let version = &side.matcher.versions()[*side.versions.get(&(image.name, image.version))?];
-        (side.matcher.answer(machine, version).compatible
-            && version.architectures.contains(&pool.architecture))
-        .then_some((machine, version))
-    };
-    let (machine, version) = runs(old)?;
-    if runs(new).is_some() {
-        return None;
-    }
-    let after = new
-        .machines
-        .get(pool.machine_type)
-        .zip(new.versions.get(&(image.name, image.version)));
-    let causes = after.map_or_else(
-        || vec![ImpactCause::ChangedLists],
-        |(a, b)| {
-            let (machine_after, after) = (&new.matcher.machines()[*a], &new.matcher.versions()[*b]);
-            selection_causes(
-                machine_key(machine.machine_type) != machine_key(machine_after.machine_type),
-                version_key(version.version) != version_key(after.version),
-                choice.vocabulary,
-            )
-        },
-    );
-    let listed = after.is_some();
-    let gone = !new.machines.contains_key(pool.machine_type);
-    // Admission checks capabilities on every update, and needs the machine type to do so
-    // (`docs/gardener/shoot.md#admission-of-updates`).
-    let asked = !new.matcher.vocabulary().is_empty();
-    let fits = after.is_some_and(|(a, b)| {
-        new.matcher
-            .answer(&new.matcher.machines()[*a], &new.matcher.versions()[*b])
-            .compatible
-    });
-    let every = asked && (gone || listed && !fits);
-    // Removing an image version that is in use is rejected, so it blocks nothing later.
-    let refusal = (listed || gone).then_some(if every {
-        RejectionScope::EveryUpdate
-    } else {
-        RejectionScope::NewPools
-    });
-    let what = ImpactDetail::Impossible {
-        refusal,
-        gone: !listed,
-    };
-    let mut impact = Change::new(what, causes);
-    impact.machine_types.push(pool.machine_type);
-    impact.images.push((image.name, image.version));
-    impact.entry = (!listed).then(|| {
-        if gone {
-            ImpactEntry::new(ImpactEntryKind::MachineType, pool.machine_type)
-        } else {
-            ImpactEntry::nested(ImpactEntryKind::ImageVersion, image.name, image.version)
-        }
-    });
-    impact.old = old.place(if gone {
-        machine.machine_type.name.span
-    } else {
-        version.version.version().span
-    });
-    impact.pools.extend(users);
-    Some(impact)
-}
-
-/// A legacy profile tolerates existing pools whose machine type is gone or incompatible with their
-/// image. Once it defines capabilities, every update of their Shoots fails.
-fn blocked_by_new_capabilities<'a>(
-    choice: ProfileComparison<'_, 'a>,
-    pool: &MaintainedPool<'a>,
-    users: &[AffectedPool<'a>],
-) -> Option<Change<'a>> {
-    if *choice.vocabulary != [ImpactCause::FirstMigration] {
-        return None;
-    }
-    let (new, image) = (choice.new, pool.image?);
-    let machine = new.machines.get(pool.machine_type);
-    if let Some(machine) = machine
-        && super::revision::select_flavor(
-            new,
-            *machine,
-            *new.versions.get(&(image.name, image.version))?,
-        )
-        .0
-    {
-        return None;
-    }
-    let gone = machine.is_none();
-    let mut impact = Change::new(
-        ImpactDetail::Impossible {
-            refusal: Some(RejectionScope::EveryUpdate),
-            gone,
-        },
-        vec![ImpactCause::FirstMigration],
-    );
-    impact.entry = gone.then(|| ImpactEntry::new(ImpactEntryKind::MachineType, pool.machine_type));
-    impact.machine_types.push(pool.machine_type);
-    impact.images.push((image.name, image.version));
-    impact.new = new.place(new.usable.profile.machine_capabilities.span);
-    impact.pools.extend(users);
-    Some(impact)
 }
 
 /// Compares the next maintenance window.

@@ -14,6 +14,8 @@ use crate::base::source::Span;
 
 /// The entry name for `spec.type`.
 pub(super) const PROVIDER_TYPE: &str = "type";
+/// The entry name for `controlPlane.allowZonePinning`.
+pub(super) const ZONE_PINNING: &str = "allowZonePinning";
 
 /// The old and the new value of a property, with their locations.
 struct ChangedProperty {
@@ -159,10 +161,7 @@ fn compare_zone_pinning<'a>(
         setting.and_then(|_| side.place(setting.span))
     };
     let mut impact = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
-    impact.entry = Some(ImpactEntry::new(
-        ImpactEntryKind::Setting,
-        "allowZonePinning",
-    ));
+    impact.entry = Some(ImpactEntry::new(ImpactEntryKind::Setting, ZONE_PINNING));
     [impact.before, impact.after] = allowed.map(ChangeValue::Enabled).map(Some);
     (impact.old, impact.new) = (place(old, settings[0]), place(new, settings[1]));
     found.push(impact);
@@ -251,12 +250,12 @@ impl PropertyChanges {
     }
 }
 
-pub(super) fn usable_text(usable: bool) -> &'static str {
+fn usable_text(usable: bool) -> &'static str {
     if usable { "usable" } else { "not usable" }
 }
 
 /// Formats a `kubeletVersionConstraint`.
-pub(super) fn constraint_text(constraint: Option<&str>) -> String {
+fn constraint_text(constraint: Option<&str>) -> String {
     constraint.map_or_else(
         || "no kubeletVersionConstraint".to_owned(),
         |text| format!("kubeletVersionConstraint {text}"),
@@ -324,12 +323,17 @@ fn compare_availability<'a>(
     region: &'a str,
     found: &mut Vec<Change<'a>>,
 ) {
+    // A type that is added or removed does not become available or unavailable.
     let lists = |zone: &Zone<'a>| {
-        [
-            &zone.unavailable_machine_types,
-            &zone.unavailable_volume_types,
-        ]
-        .map(|list| names(list))
+        let (mut machines, mut volumes) = (
+            names(&zone.unavailable_machine_types),
+            names(&zone.unavailable_volume_types),
+        );
+        machines.retain(|name| old.machines.contains_key(name) == new.machines.contains_key(name));
+        volumes.retain(|name| {
+            old.offer.volume_type(name).is_some() == new.offer.volume_type(name).is_some()
+        });
+        [machines, volumes]
     };
     let ([types_before, volumes_before], [types, volumes]) = (lists(before), lists(after));
     let less = |a: &BTreeSet<&'a str>, b: &BTreeSet<&'a str>| -> Vec<&'a str> {

@@ -16,7 +16,7 @@ pub fn compare_profiles<'a>(
     users: &[ReferencingShoot<'a>],
     now: Time,
 ) -> Vec<Impact<'a>> {
-    to_impacts(&profile_changes(old, new, users, now))
+    to_impacts(&profile_changes(old, new, users, now).0)
 }
 
 /// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that
@@ -73,6 +73,7 @@ impl<'a> From<Impact<'a>> for Change<'a> {
             before,
             after,
             risk: None,
+            is_superseded: false,
         }
     }
 }

@@ -9,6 +9,7 @@ mod patched_fields;
 mod postprocess;
 mod provider;
 mod shoot;
+mod shoot_forecast;
 mod shoot_validation;
 mod stages;
 pub(crate) mod stored;

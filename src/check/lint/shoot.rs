@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
+use super::shoot_forecast::add_forecast_warnings;
 use super::shoot_validation::{add_violations, is_stored};
 use crate::analysis::forecast::build_image_lookup;
 use crate::analysis::landscape::DecodedObject;
@@ -23,9 +24,8 @@ use crate::check::rules::shoot::view::{PlannedMaintenance, ProfileLookup, ShootV
 use crate::check::rules::{self, Rule, RuleCheck, shoot_errors};
 use crate::gardener::maintenance::{Cluster, Maintenance, PlanCache};
 use crate::gardener::shoot::{
-    self, AdmissionDecision, AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot,
-    ProfileAvailability, ProfileCatalog, ShootError, ShootRequest, SubmittedShoot,
-    decide_admission,
+    self, AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
+    ProfileCatalog, ShootError, ShootRequest, SubmittedShoot, decide_admission,
 };
 
 static SHOOT_RULES: LazyLock<Vec<&'static Rule>> =
@@ -193,11 +193,7 @@ pub(super) fn lint_shoot<'a>(
         (_, Some(_)) => PreviousShoot::Identical,
         (_, None) => PreviousShoot::Absent,
     };
-    let AdmissionDecision {
-        admitted: judged,
-        extension_errors,
-        validation,
-    } = decide_admission(AdmissionRequest {
+    let decision = decide_admission(AdmissionRequest {
         new: SubmittedShoot {
             manifest: item.cursor(),
             shoot: written,
@@ -212,6 +208,9 @@ pub(super) fn lint_shoot<'a>(
         deployment,
         now: settings.now,
     });
+    let is_blocked =
+        matches!(previous, PreviousShoot::Identical) && !decision.rejections().is_empty();
+    let judged = &decision.admitted;
     let maintained = number.and_then(|at| profiles.maintenance.get(&at));
     let planned = maintained
         .filter(|_| judged.mutation.is_empty())
@@ -224,8 +223,8 @@ pub(super) fn lint_shoot<'a>(
     let view = ShootView {
         item,
         written,
-        judged: &judged,
-        of_extension: &extension_errors,
+        judged,
+        of_extension: &decision.extension_errors,
         profile,
         referred: profiles.referred,
         namesakes: &namesakes,
@@ -237,7 +236,8 @@ pub(super) fn lint_shoot<'a>(
     found.append(&mut errors_to_findings(&view));
 
     rules::older_releases::check_shoot(&view, found);
-    add_violations(&view, &validation, deployment, found);
+    add_violations(&view, &decision.validation, deployment, found);
+    add_forecast_warnings(&view, extension.images, is_blocked, found);
 
     for rule in SHOOT_RULES.iter() {
         if let RuleCheck::Shoot(check) = rule.check {

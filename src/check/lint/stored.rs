@@ -8,6 +8,7 @@ use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::check::lint::{lint_with_context, take_upgrade_findings};
+use crate::check::rules::shoot::cannot_be_updated;
 
 /// Returns all findings about the stored Shoots among `files`.
 fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Settings) -> Vec<Finding> {
@@ -31,17 +32,18 @@ fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Setting
     findings
 }
 
-/// Returns what keeps the stored Shoots from being upgraded to `--target-kubernetes`.
+/// Returns what keeps the stored Shoots from being updated, or upgraded to `--target-kubernetes`.
 pub(crate) fn find_stored_upgrade_blockers(
     sources: &Sources,
     files: &[InputFile],
     settings: &Settings,
 ) -> Vec<Finding> {
-    if sources.deployment().target_kubernetes.is_none() {
-        return Vec::new();
-    }
+    let has_target = sources.deployment().target_kubernetes.is_some();
     let mut findings = lint_stored_shoots(sources, files, settings);
-    findings.retain(|finding| finding.rule == "shoot/upgrade-blocker");
+    findings.retain(|finding| {
+        finding.rule == cannot_be_updated::RULE.name
+            || has_target && finding.rule == "shoot/upgrade-blocker"
+    });
     findings
 }
 

@@ -149,6 +149,26 @@ pub fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
     !STAGES.contains(&word) && (TRAITS.contains(&word) || values.contains(word))
 }
 
+/// The hardware features that a pre-release suffix denotes. Synonyms are equal, and a keyword for
+/// ordinary hardware, such as `gen1`, is the same as none.
+pub(crate) fn list_features(suffix: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
+    let normalize = |word: String| {
+        let known = FAMILIAR.iter().find_map(|capability| {
+            let (_, value) = capability
+                .words
+                .iter()
+                .find(|(keyword, _)| *keyword == word)?;
+            Some((*value, capability.plain))
+        });
+        match known {
+            Some((value, plain)) => (value != plain).then(|| value.to_owned()),
+            None => Some(word),
+        }
+    };
+    let features = words(suffix).filter(|word| is_trait(word, values));
+    features.filter_map(normalize).collect()
+}
+
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::WellKnownCapability as Familiar;

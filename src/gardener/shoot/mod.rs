@@ -24,8 +24,7 @@ pub use admission::minimum_node_count;
 pub use artifact::{ImageLookupCache, check_image_references};
 pub use catalog::{CatalogIdentity, ProfileCatalog};
 pub(crate) use decision::{
-    AdmissionDecision, AdmissionRequest, ExtensionInputs, PreviousShoot, SubmittedShoot,
-    decide_admission,
+    AdmissionRequest, ExtensionInputs, PreviousShoot, SubmittedShoot, decide_admission,
 };
 pub use defaulted_fields::{DefaultSource, DefaultedField, DefaultedValue, list_defaulted_fields};
 pub use defaults::apply_defaults;

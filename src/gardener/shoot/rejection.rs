@@ -65,6 +65,17 @@ pub(crate) enum RejectionCause<'a> {
     Invalid(FieldPath, Option<String>),
 }
 
+impl RejectionCause<'_> {
+    /// Whether two revisions have the same problem, although its details may have moved or changed.
+    pub fn is_like(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::NoArtifact(image, _), Self::NoArtifact(other, _)) => image == other,
+            (Self::Invalid(path, _), Self::Invalid(other, _)) => path.pattern() == other.pattern(),
+            _ => self == other,
+        }
+    }
+}
+
 impl<'a> AdmissionDecision<'a> {
     /// Lists the reasons for rejecting the request. It is admitted if there are none.
     pub fn rejections(&self) -> Vec<Rejection<'a>> {

@@ -91,10 +91,8 @@ impl<'a> RiskFinder<'a> {
         let kept = self.kept_versions(object);
         let mut assessed = AssessedObject::default();
         let mut effects = Vec::new();
-        let mut forecast = HashSet::new();
         for risk in &object.details.risks {
             if !is_rejected && !risk.entries.iter().any(|entry| kept.contains(&entry)) {
-                forecast.extend(risk.pools.iter().map(|pool| (risk.kind, pool.at)));
                 effects.push((RiskEffect::Shoots(risk), self.exit.denies_risk(risk.kind)));
             }
         }
@@ -119,19 +117,12 @@ impl<'a> RiskFinder<'a> {
                 {
                     continue;
                 }
-                Some(risk) => {
-                    let is_forecast =
-                        |pool: &AffectedPool<'_>| forecast.contains(&(risk.kind, pool.at));
-                    if change.pools.is_empty() || !change.pools.iter().all(is_forecast) {
-                        let denied = denied.or_else(|| self.exit.denies_risk(risk.kind));
-                        effects.push((RiskEffect::Change(change, risk), denied));
-                        continue;
-                    }
-                    match denied {
-                        Some(_) => Category::Denied,
-                        None => continue,
-                    }
+                Some(risk) if !change.is_superseded => {
+                    let denied = denied.or_else(|| self.exit.denies_risk(risk.kind));
+                    effects.push((RiskEffect::Change(change, risk), denied));
+                    continue;
                 }
+                Some(_) if denied.is_none() => continue,
                 _ if denied.is_some() => Category::Denied,
                 _ => Category::Routine,
             };

@@ -73,7 +73,7 @@ impl ChangedObject<'_> {
         let breaks = |impact: &&Impact<'_>| match impact.refusal() {
             Some(RejectionScope::EveryUpdate) => true,
             // If only the maintenance target lacks a provider image, updates still work today.
-            Some(RejectionScope::Webhook) => impact.kind() == ImpactKind::NoArtifact,
+            Some(RejectionScope::Webhook) => impact.kind() != ImpactKind::Maintenance,
             Some(RejectionScope::NewPools | RejectionScope::Change) | None => false,
         };
         self.impacts.iter().filter(breaks).flat_map(|impact| {

@@ -25,7 +25,7 @@ use crate::gardener::matching::Matcher;
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
 use crate::ops::diff::inherited;
-use crate::ops::diff::shoots::{self, OneSide};
+use crate::ops::diff::shoots::{OneSide, ShootComparer};
 use crate::ops::diff::stored_shoots::StoredShoots;
 use crate::ops::diff::unanalyzed::find_unanalyzed_fields;
 use crate::ops::diff::unreadable::HiddenObjects;
@@ -277,9 +277,10 @@ impl<'a> ComparedRevisions<'a> {
     ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
         let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
         let now = self.settings.now;
+        let shoots = shoots.map(|sides| ShootComparer::new(sides, now));
         let views = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
             jobs.iter()
-                .filter_map(|(job, fits)| compare_object(job, fits, shoots, now))
+                .filter_map(|(job, fits)| compare_object(job, fits, shoots.as_ref(), now))
                 .collect::<Vec<_>>()
         };
         let views = threads::parallel_map(&jobs, threads::MOST, 1, views, &mut |_, _| {})
@@ -301,6 +302,20 @@ impl<'a> ComparedRevisions<'a> {
             let sections: BTreeSet<_> = sections.collect();
             object.not_judged = sections.into_iter().cloned().collect();
         }
+        // The changes of a NamespacedCloudProfile may describe risks that moved to its parent.
+        let (mut changes, mut risks) = (Vec::new(), Vec::new());
+        for (object, details) in &mut objects {
+            if object.item.object.kind == ObjectKind::Shoot {
+                impact::confirm_changes(
+                    details.changes.iter_mut().collect(),
+                    vec![&mut details.risks],
+                );
+            } else {
+                changes.extend(&mut details.changes);
+                risks.push(&mut details.risks);
+            }
+        }
+        impact::confirm_changes(changes, risks);
         objects.into_iter().unzip()
     }
 }
@@ -320,7 +335,7 @@ fn duplicate_keys<'a>(all: impl Iterator<Item = &'a DecodedObject<'a>>) -> BTree
 fn compare_object<'m>(
     job: &'m ObjectComparison<'m>,
     matchers: &'m MatcherPair<'m>,
-    shoots: Option<&[OneSide<'m>; 2]>,
+    shoots: Option<&ShootComparer<'_, 'm>>,
     now: Time,
 ) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
     let mut details = ObjectDetails::default();
@@ -329,14 +344,14 @@ fn compare_object<'m>(
             ProfileRevision::new(before, fits_before, now),
             ProfileRevision::new(after, fits_after, now),
         );
-        details.changes = impact::profile_changes(&old, &new, &job.users, now);
+        (details.changes, details.risks) = impact::profile_changes(&old, &new, &job.users, now);
         details.unanalyzed = find_unanalyzed_fields([before.item, after.item], Some(after));
     }
-    if let (Some([old, new]), Some(before), Some(after)) = (shoots, job.pair.old, job.pair.new)
+    if let (Some(shoots), Some(before), Some(after)) = (shoots, job.pair.old, job.pair.new)
         && after.object.kind == ObjectKind::Shoot
     {
-        let [before, after] = job.stored_shoot.unwrap_or([before, after]);
-        details.changes = shoots::compare(old, new, (before, after), now);
+        (details.changes, details.risks) =
+            shoots.compare(job.stored_shoot.unwrap_or([before, after]));
     }
     if job.pair.state == ChangeState::Removed && !job.lost.is_empty() {
         details.changes.push(Change::from(Impact::gone(

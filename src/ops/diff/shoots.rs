@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::impact::{self, Change, ProfileRevision, ShootRevision};
+use crate::analysis::forecast::Forecaster;
+use crate::analysis::impact::{self, Change, ProfileRevision, ShootRevision, ShootRisk};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::model::time::Time;
@@ -37,12 +38,43 @@ impl<'m> OneSide<'m> {
     }
 }
 
-/// Computes the impacts of a changed Shoot.
-pub(super) fn compare<'m>(
-    old: &OneSide<'m>,
-    new: &OneSide<'m>,
-    items: (&'m DecodedObject<'m>, &'m DecodedObject<'m>),
+/// Compares the two revisions of changed Shoots, which share the forecasters of their profiles.
+pub(super) struct ShootComparer<'s, 'm> {
+    sides: &'s [OneSide<'m>; 2],
+    forecasters: [BTreeMap<usize, Forecaster<'s, 'm>>; 2],
     now: Time,
-) -> Vec<Change<'m>> {
-    impact::shoot_changes(old.of(items.0), new.of(items.1), now)
+}
+
+impl<'s, 'm> ShootComparer<'s, 'm> {
+    pub fn new(sides: &'s [OneSide<'m>; 2], now: Time) -> Self {
+        let forecasters = sides.each_ref().map(|side| {
+            let profiles = side.sides.iter();
+            profiles
+                .map(|(index, profile)| (*index, profile.forecaster(now)))
+                .collect()
+        });
+        Self {
+            sides,
+            forecasters,
+            now,
+        }
+    }
+
+    pub fn compare(
+        &self,
+        items: [&'m DecodedObject<'m>; 2],
+    ) -> (Vec<Change<'m>>, Vec<ShootRisk<'m>>) {
+        let [old, new] = [0, 1].map(|side| self.sides[side].of(items[side]));
+        let forecasters = [0, 1].map(|side| {
+            let (index, _) = self.sides[side].referred.of(items[side])?;
+            self.forecasters[side].get(&index)
+        });
+        let risks = match ([old.profile, new.profile], forecasters) {
+            ([Some(old), Some(new)], [Some(before), Some(after)]) => {
+                impact::find_shoot_risks(items, [old, new], [before, after])
+            }
+            _ => Vec::new(),
+        };
+        (impact::shoot_changes(old, new, self.now), risks)
+    }
 }

@@ -9,7 +9,8 @@ rule!(
     Time,
     Warning,
     Shoot(check),
-    "A version must be updated in the next maintenance window, but has no upgrade path."
+    "A version must be updated in the next maintenance window, but has no upgrade path or the \
+     update is rejected."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {

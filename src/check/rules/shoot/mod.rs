@@ -11,6 +11,7 @@ pub(super) mod bad_node_count;
 pub(super) mod bad_profile_reference;
 pub(super) mod bad_rollout_budget;
 mod blocked_update;
+pub(crate) mod cannot_be_updated;
 mod conflicting_settings;
 mod contradicting_profile_name;
 mod deprecated_default_image;
@@ -18,7 +19,7 @@ mod deprecated_setting;
 pub(super) mod disabled_in_place_updates;
 pub(super) mod duplicate_name;
 mod duplicate_value;
-mod failing_maintenance;
+pub(crate) mod failing_maintenance;
 mod filtered_version_in_use;
 pub(super) mod forbidden_profile_move;
 mod forbidden_setting;
@@ -160,6 +161,7 @@ pub static RULES: &[&Rule] = &[
     &inferred_architecture::RULE,
     &deprecated_default_image::RULE,
     &replaced_version::RULE,
+    &cannot_be_updated::RULE,
     &failing_maintenance::RULE,
     &filtered_version_in_use::RULE,
     &maintained_onto_deprecated::RULE,

@@ -2,6 +2,7 @@
 //! (`docs/gardener/providers/README.md#worker-image-lookup`). Provider flavors are selected by the
 //! same algorithm as those in `spec.machineImages`.
 
+pub(crate) mod architectures;
 mod artifact;
 mod offers;
 mod strategy;

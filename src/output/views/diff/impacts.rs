@@ -317,6 +317,10 @@ impl<'a> ChangeDescription<'a> {
                 "the affected Shoots must stop using this machine type. Until then, their \
                  updates fail with an internal error"
             }
+            (_, Some(RejectionScope::Webhook)) => {
+                "the provider's webhook rejects every update of the affected Shoots that does not \
+                 fix the worker pool"
+            }
             (_, Some(RejectionScope::NewPools)) => {
                 "existing worker pools are kept, but no other pool can use it"
             }

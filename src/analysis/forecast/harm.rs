@@ -1,0 +1,87 @@
+//! The ways in which a Shoot's forecast can get worse.
+
+use super::images::{ArtifactFields, FlavorValues};
+use super::steps::{Component, UpdateStep};
+use crate::base::config::risk::RiskKind;
+use crate::base::model::time::Time;
+use crate::gardener::maintenance::UpdateFailure;
+use crate::gardener::provider::lookup::MissingArtifact;
+use crate::gardener::shoot::{ImageVersion, Rejection, RejectionCause};
+
+/// One way in which a Shoot's forecast gets worse.
+#[derive(Clone, Debug)]
+pub(crate) struct Regression<'a> {
+    /// The index of the worker pool in the new revision, or `None` for the whole Shoot.
+    pub pool: Option<usize>,
+    /// The lifecycle date after which it happens. `None` means now, or in the first windows.
+    pub date: Option<Time>,
+    pub harm: Harm<'a>,
+}
+
+/// A version of a Shoot, and the version that maintenance updates it to, if any.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct VersionMove<'a> {
+    pub component: Component,
+    pub from: ImageVersion<'a>,
+    pub to: Option<&'a str>,
+}
+
+/// What happens to the Shoot or pool.
+#[derive(Clone, Debug)]
+pub(crate) enum Harm<'a> {
+    /// Every update of the Shoot is rejected.
+    Blocked(RejectionCause<'a>),
+    /// The Shoot keeps running, but it could not be created again.
+    Unavailable(RejectionCause<'a>),
+    NoArtifact(VersionMove<'a>, MissingArtifact),
+    /// The provider image is built for the other architecture that is given.
+    WrongArchitecture(VersionMove<'a>, ArtifactFields<'a>, &'a str),
+    /// The API server rejects a window with these updates.
+    WindowRejected(Vec<VersionMove<'a>>, Vec<Rejection<'a>>),
+    /// Maintenance updates no image, because it does not find a machine type or image.
+    ImagesBlocked(RejectionCause<'a>),
+    /// The next window has to replace a version, and finds no target.
+    UpdateFails(VersionMove<'a>, UpdateFailure),
+    /// A version expires, and there is no target.
+    NoUpgradePath(VersionMove<'a>, UpdateFailure),
+    /// A forced minor upgrade, and the target of the one that directly follows it.
+    ConsecutiveUpgrades(VersionMove<'a>, &'a str),
+    ForcedUpgrade(VersionMove<'a>),
+    VariantChanged(VersionMove<'a>),
+    /// The old and the new flavors of a version.
+    FlavorChanged(ImageVersion<'a>, [Vec<FlavorValues<'a>>; 2]),
+    /// The old and, if it is known, the new provider image of a version.
+    ArtifactChanged(
+        ImageVersion<'a>,
+        ArtifactFields<'a>,
+        Option<ArtifactFields<'a>>,
+    ),
+}
+
+impl Harm<'_> {
+    pub fn kind(&self) -> RiskKind {
+        match self {
+            Self::Blocked(_) => RiskKind::UpdatesBlocked,
+            Self::Unavailable(_) => RiskKind::Unavailable,
+            Self::NoArtifact(..) => RiskKind::NoArtifact,
+            Self::WrongArchitecture(..) => RiskKind::WrongArchitecture,
+            Self::WindowRejected(..) | Self::ImagesBlocked(_) | Self::UpdateFails(..) => {
+                RiskKind::MaintenanceFails
+            }
+            Self::NoUpgradePath(..) => RiskKind::NoUpgradePath,
+            Self::ConsecutiveUpgrades(..) => RiskKind::ConsecutiveUpgrades,
+            Self::ForcedUpgrade(_) => RiskKind::ForcedUpgrade,
+            Self::VariantChanged(_) => RiskKind::VariantChanged,
+            Self::FlavorChanged(..) => RiskKind::FlavorChanged,
+            Self::ArtifactChanged(..) => RiskKind::ArtifactChanged,
+        }
+    }
+}
+
+pub(super) fn describe_step<'a>(component: Component, step: UpdateStep<'_, 'a>) -> VersionMove<'a> {
+    VersionMove {
+        component,
+        from: step.from,
+        to: step.target(),
+    }
+}

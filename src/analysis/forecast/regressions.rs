@@ -1,0 +1,296 @@
+//! Compares two forecasts of a Shoot. Every risk of a change is a way in which the second is worse.
+//!
+//! An event is a regression unless the old forecast has an event like it no later.
+
+use super::harm::{Harm, Regression, VersionMove, describe_step};
+use super::image_regressions::PoolComparison;
+use super::steps::{Component, UpdateStep};
+use super::{Forecast, Forecaster};
+use crate::base::model::time::Time;
+use crate::gardener::maintenance::{ImagesFault, Outcome, UpdateCause};
+use crate::gardener::shoot::{Rejection, RejectionCause, TypeName};
+
+/// Maintenance runs daily, so upgrades this close together happen in consecutive windows.
+const WINDOW_INTERVAL_SECONDS: i64 = 86_400;
+
+/// The old and the new forecast of one Shoot, and the regressions found so far.
+pub(super) struct ForecastComparison<'f, 'a> {
+    pub forecasters: [&'f Forecaster<'f, 'a>; 2],
+    pub old: &'f Forecast<'a>,
+    pub new: &'f Forecast<'a>,
+    pub regressions: Vec<Regression<'a>>,
+}
+
+impl<'a> ForecastComparison<'_, 'a> {
+    pub fn find_regressions(mut self) -> Vec<Regression<'a>> {
+        self.compare_admission();
+        self.compare_rejected_windows();
+        self.compare_blocked_images();
+        let cluster = &self.new.cluster;
+        for component in Component::list(cluster) {
+            // The entry for the control plane covers a pool that has the same version.
+            let version = component.find_version(cluster);
+            let is_covered =
+                component.pool().is_some() && version == Some(("", cluster.kubernetes));
+            if let Some(previous) = self.find_previous(component).filter(|_| !is_covered) {
+                let steps = [
+                    self.old.list_steps(previous),
+                    self.new.list_steps(component),
+                ];
+                self.compare_failures(component, &steps);
+                self.compare_forced_upgrades(component, &steps);
+                if let (Component::Image(old), Component::Image(new)) = (previous, component) {
+                    let comparison = PoolComparison {
+                        forecasters: self.forecasters,
+                        old: self.old,
+                        new: self.new,
+                        previous: old,
+                        pool: new,
+                    };
+                    for (date, harm) in comparison.compare_images(&steps) {
+                        self.add(Some(new), date, harm);
+                    }
+                }
+            }
+        }
+        self.regressions
+    }
+
+    fn add(&mut self, pool: Option<usize>, date: Option<Time>, harm: Harm<'a>) {
+        self.regressions.push(Regression { pool, date, harm });
+    }
+
+    /// Pools are matched by name. A new pool has no counterpart, so it cannot get worse.
+    fn find_previous_pool(&self, index: usize) -> Option<usize> {
+        let (old, name) = (
+            &self.old.cluster.pools,
+            self.new.cluster.pools.get(index)?.name,
+        );
+        let in_place = old.get(index).is_some_and(|pool| pool.name == name);
+        (in_place.then_some(index)).or_else(|| old.iter().position(|pool| pool.name == name))
+    }
+
+    fn find_previous(&self, component: Component) -> Option<Component> {
+        Some(match component {
+            Component::ControlPlane => component,
+            Component::Image(pool) => Component::Image(self.find_previous_pool(pool)?),
+            Component::Kubelet(pool) => {
+                let previous = Component::Kubelet(self.find_previous_pool(pool)?);
+                match previous.find_version(&self.old.cluster) {
+                    Some(_) => previous,
+                    None => Component::ControlPlane,
+                }
+            }
+        })
+    }
+
+    /// Whether a rejection of the new revision is missing from those of the old one.
+    fn is_new(&self, rejection: &Rejection<'a>, known: &[Rejection<'a>]) -> bool {
+        let pool = match rejection.pool.map(|pool| self.find_previous_pool(pool)) {
+            Some(None) => return false,
+            previous => previous.flatten(),
+        };
+        !(known.iter()).any(|known| known.pool == pool && known.cause.is_like(&rejection.cause))
+    }
+
+    fn compare_admission(&mut self) {
+        let (old, new) = (self.old, self.new);
+        for rejection in new.blockers() {
+            // The API server rejects a limit that a Shoot exceeds, so that never takes effect.
+            if self.is_new(rejection, old.blockers())
+                && rejection.cause != RejectionCause::NodeLimit
+            {
+                self.add(rejection.pool, None, Harm::Blocked(rejection.cause.clone()));
+            }
+        }
+        // Nothing in a region was available if the region itself was not.
+        let is_region =
+            |known: &Rejection<'_>| matches!(known.cause, RejectionCause::UnknownRegion(_));
+        let lacked_region = old.unavailable.iter().any(is_region);
+        let control_plane = RejectionCause::UnknownKubernetesVersion(new.cluster.kubernetes);
+        for rejection in &new.unavailable {
+            let is_covered = match &rejection.cause {
+                RejectionCause::UnknownZone(_) | RejectionCause::UnavailableInZone(..) => {
+                    lacked_region
+                }
+                cause => rejection.pool.is_some() && *cause == control_plane,
+            };
+            if is_covered
+                || new.blockers().contains(rejection)
+                || !self.is_new(rejection, &old.unavailable)
+            {
+                continue;
+            }
+            let harm = || Harm::Unavailable(rejection.cause.clone());
+            match (
+                is_region(rejection),
+                rejection.pool,
+                new.cluster.pools.len(),
+            ) {
+                (true, Some(_), _) => {}
+                (true, None, pools @ 1..) => {
+                    (0..pools).for_each(|pool| self.add(Some(pool), None, harm()))
+                }
+                (_, pool, _) => self.add(pool, None, harm()),
+            }
+        }
+    }
+
+    fn compare_rejected_windows(&mut self) {
+        let (old, new) = (self.old, self.new);
+        let Some(window) = new
+            .windows
+            .iter()
+            .find(|window| !window.rejections.is_empty())
+        else {
+            return;
+        };
+        let (time, mut moves) = (window.simulated.at, Vec::new());
+        let mut failed_before =
+            (old.windows.iter()).any(|old| !old.rejections.is_empty() && old.simulated.at <= time);
+        for component in Component::list(&new.cluster) {
+            if let Some(step) =
+                UpdateStep::find(window, component).filter(|step| step.target().is_some())
+            {
+                moves.push(describe_step(component, step));
+                let previous = self.find_previous(component);
+                let steps = previous.map(|previous| old.list_steps(previous));
+                failed_before |= has_failed_by(&steps.unwrap_or_default(), time);
+            }
+        }
+        // Blocked updates are reported as such, and so is an update to a missing provider image.
+        let is_reported = |rejection: &Rejection<'a>| {
+            new.blockers().contains(rejection) && self.is_new(rejection, old.blockers())
+        };
+        let lacks_target = |update: &VersionMove<'a>| {
+            (window.rejections.iter()).any(|rejection| {
+                matches!(rejection.cause, RejectionCause::NoArtifact((_, version), _) if update.to == Some(version))
+                    && rejection.pool == update.component.pool()
+            })
+        };
+        let mut rejections = window.rejections.clone();
+        rejections.retain(|rejection| !is_reported(rejection));
+        moves.retain(|update| !lacks_target(update));
+        if !failed_before && !rejections.is_empty() && !moves.is_empty() {
+            self.add(
+                None,
+                window.simulated.date,
+                Harm::WindowRejected(moves, rejections),
+            );
+        }
+    }
+
+    fn compare_blocked_images(&mut self) {
+        let find_fault = |forecast: &Forecast<'a>| {
+            (forecast
+                .windows
+                .first()?
+                .simulated
+                .plan
+                .images
+                .as_ref()
+                .err())
+            .copied()
+        };
+        let (None, Some(fault)) = (find_fault(self.old), find_fault(self.new)) else {
+            return;
+        };
+        let (ImagesFault::UnknownMachineType(faulty) | ImagesFault::UnknownImage(faulty)) = fault;
+        let pools = &self.new.cluster.pools;
+        let find_cause = |index: usize| match fault {
+            ImagesFault::UnknownMachineType(_) => Some(RejectionCause::UnknownType(
+                TypeName::Machine(pools.get(index)?.machine_type),
+            )),
+            ImagesFault::UnknownImage(_) => {
+                let image = pools.get(index)?.image?;
+                Some(RejectionCause::UnknownImage((image.name, image.version)))
+            }
+        };
+        let cause = find_cause(faulty);
+        for index in (faulty..pools.len()).filter(|index| find_cause(*index) == cause) {
+            if let Some(cause) = cause.clone() {
+                self.add(Some(index), None, Harm::ImagesBlocked(cause));
+            }
+        }
+    }
+
+    fn compare_failures(
+        &mut self,
+        component: Component,
+        [old, new]: &[Vec<UpdateStep<'_, 'a>>; 2],
+    ) {
+        for step in new {
+            let Outcome::Fails { cause, fault } = step.outcome else {
+                continue;
+            };
+            if !has_failed_by(old, step.time()) {
+                let (update, date) = (describe_step(component, *step), step.window.simulated.date);
+                if date.is_none() {
+                    self.add(component.pool(), date, Harm::UpdateFails(update, *fault));
+                }
+                if date.is_some() || *cause == UpdateCause::Expired {
+                    self.add(component.pool(), date, Harm::NoUpgradePath(update, *fault));
+                }
+            }
+            return;
+        }
+    }
+
+    fn compare_forced_upgrades(
+        &mut self,
+        component: Component,
+        steps: &[Vec<UpdateStep<'_, 'a>>; 2],
+    ) {
+        let [old, new] = steps.each_ref().map(|steps| {
+            let mut forced: Vec<_> = steps
+                .iter()
+                .copied()
+                .filter(|step| step.is_forced())
+                .collect();
+            // A failing update is tried again in later windows.
+            forced.dedup_by_key(|step| step.from);
+            forced
+        });
+        let is_consecutive = |first: UpdateStep<'_, '_>, second: UpdateStep<'_, '_>| {
+            first.reached_minor().is_some()
+                && second.reached_minor().is_some()
+                && second.time().unix() - first.time().unix() <= WINDOW_INTERVAL_SECONDS
+        };
+        for (position, &step) in new.iter().enumerate() {
+            let (minor, date) = (step.reached_minor(), step.window.simulated.date);
+            let earlier = || old.iter().filter(|known| known.time() <= step.time());
+            if let Some(&first) = position
+                .checked_sub(1)
+                .and_then(|previous| new.get(previous))
+                && let Some(target) = step.target().filter(|_| is_consecutive(first, step))
+                && !(old.windows(2)).any(|pair| {
+                    is_consecutive(pair[0], pair[1]) && pair[1].reached_minor() == minor
+                })
+                && !earlier().any(|known| known.fails())
+            {
+                let harm = Harm::ConsecutiveUpgrades(describe_step(component, first), target);
+                self.add(component.pool(), date, harm);
+                continue;
+            }
+            // A new patch release can add a step to the way, or change the target of one.
+            let is_known = match minor {
+                Some(_) => earlier().any(|known| known.reached_minor() >= minor),
+                None => earlier().count() > position,
+            };
+            // Without a target, the upgrade is due but its failure may be reported instead.
+            let is_attempted = step.window.rejections.is_empty()
+                && (!step.fails() || step.outcome.cause() == Some(&UpdateCause::Expired));
+            if is_attempted && !is_known && !earlier().any(|known| known.fails()) {
+                self.add(
+                    component.pool(),
+                    date,
+                    Harm::ForcedUpgrade(describe_step(component, step)),
+                );
+            }
+        }
+    }
+}
+
+fn has_failed_by(steps: &[UpdateStep<'_, '_>], time: Time) -> bool {
+    steps.iter().any(|step| step.fails() && step.time() <= time)
+}
