@@ -21,6 +21,8 @@ use crate::output::wrap::{LongWordPolicy, width, wrap};
 
 /// Lines of context around a label.
 const CONTEXT_LINES: usize = 1;
+/// How far from a label the `kind` of its document is searched for.
+const SECRET_SEARCH_LINES: usize = 200;
 /// Longer context lines are omitted, and longer labelled lines are cropped around the label.
 pub(crate) const LONG_LINE: usize = 400;
 /// The width of the line number gutter.
@@ -113,8 +115,7 @@ impl<'a> ExcerptRenderer<'a> {
             .texts
             .entry(excerpt.place.file)
             .or_insert_with(|| sanitize::mask_unsafe_characters(source.text()));
-        let concealed = source
-            .is_confidential
+        let concealed = (source.is_confidential || is_in_secret(source, excerpt.place.span))
             .then(|| conceal_values(text, source, excerpt));
         let text = concealed.as_deref().unwrap_or(text);
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
@@ -246,6 +247,34 @@ impl Diagnostic for ExcerptDiagnostic<'_> {
     }
 }
 
+/// Returns whether the document around `span` is a Secret, or a values file with a password or token.
+fn is_in_secret(source: &Source, span: Span) -> bool {
+    let index = source.line_index(span.start);
+    let text = |line: usize| source.slice(source.line_span(line));
+    let in_document = |line: &&str| !line.starts_with("---");
+    let above = (0..index).rev().map(text).take_while(in_document);
+    let below = (index..source.line_starts().len())
+        .map(text)
+        .take_while(in_document);
+    let mut has_secret_key = false;
+    for line in above
+        .take(SECRET_SEARCH_LINES)
+        .chain(below.take(SECRET_SEARCH_LINES))
+    {
+        let (key, value) = line.split_once(':').unwrap_or_default();
+        if key == "kind" {
+            return value.trim().trim_matches(['"', '\'']) == "Secret";
+        }
+        let key = key.as_bytes();
+        has_secret_key |= ["password", "token", "secret"].iter().any(|word| {
+            key.len()
+                .checked_sub(word.len())
+                .is_some_and(|start| key[start..].eq_ignore_ascii_case(word.as_bytes()))
+        });
+    }
+    has_secret_key
+}
+
 /// Masks the lines that an excerpt can show, except for the labelled values and the keys that start
 /// a line. Byte offsets are preserved.
 fn conceal_values(text: &str, source: &Source, excerpt: &Excerpt<'_>) -> String {
@@ -260,6 +289,9 @@ fn conceal_values(text: &str, source: &Source, excerpt: &Excerpt<'_>) -> String 
             let content = &text[range.clone()];
             let value = content.trim_start_matches([' ', '-']);
             let rest = value.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+            if content.starts_with("kind: ") || content.starts_with("apiVersion: ") {
+                continue;
+            }
             let is_key = rest == ":" || rest.starts_with(": ");
             let hidden = if is_key {
                 rest[1..].trim_start()

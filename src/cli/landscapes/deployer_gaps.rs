@@ -32,6 +32,34 @@ impl ManifestLoader<'_> {
                 }
                 if !(is_read && deployer.kind.is_flux() && !deployer.targets.is_empty()) {
                     self.add_deployer_gaps(deployer, (tree, inventory), other, search);
+                } else if search.mode != LoadMode::Selected {
+                    self.find_unread_values(deployer, inventory, search);
+                }
+            }
+        }
+    }
+
+    /// Reports the changed files that may define a ConfigMap or Secret which was not found.
+    fn find_unread_values(
+        &mut self,
+        deployer: &Deployer,
+        inventory: &SourceInventory,
+        search: GapSearch<'_>,
+    ) {
+        for name in &deployer.value_objects {
+            for file in inventory.files_defining(name) {
+                if self.cache.missing_value_objects.contains(name)
+                    && !self.cache.flux_paths.contains(file)
+                    && self.base.is_some()
+                    && self.has_changed_data(file)
+                {
+                    let problem = format!(
+                        "may have values for the {} `{}`, but Flux does not deploy it",
+                        deployer.kind.label(),
+                        deployer.name
+                    );
+                    let help = "include it in a Flux Kustomization of that cluster";
+                    self.add_gap(file, UNRENDERED, &problem, help, search.selects(file));
                 }
             }
         }

@@ -17,6 +17,8 @@ pub(super) enum DeployerKind {
     FluxHelmRelease,
     ArgoApplication,
     HelmfileRelease,
+    /// An item of a kustomization's `helmCharts`.
+    KustomizeChart,
 }
 
 impl DeployerKind {
@@ -40,6 +42,7 @@ impl DeployerKind {
             Self::FluxHelmRelease => "HelmRelease",
             Self::ArgoApplication => "Argo CD Application",
             Self::HelmfileRelease => "helmfile release",
+            Self::KustomizeChart => "`helmCharts` entry",
         }
     }
 }
@@ -91,6 +94,8 @@ impl Deployer {
                 .iter()
                 .flat_map(|field| list_at(document, field));
             deployers.extend(patches.filter_map(|patch| Self::from_patch(file, patch)));
+            let charts = list_at(document, "/helmCharts").iter();
+            deployers.extend(charts.map(|chart| Self::kustomize_chart(file, document, chart)));
             let releases = list_at(document, "/releases").iter();
             deployers
                 .extend(releases.filter_map(|release| Self::helmfile(file, document, release)));
@@ -266,6 +271,21 @@ impl Deployer {
         }
         deployer.settings = json!([release, shared]);
         Some(deployer)
+    }
+
+    fn kustomize_chart(file: &str, kustomization: &Value, chart: &Value) -> Self {
+        let (directory, name) = (split_path(file).0, string_at(chart, "/name"));
+        let mut deployer = Self::new(DeployerKind::KustomizeChart, file, name);
+        let home = kustomization["helmGlobals"]["chartHome"]
+            .as_str()
+            .unwrap_or("charts");
+        deployer.add_target(directory, &format!("{home}/{name}"));
+        for text in strings_in(chart) {
+            deployer.add_values_file(directory, text);
+        }
+        deployer.overrides = select(chart, &["valuesInline"]);
+        deployer.settings = chart.clone();
+        deployer
     }
 
     /// A template cannot be parsed, so every path in it counts, and so does every change.

@@ -93,20 +93,35 @@ impl ManifestLoader<'_> {
                     .iter()
                     .any(|directory| is_within(&root, directory))
                 {
+                    self.cache.landscape = landscape_name(split_path(&root).1);
                     let loaded = FluxWalk::load(self, tree, &entries, None);
                     flux_paths[side].extend(loaded.flux_paths.iter().cloned());
                     roots.entry(root).or_default()[side] = loaded;
                 }
             }
         }
+        self.cache.landscape.clear();
+        self.pair_renamed_roots(&mut roots);
         let mut shared = [LoadedSources::default(), LoadedSources::default()];
         for (side, tree) in trees.iter().enumerate() {
-            // A file that Flux reads in only one revision is not deployed in the other.
-            let skipped = flux_paths
-                .iter()
-                .flatten()
-                .filter(|_| !flux_paths[side].is_empty());
-            let skipped: HashSet<String> = skipped.cloned().collect();
+            let mut skipped: HashSet<String> = flux_paths[side].iter().cloned().collect();
+            // What Flux stops reading is removed. What it starts reading may have been applied by
+            // other means, unless Flux had those objects from other files.
+            let dropped = flux_paths[1 - side].difference(&flux_paths[side]);
+            let is_replaced = || {
+                let deployed: Vec<InputFile> = roots
+                    .values()
+                    .flat_map(|sides| sides[side].manifests.clone())
+                    .collect();
+                let deployed = self.identities(&deployed);
+                let mut objects = dropped
+                    .clone()
+                    .flat_map(|path| object_identities(&tree.read_lossy(path)));
+                objects.any(|object| deployed.contains(&object))
+            };
+            if !skipped.is_empty() && (self.is_head(tree) || is_replaced()) {
+                skipped.extend(dropped.cloned());
+            }
             for directory in directories {
                 let manifests = self.discover_manifests(tree, directory, skipped.clone());
                 shared[side].manifests.extend(manifests);
@@ -147,6 +162,30 @@ impl ManifestLoader<'_> {
             landscapes.push(self.assemble(Some(config), sides));
         }
         Ok(landscapes)
+    }
+
+    /// Compares a root that only the base has with the new root that shares the most objects with it.
+    fn pair_renamed_roots(&self, roots: &mut BTreeMap<String, [LoadedSources; 2]>) {
+        let only_in = |side: usize| -> Vec<(String, BTreeSet<ObjectIdentity>)> {
+            let roots = roots
+                .iter()
+                .filter(|(_, sides)| self.base.is_some() && sides[1 - side].flux_paths.is_empty());
+            roots
+                .map(|(root, sides)| (root.clone(), self.identities(&sides[side].manifests)))
+                .collect()
+        };
+        let (mut added, removed) = (only_in(0), only_in(1));
+        for (old, objects) in removed {
+            let overlaps = added
+                .iter()
+                .map(|(_, new)| new.intersection(&objects).count())
+                .zip(0..);
+            if let Some((1.., index)) = overlaps.max()
+                && let Some([_, base]) = roots.remove(&old)
+            {
+                roots.entry(added.remove(index).0).or_default()[1] = base;
+            }
+        }
     }
 
     /// Returns the roots that define an object which another defines too, each with a unique name.

@@ -114,3 +114,15 @@ impl fmt::Display for SourceError {
 }
 
 impl std::error::Error for SourceError {}
+
+/// A source that could not be rendered in one revision.
+pub(super) struct SourceFailure {
+    /// Equal in both revisions if the source is defined alike.
+    pub fingerprint: String,
+    /// The file that represents the source.
+    pub file: String,
+    pub is_head: bool,
+    /// Whether the change touches one of its inputs.
+    pub is_changed: bool,
+    pub error: RenderError,
+}

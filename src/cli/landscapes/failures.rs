@@ -2,20 +2,8 @@
 
 use std::collections::HashSet;
 
-use crate::cli::landscapes::error::{RenderError, SourceError};
+use crate::cli::landscapes::error::{RenderError, SourceError, SourceFailure};
 use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
-
-/// A source that could not be rendered in one revision.
-pub(super) struct SourceFailure {
-    /// Equal in both revisions if the source is defined alike.
-    pub fingerprint: String,
-    /// The file that represents the source.
-    pub file: String,
-    pub is_head: bool,
-    /// Whether the change touches one of its inputs.
-    pub is_changed: bool,
-    pub error: RenderError,
-}
 
 impl ManifestLoader<'_> {
     /// Turns the recorded failures into gaps. Fails if the change breaks or touches a failing source.
@@ -60,6 +48,7 @@ impl ManifestLoader<'_> {
         }
         let label = self.base.and_then(|base| base.label.as_ref());
         let revision = label.map_or("the base", String::as_str);
+        self.cache.is_repair = false;
         for failure in base {
             let SourceFailure { file, error, .. } = &failure;
             if in_head.contains(&failure.fingerprint)
@@ -68,6 +57,7 @@ impl ManifestLoader<'_> {
                 continue;
             }
             if error.is_defect() {
+                self.cache.is_repair = true;
                 let message = format!(
                     "{} does not render at {revision}, so its objects were validated as new: {error}",
                     self.display_name(self.head, file)

@@ -1,23 +1,21 @@
 //! Follows Flux Kustomizations and HelmReleases from the directory that a cluster synchronizes.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashSet};
 
 use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::deployment::ApplyMode;
-use crate::base::yaml;
-use crate::cli::landscapes::content::{
-    contains_gardener_objects, list_at, parse_documents, string_at,
-};
+use crate::cli::landscapes::content::{contains_gardener_objects, parse_documents, string_at};
 use crate::cli::landscapes::deployers::{Deployer, DeployerKind};
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::flux_jobs::{helm_job, kustomize_job};
+use crate::cli::landscapes::flux_values::{ValueObject, ValueObjects, references};
 use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
 use crate::cli::landscapes::render::RenderJob;
-use crate::cli::landscapes::variables::{UndefinedVariable, Variables};
-use crate::cli::repository::{FileTree, split_path};
+use crate::cli::landscapes::variables::Variables;
+use crate::cli::repository::{FileTree, is_within, split_path};
 
 const MAX_FLUX_OBJECTS: usize = 10_000;
 
@@ -55,39 +53,6 @@ struct FluxObject {
     deployer: Deployer,
 }
 
-/// A ConfigMap or Secret as the cluster receives it.
-struct ValueObject {
-    object: Value,
-    files: Vec<String>,
-}
-
-impl ValueObject {
-    fn keys(&self) -> impl Iterator<Item = &String> {
-        let fields = ["data", "stringData"].into_iter();
-        fields
-            .filter_map(|field| self.object[field].as_object())
-            .flat_map(|data| data.keys())
-    }
-
-    fn is_secret(&self) -> bool {
-        self.object["kind"] == "Secret"
-    }
-
-    /// Returns `None` if the key is missing or encrypted.
-    fn value(&self, key: &str) -> Option<String> {
-        let data = self.object["data"][key].as_str();
-        match self.object["stringData"][key].as_str() {
-            _ if self.object["sops"].is_object() => None,
-            Some(text) => Some(text.to_owned()),
-            None if self.is_secret() => {
-                let encoded = data?.bytes().filter(|byte| !byte.is_ascii_whitespace());
-                String::from_utf8(yaml::base64(encoded)?).ok()
-            }
-            None => data.map(str::to_owned),
-        }
-    }
-}
-
 pub(super) struct FluxWalk<'w, 'a> {
     loader: &'w mut ManifestLoader<'a>,
     tree: &'w FileTree,
@@ -96,8 +61,7 @@ pub(super) struct FluxWalk<'w, 'a> {
     configured: Option<&'w [(String, String)]>,
     pending: Vec<FluxObject>,
     seen: HashSet<String>,
-    /// By kind and name.
-    value_objects: HashMap<(String, String), Vec<ValueObject>>,
+    value_objects: ValueObjects,
     result: LoadedSources,
 }
 
@@ -117,7 +81,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             configured,
             pending: Vec::new(),
             seen: HashSet::new(),
-            value_objects: HashMap::new(),
+            value_objects: ValueObjects::default(),
             result: LoadedSources::default(),
         };
         entries.iter().for_each(|entry| walk.enter(entry));
@@ -125,9 +89,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             // One Kustomization may create the ConfigMap that another reads.
             let (mut ready, mut waiting): (Vec<_>, Vec<_>) = std::mem::take(&mut walk.pending)
                 .into_iter()
-                .partition(|flux| {
-                    references(&flux.object).all(|item| walk.find_values(flux, item).is_some())
-                });
+                .partition(|flux| walk.value_objects.missing(&flux.object).is_empty());
             if ready.is_empty() {
                 let supplies_values = |flux: &FluxObject| walk.supplies_values(flux, &waiting);
                 let next = waiting.iter().position(supplies_values);
@@ -135,6 +97,9 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             }
             if ready.is_empty() {
                 ready = std::mem::take(&mut waiting);
+                ready
+                    .iter()
+                    .for_each(|flux| walk.read_undeployed_values(flux));
             }
             walk.pending = waiting;
             for flux in ready {
@@ -167,6 +132,37 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         files.any(|file| !self.result.flux_paths.contains(file) && inputs.contains(&file.as_str()))
     }
 
+    /// Looks for the ConfigMaps and Secrets that no Kustomization creates: beside the Flux object,
+    /// or else in the only file that defines them, unless that belongs to another cluster.
+    fn read_undeployed_values(&mut self, flux: &FluxObject) {
+        let (inventory, directory) = (self.inventory, split_path(&flux.deployer.file).0);
+        for name in self.value_objects.missing(&flux.object) {
+            let mut files: Vec<&str> = inventory
+                .files_defining(name)
+                .iter()
+                .map(String::as_str)
+                .collect();
+            let is_unique = files.len() == 1;
+            files.retain(|file| {
+                let is_beside = |other: &Deployer| split_path(&other.file).0 == split_path(file).0;
+                !inventory.fragments.contains(*file)
+                    && (is_within(file, directory)
+                        || is_unique && !inventory.deployers.iter().any(is_beside))
+            });
+            if let [file] = files[..] {
+                self.result.flux_paths.insert(file.to_owned());
+                for object in parse_documents(&self.tree.read_lossy(file)) {
+                    self.value_objects.insert(object, vec![file.to_owned()]);
+                }
+            }
+        }
+        let missing = self.value_objects.missing(&flux.object).into_iter();
+        self.loader
+            .cache
+            .missing_value_objects
+            .extend(missing.map(str::to_owned));
+    }
+
     fn enter(&mut self, entry: &str) {
         let mut variables = Variables::default();
         variables.extend(self.configured.unwrap_or_default());
@@ -177,20 +173,8 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             self.result.units.clone(),
         );
         if self.tree.contains(entry) {
-            let deployers = self
-                .inventory
-                .deployers
-                .iter()
-                .filter(|deployer| deployer.file == entry);
-            let values = deployers.flat_map(|deployer| self.inventory.value_object_files(deployer));
-            let mut files: Vec<&str> = values.map(String::as_str).collect();
-            files.retain(|file| {
-                split_path(file).0 == split_path(entry).0
-                    && !self.inventory.fragments.contains(*file)
-            });
-            files.push(entry);
-            let manifests = self.read_files(&files);
-            self.collect(manifests, variables, &files);
+            let manifests = self.read_files(&[entry]);
+            self.collect(manifests, variables, &[entry]);
             return;
         }
         let manifests = self.build_directory(entry, &[]);
@@ -263,7 +247,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
 
     fn apply_kustomization(&mut self, flux: &FluxObject) {
         let (spec, directory) = (&flux.object["spec"], &flux.deployer.targets[0]);
-        let (variables, files) = self.read_variables(flux);
+        let (variables, files) = self.value_objects.variables(&flux.object, self.configured);
         let definitions = [vec![flux.deployer.file.clone()], files].concat();
         self.result.flux_paths.extend(definitions.iter().cloned());
         let mut transforms = flux.deployer.overrides.clone();
@@ -288,7 +272,9 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             .collect();
         let withheld = self.collect(manifests, variables.as_ref(), &inputs);
         let mut secrets = Vec::new();
-        for values in references(&flux.object).filter_map(|item| self.find_values(flux, item)) {
+        for values in
+            references(&flux.object).filter_map(|item| self.value_objects.find(&flux.object, item))
+        {
             if let Some(name) = values.keys().find(|key| withheld.contains(*key)) {
                 secrets.extend(values.files.iter().map(|file| (file.clone(), name.clone())));
             }
@@ -305,57 +291,11 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         }
     }
 
-    /// Returns the variables of `postBuild`, unless Flux substitutes nothing, and their files.
-    fn read_variables(&self, flux: &FluxObject) -> (Option<Variables>, Vec<String>) {
-        let (mut variables, mut files) = (Variables::default(), Vec::new());
-        variables.undefined = UndefinedVariable::Empty;
-        for reference in references(&flux.object) {
-            match self.find_values(flux, reference) {
-                Some(values) => {
-                    files.extend_from_slice(&values.files);
-                    for key in values.keys() {
-                        let value = values.value(key).filter(|_| !values.is_secret());
-                        variables
-                            .values
-                            .insert(key.clone(), value.map(|value| value.replace('\n', "")));
-                    }
-                }
-                None if reference["optional"] == true => {}
-                None => variables.undefined = UndefinedVariable::Unknown,
-            }
-        }
-        let inline = flux.object["spec"]["postBuild"]["substitute"].as_object();
-        for (name, value) in inline.into_iter().flatten() {
-            let text = value
-                .as_str()
-                .map_or_else(|| value.to_string(), |text| text.replace('\n', ""));
-            variables.values.insert(name.clone(), Some(text));
-        }
-        let is_enabled =
-            !variables.values.is_empty() || variables.undefined == UndefinedVariable::Unknown;
-        if self.configured.is_some()
-            && (!is_enabled || variables.undefined == UndefinedVariable::Unknown)
-        {
-            variables.undefined = UndefinedVariable::DefaultOnly;
-        }
-        for (name, value) in self.configured.unwrap_or_default() {
-            variables
-                .values
-                .entry(name.clone())
-                .or_default()
-                .get_or_insert_with(|| value.clone());
-        }
-        (
-            (is_enabled || self.configured.is_some()).then_some(variables),
-            files,
-        )
-    }
-
     fn install_release(&mut self, flux: &FluxObject) {
         let mut job = helm_job(self.tree, &flux.object, &flux.deployer);
         let (mut definitions, mut gaps) = (vec![flux.deployer.file.clone()], Vec::new());
         for reference in references(&flux.object) {
-            let values = self.find_values(flux, reference);
+            let values = self.value_objects.find(&flux.object, reference);
             let files = values.map_or(&[][..], |values| &values.files);
             definitions.extend_from_slice(files);
             let key = reference["valuesKey"].as_str().unwrap_or("values.yaml");
@@ -455,10 +395,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
                 .unwrap_or_default()
                 .to_vec();
             files.retain(|file| inputs.contains(file.as_str()));
-            self.value_objects
-                .entry((kind, name))
-                .or_default()
-                .push(ValueObject { object, files });
+            self.value_objects.insert(object, files);
             return None;
         }
         let mut deployer =
@@ -481,6 +418,18 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         definition
             .or(inputs.iter().copied().min())?
             .clone_into(&mut deployer.file);
+        let paths = ["/spec/path", "/spec/chart/spec/chart"].map(|key| string_at(&object, key));
+        if paths.iter().any(|path| path.contains("${")) {
+            let problem = format!(
+                "has the {} `{name}`, whose path depends on an unknown variable",
+                deployer.kind.label()
+            );
+            let is_changed = self.loader.has_changed_data(&deployer.file);
+            let help = "set it in the landscape's `variables`";
+            self.loader
+                .add_gap(&deployer.file, UNRENDERED, &problem, help, is_changed);
+            return None;
+        }
         let flux = FluxObject { object, deployer };
         let kind = flux.deployer.kind;
         if self.seen.insert(identity(&flux)) {
@@ -488,25 +437,6 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         }
         Some(kind)
     }
-
-    /// Looks up an item of `substituteFrom` or `valuesFrom`.
-    fn find_values(&self, flux: &FluxObject, reference: &Value) -> Option<&ValueObject> {
-        let [kind, name] = ["/kind", "/name"].map(|key| string_at(reference, key).to_owned());
-        self.value_objects
-            .get(&(kind, name))?
-            .iter()
-            .rfind(|values| {
-                let [own, other] = [&flux.object, &values.object]
-                    .map(|object| string_at(object, "/metadata/namespace"));
-                own == other || own.is_empty() || other.is_empty()
-            })
-    }
-}
-
-fn references(object: &Value) -> impl Iterator<Item = &Value> {
-    list_at(object, "/spec/postBuild/substituteFrom")
-        .iter()
-        .chain(list_at(object, "/spec/valuesFrom"))
 }
 
 fn identity(flux: &FluxObject) -> String {

@@ -6,18 +6,17 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
-use serde_json::Value;
-
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::cli::landscapes::content::{
-    contains_gardener_objects, has_gardener_name, has_gardener_values, kinds_in, list_at,
-    names_gardener_kind, parse_documents, string_at, strings_in, top_level_value,
+    contains_gardener_objects, has_gardener_name, has_gardener_values, names_gardener_kind,
+    top_level_value,
 };
 use crate::cli::landscapes::deployers::{Deployer, DeployerKind, FLUX_OWN_SOURCE};
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::helm::{CHART_FILE, GardenerChart};
 use crate::cli::landscapes::kustomize::Kustomization;
-use crate::cli::repository::{FileTree, is_manifest_name, is_within, join_path, split_path};
+use crate::cli::landscapes::summary::{FileSummary, SummaryCache};
+use crate::cli::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 /// The extensions of files that another tool turns into manifests.
 const TEMPLATE_EXTENSIONS: [&str; 12] = [
@@ -35,83 +34,6 @@ const TEMPLATE_EXTENSIONS: [&str; 12] = [
     "tpl",
 ];
 
-/// What one file defines.
-#[derive(Default)]
-pub(super) struct FileSummary {
-    has_objects: bool,
-    has_garden: bool,
-    deployers: Vec<Deployer>,
-    /// The names of ConfigMaps and Secrets, each with a file that supplies its data.
-    value_objects: Vec<(String, String)>,
-    /// The name and URL of each Flux GitRepository, and whether it is pinned to a version.
-    repositories: Vec<(String, String, bool)>,
-}
-
-/// Summaries by path and git object ID, which the revisions share.
-pub(super) type SummaryCache = HashMap<(String, String), Rc<FileSummary>>;
-
-impl FileSummary {
-    fn read(tree: &FileTree, path: &str) -> Self {
-        let text = tree.read_lossy(path);
-        let mut summary = Self {
-            has_objects: match is_manifest_name(path) {
-                true => contains_gardener_objects(&text),
-                false => names_gardener_kind(&text),
-            },
-            has_garden: kinds_in(&text).any(|kind| kind == "Garden"),
-            ..Self::default()
-        };
-        let markers = [
-            "fluxcd.io/",
-            "argoproj.io/",
-            "releases:",
-            "Generator",
-            "patches",
-            "kind: ConfigMap",
-            "kind: Secret",
-        ];
-        if !markers.iter().any(|marker| text.contains(marker)) {
-            return summary;
-        }
-        let documents = parse_documents(&text);
-        summary.deployers = Deployer::find_all(path, &text, &documents);
-        for document in &documents {
-            let name = string_at(document, "/metadata/name").to_owned();
-            match string_at(document, "/kind") {
-                "ConfigMap" | "Secret" => summary.value_objects.push((name, path.to_owned())),
-                "GitRepository" => {
-                    let url = string_at(document, "/spec/url").trim_end_matches(".git");
-                    let reference = &document["spec"]["ref"];
-                    let is_pinned = ["tag", "semver", "commit"]
-                        .iter()
-                        .any(|key| !reference[key].is_null());
-                    summary
-                        .repositories
-                        .push((name, split_path(url).1.to_owned(), is_pinned));
-                }
-                _ => summary.add_generators(path, document),
-            }
-        }
-        summary
-    }
-
-    fn add_generators(&mut self, path: &str, kustomization: &Value) {
-        for generator in ["/configMapGenerator", "/secretGenerator"]
-            .iter()
-            .flat_map(|field| list_at(kustomization, field))
-        {
-            let files = ["files", "envs", "env"]
-                .iter()
-                .flat_map(|key| strings_in(&generator[key]))
-                .filter_map(|file| join_path(split_path(path).0, file.rsplit('=').next()?));
-            let literals = generator.get("literals").map(|_| path.to_owned());
-            let name = string_at(generator, "/name");
-            self.value_objects
-                .extend(files.chain(literals).map(|file| (name.to_owned(), file)));
-        }
-    }
-}
-
 #[derive(Default)]
 pub(super) struct SourceInventory {
     /// All kustomizations, by directory.
@@ -122,7 +44,8 @@ pub(super) struct SourceInventory {
     pub charts: Vec<GardenerChart>,
     /// The directories of all charts.
     pub chart_directories: BTreeSet<String>,
-    /// The names of the directories of charts without Gardener objects.
+    /// The directory names of the charts with Gardener objects, and of the others.
+    gardener_chart_names: HashSet<String>,
     unrelated_chart_names: HashSet<String>,
     /// Files that are not manifests on their own: kustomizations, patches and the files of charts.
     pub fragments: HashSet<String>,
@@ -207,8 +130,9 @@ impl SourceInventory {
         let mut included = HashSet::new();
         for chart in &self.charts {
             self.relevant.insert(chart.file.clone());
-            self.unrelated_chart_names
-                .remove(split_path(chart.directory()).1);
+            let name = split_path(chart.directory()).1;
+            self.unrelated_chart_names.remove(name);
+            self.gardener_chart_names.insert(name.to_owned());
             included.extend(
                 chart
                     .inputs
@@ -299,8 +223,8 @@ impl SourceInventory {
         for deployer in &mut deployers {
             if let Some(target) = deployer
                 .targets
-                .iter()
-                .find(|target| !tree.has_files_in(target))
+                .first()
+                .filter(|_| deployer.targets.iter().all(|path| !tree.has_files_in(path)))
             {
                 let key = (deployer.kind, deployer.name.clone(), deployer.file.clone());
                 self.missing_targets.insert(key, target.clone());
@@ -398,7 +322,12 @@ impl SourceInventory {
             let text = tree.read_lossy(path);
             names_gardener_kind(&text) || is_opaque && has_gardener_values(&text)
         };
-        is_opaque && deployer.suggests_gardener_objects()
+        // A chart of this repository may be deployed from the registry that it is published to.
+        let is_published_here =
+            |remote: &String| self.gardener_chart_names.contains(split_path(remote).1);
+        is_opaque
+            && (deployer.suggests_gardener_objects()
+                || deployer.remotes.iter().any(is_published_here))
             || deployer.names_gardener_kind()
             || files.iter().any(is_suggestive)
     }

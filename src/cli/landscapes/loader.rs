@@ -1,6 +1,6 @@
 //! Reads and renders the sources of a landscape. Text that two revisions share is loaded once.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -10,18 +10,17 @@ use ignore::gitignore::Gitignore;
 use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
-use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource, NAME};
+use crate::base::config::file::{LandscapeConfig, NAME};
 use crate::base::deployment::ApplyMode;
 use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
 use crate::cli::inputs;
 use crate::cli::landscapes::content::contains_gardener_objects;
-use crate::cli::landscapes::error::RenderError;
-use crate::cli::landscapes::failures::SourceFailure;
-use crate::cli::landscapes::flux::{FluxWalk, LoadedSources};
-use crate::cli::landscapes::inventory::{SourceInventory, SummaryCache};
-use crate::cli::landscapes::render::{RenderJob, RenderOptions, Renderer, resolve_path};
+use crate::cli::landscapes::error::{RenderError, SourceFailure};
+use crate::cli::landscapes::inventory::SourceInventory;
+use crate::cli::landscapes::render::{RenderJob, RenderOptions, Renderer};
 use crate::cli::landscapes::rendered::{object_label, split_documents, with_default_namespace};
 use crate::cli::landscapes::secrets::may_hold_secrets;
+use crate::cli::landscapes::summary::SummaryCache;
 use crate::cli::landscapes::variables::Variables;
 use crate::cli::paths::matches_patterns;
 use crate::cli::repository::{
@@ -111,17 +110,21 @@ pub(super) struct LoaderCache {
     pub values_paths: HashSet<String>,
     /// The paths that were read in order to follow Flux.
     pub flux_paths: HashSet<String>,
+    /// The ConfigMaps and Secrets that Flux objects refer to, and that were not found.
+    pub missing_value_objects: HashSet<String>,
     /// For each input of a renderer, a kustomization or chart that it belongs to.
     pub consumers: HashMap<String, String>,
     /// The changed paths whose effect is unknown, with the reason.
     pub unchecked: HashMap<String, String>,
     pub failures: Vec<SourceFailure>,
+    /// Whether the base of the current landscape lacks objects because a source did not render.
+    pub is_repair: bool,
     /// Rendered and substituted texts by path.
     generated: HashMap<String, Vec<InputFile>>,
     /// The output of each job, by revision and fingerprint.
     outputs: HashMap<(bool, String), Rc<str>>,
     /// The name of the landscape that is being loaded.
-    landscape: String,
+    pub landscape: String,
     gaps: Vec<InputGap>,
     gap_positions: HashMap<String, usize>,
 }
@@ -290,108 +293,13 @@ impl<'a> ManifestLoader<'a> {
         });
     }
 
+    pub fn has_gaps(&self) -> bool {
+        !self.cache.gap_positions.is_empty()
+    }
+
     pub fn take_gaps(&mut self) -> Vec<InputGap> {
         self.cache.gap_positions.clear();
         std::mem::take(&mut self.cache.gaps)
-    }
-
-    /// Loads one revision of a configured landscape, and records the sources that fail. `directory`
-    /// contains the configuration file. `is_adoption` is set for a base without landscapes.
-    pub fn load_landscape(
-        &mut self,
-        tree: &FileTree,
-        directory: &str,
-        landscape: &LandscapeConfig,
-        is_adoption: bool,
-    ) -> LoadedSources {
-        self.cache.landscape.clone_from(&landscape.name);
-        let mut loaded = LoadedSources::default();
-        let mut variables = Variables::default();
-        variables.extend(landscape.variables.as_deref().unwrap_or_default());
-        for source in &landscape.sources {
-            let manifests = match source {
-                ManifestSource::Helm(release) => {
-                    let job = self.helm_job(tree, directory, release, is_adoption);
-                    self.render(tree, job)
-                }
-                ManifestSource::Path(path)
-                | ManifestSource::Kustomize(path)
-                | ManifestSource::Flux(path) => {
-                    let Some(path) = self.find_source(tree, directory, path) else {
-                        continue;
-                    };
-                    if let ManifestSource::Flux(_) = source {
-                        loaded.extend(&FluxWalk::load(
-                            self,
-                            tree,
-                            &[path],
-                            landscape.variables.as_deref(),
-                        ));
-                        continue;
-                    }
-                    if let ManifestSource::Kustomize(_) = source {
-                        self.render(
-                            tree,
-                            RenderJob::kustomize(tree, &path, BTreeMap::new(), &self.options),
-                        )
-                    } else {
-                        let inventory = self.inventory(tree, &path);
-                        self.load_plain(tree, &path, &inventory.fragments)
-                    }
-                }
-            };
-            for manifest in manifests {
-                loaded.manifests.push(match landscape.variables {
-                    Some(_) => self.substitute(manifest, &variables),
-                    None => manifest,
-                });
-            }
-        }
-        loaded
-    }
-
-    /// Resolves the path of a source. git has no empty directories, so one revision may lack it.
-    fn find_source(&mut self, tree: &FileTree, directory: &str, path: &str) -> Option<String> {
-        let error = match resolve_path(directory, path) {
-            Ok(path) if self.trees().iter().any(|tree| tree.has_files_in(&path)) => {
-                return Some(path);
-            }
-            Ok(path) => RenderError::Missing(path),
-            Err(error) => error,
-        };
-        self.add_failure(tree, &join_path(directory, path).unwrap_or_default(), error);
-        None
-    }
-
-    /// When cpcap is adopted, values files that are new stand in for the values that the base was
-    /// deployed with, unless the base has others.
-    fn helm_job(
-        &mut self,
-        tree: &FileTree,
-        directory: &str,
-        release: &HelmRelease,
-        is_adoption: bool,
-    ) -> RenderJob {
-        if !is_adoption {
-            return RenderJob::helm(tree, directory, release);
-        }
-        let mut release = release.clone();
-        let is_new = |path: &mut String| {
-            join_path(directory, path).is_some_and(|path| !tree.contains(&path))
-        };
-        let new: Vec<String> = release.values.extract_if(.., is_new).collect();
-        let mut job = RenderJob::helm(tree, directory, &release);
-        for path in new.iter().filter_map(|path| join_path(directory, path)) {
-            if release.values.is_empty() && job.problem.is_none() {
-                job.add_values(self.head.read_lossy(&path));
-                let message = format!(
-                    "{} is new, and was also used to render the base",
-                    self.display_name(self.head, &path)
-                );
-                self.add_note(&path, UNRENDERED, message, "");
-            }
-        }
-        job
     }
 
     /// Records that a source which is not a job cannot be loaded.
@@ -415,28 +323,6 @@ impl<'a> ManifestLoader<'a> {
             Some(_) => substituted,
             None => substituted.rendered(Arc::new([])),
         })
-    }
-
-    /// Combines the newer and the older revision of a landscape.
-    pub fn assemble(
-        &mut self,
-        config: Option<LandscapeConfig>,
-        sides: [LoadedSources; 2],
-    ) -> LandscapeManifests {
-        let apply_mode = sides[0].apply_mode();
-        let [new, old] = sides.map(|LoadedSources { mut manifests, .. }| {
-            let mut seen = HashSet::new();
-            manifests.retain(|input| seen.insert(input.file));
-            self.add_embedded(&mut manifests);
-            manifests
-        });
-        LandscapeManifests {
-            config,
-            old,
-            new,
-            gaps: Vec::new(),
-            apply_mode,
-        }
     }
 
     /// Appends the manifests that are embedded in other objects.
@@ -516,19 +402,26 @@ impl<'a> ManifestLoader<'a> {
         self.cache.outputs.insert(key, Rc::clone(&output));
         paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));
         let files = self.read_origins(tree, &job, &paths);
-        let suffix = match (job.renderer, self.cache.landscape.as_str()) {
-            (Renderer::Kustomize, _) | (_, "") => String::new(),
-            (Renderer::Helm, landscape) => format!("@{landscape}"),
+        let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
+        let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
+        let is_helm = job.renderer == Renderer::Helm;
+        let name_suffix = if is_helm { &suffix } else { "" };
+        // Clusters share a build, but each traces its values to its own Flux objects.
+        let path_suffix = if is_helm || !job.definitions.is_empty() {
+            &suffix
+        } else {
+            ""
         };
         let (target, mut manifests) = (self.display_name(tree, &job.target), Vec::new());
         for mut text in split_documents(&output) {
             if let Some(namespace) = &job.namespace {
                 text = with_default_namespace(&text, namespace);
             }
-            let object = format!("{suffix}#{}", object_label(&text));
-            let path = join_path(&job.target, &object.replace('/', "_")).unwrap_or_default();
+            let object = object_label(&text);
+            let name = format!("{path_suffix}#{}", object.replace('/', "_"));
+            let path = join_path(&job.target, &name).unwrap_or_default();
             let mut source = self
-                .empty_source(format!("{target}{object}"), &path)
+                .empty_source(format!("{target}{name_suffix}#{object}"), &path)
                 .with_text(text);
             source.is_confidential = job.has_secret_values;
             manifests.push(self.add_generated(source.rendered(Arc::clone(&files))));

@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 
 use crate::cli::CliResult;
 use crate::cli::landscapes::content::names_gardener_kind;
-use crate::cli::landscapes::inventory::{SourceInventory, SummaryCache};
+use crate::cli::landscapes::inventory::SourceInventory;
+use crate::cli::landscapes::summary::SummaryCache;
 use crate::cli::landscapes::workspace::open_work_tree;
 use crate::cli::paths::matches_patterns;
 use crate::cli::paths::normalize_path;

@@ -8,6 +8,7 @@ mod error;
 mod failures;
 mod flux;
 mod flux_jobs;
+mod flux_values;
 mod gaps;
 mod helm;
 mod inventory;
@@ -22,6 +23,8 @@ mod review;
 mod secrets;
 mod sections;
 mod selection;
+mod sources;
+mod summary;
 mod variables;
 mod workspace;
 

@@ -354,7 +354,9 @@ impl RenderJob {
                         || path.split('/').any(|part| part == "templates")
                 }
                 Renderer::Kustomize => {
-                    is_manifest_name(path) && text.contains("kind") && !may_hold_secrets(&text)
+                    is_manifest_name(path)
+                        && (text.contains("kind") || *path == self.entry_file)
+                        && !may_hold_secrets(&text)
                 }
             };
             if !is_public {

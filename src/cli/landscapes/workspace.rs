@@ -245,7 +245,7 @@ impl<'a> Workspace<'a> {
             .iter()
             .chain(&manifests.old)
             .map(|input| loader.sources.get(input.file).text());
-        if loader.base.is_some() && !texts.any(contains_gardener_objects) {
+        if loader.base.is_some() && !loader.has_gaps() && !texts.any(contains_gardener_objects) {
             let message = format!(
                 "the landscape `{}` has no CloudProfile, NamespacedCloudProfile or Shoot",
                 landscape.name

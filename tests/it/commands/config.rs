@@ -411,9 +411,11 @@ fn settings_are_shown_as_json() {
 /// The template sets nothing. Once uncommented, it is valid and covers every setting.
 #[test]
 fn init_writes_a_complete_template() {
-    let dir = Dir::with(&[("profile.yaml", PROFILE)]);
-    let before = dir.run(&["lint", "profile.yaml"]).stdout;
+    let profile = Dir::with(&[("profile.yaml", PROFILE)]);
+    let before = profile.run(&["lint", "profile.yaml"]).stdout;
+    let dir = Dir::new();
     let ran = dir.run(&["init"]);
+    dir.write("profile.yaml", PROFILE);
     assert_eq!(
         (ran.exit.code(), ran.stdout.as_str()),
         (0, "wrote .cpcap.yaml\n")

@@ -114,3 +114,18 @@ fn secret_values_are_masked_in_excerpts_and_renderer_errors() {
         );
     }
 }
+
+#[test]
+fn a_syntax_error_does_not_quote_the_secrets_around_it() {
+    for text in [
+        "apiVersion: v1\nkind: Secret\nstringData:\n  a: hunter2\n b: hunter2\n",
+        "database:\n  password: hunter2\n user: admin\n",
+    ] {
+        let ran = Dir::with(&[("file.yaml", text)]).run(&["lint", "file.yaml"]);
+        assert!(
+            ran.stdout.contains(": *******") && !ran.stdout.contains("hunter2"),
+            "{}",
+            ran.stdout
+        );
+    }
+}

@@ -99,6 +99,8 @@ fn clusters_that_define_the_same_objects_are_separate_landscapes() {
     ]);
     assert_edit(&dir, downgrade("clusters/canary/garden.yaml"), &[DOWNGRADE]);
     assert_edit(&dir, ("clusters/live/garden.yaml", "1.32.9", "1.33.4"), &[]);
+    super::git(&dir, &["mv", "clusters/canary", "clusters/test"]);
+    assert_edit(&dir, downgrade("clusters/test/garden.yaml"), &[DOWNGRADE]);
 }
 
 #[test]
@@ -208,4 +210,46 @@ fn a_remote_chart_is_unknown_if_its_values_look_like_a_profile() {
     assert_edit(&dir, ("cluster/cache.yaml", "small", "large"), &[]);
     assert_edit(&dir, (GARDEN, "small", "large"), &[UNKNOWN]);
     assert_edit(&dir, RESIZE, &[]);
+}
+
+#[test]
+fn a_config_map_that_flux_does_not_deploy_is_used_if_it_is_the_only_one() {
+    let from = "postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}";
+    let (template, garden) = (
+        shoot("'${VERSION}'"),
+        flux_kustomization("garden", "garden", from),
+    );
+    let settings = values("ConfigMap", "{VERSION: 1.33.4}");
+    let files = [
+        ("garden/web.yaml", &*template),
+        (GARDEN, &garden),
+        ("a/settings.yaml", &settings),
+        ("b/settings.yaml", &settings),
+    ];
+    assert_edit(
+        &repository(&files[..3]),
+        downgrade("a/settings.yaml"),
+        &[DOWNGRADE],
+    );
+    assert_edit(
+        &repository(&files),
+        downgrade("a/settings.yaml"),
+        &[UNKNOWN],
+    );
+}
+
+#[test]
+fn a_directory_that_moves_to_flux_is_compared_with_its_plain_files() {
+    let dir = repository(&[
+        (GARDEN, &flux_kustomization("garden", "garden", "")),
+        ("team/other.yaml", &shoot("1.33.4").replace("web", "other")),
+    ]);
+    dir.write("cluster/team.yaml", flux_kustomization("team", "team", ""));
+    assert_edit(&dir, downgrade("team/other.yaml"), &[DOWNGRADE]);
+}
+
+#[test]
+fn a_path_with_an_unknown_variable_is_not_guessed() {
+    let dir = repository(&[(GARDEN, &flux_kustomization("garden", "./${CLUSTER}", ""))]);
+    assert_edit(&dir, (GARDEN, "CLUSTER", "OTHER"), &[UNKNOWN]);
 }

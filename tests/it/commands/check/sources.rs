@@ -109,6 +109,10 @@ fn argo_and_helmfile_changes_are_unknown_only_if_they_reach_gardener_objects() {
             "helmfile.d/web.yaml.gotmpl",
             "releases:\n{{ range .Values.all }}\n- chart: ../chart\n  name: a\n{{ end }}\n",
         ),
+        (
+            "kustomization.yaml",
+            "helmGlobals: {chartHome: .}\nhelmCharts: [{name: chart, valuesInline: {a: 1}}]\n",
+        ),
         ("env/web.yaml", "size: 1\n"),
         ("env/cache.yaml", "size: 1\n"),
     ]);
@@ -118,6 +122,7 @@ fn argo_and_helmfile_changes_are_unknown_only_if_they_reach_gardener_objects() {
         ("helmfile.yaml", "set-web", "other"),
         ("helmfile.d/web.yaml.gotmpl", "name: a", "name: b"),
         ("env/web.yaml", "1", "2"),
+        ("kustomization.yaml", "a: 1", "a: 2"),
         REPLACE_UNUSED_VERSION,
     ] {
         assert_edit(&dir, edit, &[UNKNOWN]);

@@ -1,0 +1,141 @@
+//! Loads the sources that the `landscapes` section lists.
+
+use std::collections::{BTreeMap, HashSet};
+
+use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
+use crate::base::deployment::ApplyMode;
+use crate::cli::landscapes::error::RenderError;
+use crate::cli::landscapes::flux::{FluxWalk, LoadedSources};
+use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader, UNRENDERED};
+use crate::cli::landscapes::render::{RenderJob, resolve_path};
+use crate::cli::landscapes::variables::Variables;
+use crate::cli::repository::{FileTree, join_path};
+
+impl ManifestLoader<'_> {
+    /// Loads one revision of a configured landscape, and records the sources that fail. `directory`
+    /// contains the configuration file. `is_adoption` is set for a base without landscapes.
+    pub fn load_landscape(
+        &mut self,
+        tree: &FileTree,
+        directory: &str,
+        landscape: &LandscapeConfig,
+        is_adoption: bool,
+    ) -> LoadedSources {
+        self.cache.landscape.clone_from(&landscape.name);
+        let mut loaded = LoadedSources::default();
+        let mut variables = Variables::default();
+        variables.extend(landscape.variables.as_deref().unwrap_or_default());
+        for source in &landscape.sources {
+            let manifests = match source {
+                ManifestSource::Helm(release) => {
+                    let job = self.helm_job(tree, directory, release, is_adoption);
+                    self.render(tree, job)
+                }
+                ManifestSource::Path(path)
+                | ManifestSource::Kustomize(path)
+                | ManifestSource::Flux(path) => {
+                    let Some(path) = self.find_source(tree, directory, path) else {
+                        continue;
+                    };
+                    if let ManifestSource::Flux(_) = source {
+                        loaded.extend(&FluxWalk::load(
+                            self,
+                            tree,
+                            &[path],
+                            landscape.variables.as_deref(),
+                        ));
+                        continue;
+                    }
+                    if let ManifestSource::Kustomize(_) = source {
+                        self.render(
+                            tree,
+                            RenderJob::kustomize(tree, &path, BTreeMap::new(), &self.options),
+                        )
+                    } else {
+                        let inventory = self.inventory(tree, &path);
+                        self.load_plain(tree, &path, &inventory.fragments)
+                    }
+                }
+            };
+            for manifest in manifests {
+                loaded.manifests.push(match landscape.variables {
+                    Some(_) => self.substitute(manifest, &variables),
+                    None => manifest,
+                });
+            }
+        }
+        loaded
+    }
+
+    /// Resolves the path of a source. git has no empty directories, so one revision may lack it.
+    fn find_source(&mut self, tree: &FileTree, directory: &str, path: &str) -> Option<String> {
+        let error = match resolve_path(directory, path) {
+            Ok(path) if self.trees().iter().any(|tree| tree.has_files_in(&path)) => {
+                return Some(path);
+            }
+            Ok(path) => RenderError::Missing(path),
+            Err(error) => error,
+        };
+        self.add_failure(tree, &join_path(directory, path).unwrap_or_default(), error);
+        None
+    }
+
+    /// When cpcap is adopted, values files that are new stand in for the values that the base was
+    /// deployed with, unless the base has others.
+    fn helm_job(
+        &mut self,
+        tree: &FileTree,
+        directory: &str,
+        release: &HelmRelease,
+        is_adoption: bool,
+    ) -> RenderJob {
+        if !is_adoption {
+            return RenderJob::helm(tree, directory, release);
+        }
+        let mut release = release.clone();
+        let is_new = |path: &mut String| {
+            join_path(directory, path).is_some_and(|path| !tree.contains(&path))
+        };
+        let new: Vec<String> = release.values.extract_if(.., is_new).collect();
+        let mut job = RenderJob::helm(tree, directory, &release);
+        for path in new.iter().filter_map(|path| join_path(directory, path)) {
+            if release.values.is_empty() && job.problem.is_none() {
+                job.add_values(self.head.read_lossy(&path));
+                let message = format!(
+                    "{} is new, and was also used to render the base",
+                    self.display_name(self.head, &path)
+                );
+                self.add_note(&path, UNRENDERED, message, "");
+            }
+        }
+        job
+    }
+
+    /// Combines the newer and the older revision of a landscape.
+    pub fn assemble(
+        &mut self,
+        config: Option<LandscapeConfig>,
+        sides: [LoadedSources; 2],
+    ) -> LandscapeManifests {
+        // Objects that only seem new are already there when Flux makes its dry run.
+        let apply_mode = sides[0]
+            .apply_mode()
+            .map(|mode| match self.cache.is_repair {
+                true => ApplyMode::ServerForce,
+                false => mode,
+            });
+        let [new, old] = sides.map(|LoadedSources { mut manifests, .. }| {
+            let mut seen = HashSet::new();
+            manifests.retain(|input| seen.insert(input.file));
+            self.add_embedded(&mut manifests);
+            manifests
+        });
+        LandscapeManifests {
+            config,
+            old,
+            new,
+            gaps: Vec::new(),
+            apply_mode,
+        }
+    }
+}
