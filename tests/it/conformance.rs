@@ -236,8 +236,13 @@ fn recorded_answers_for_mutated_input_agree() {
 #[test]
 fn recorded_profile_answers_agree() {
     compare_areas(areas(), |area| {
-        !area.contains("shoot") && area != "apply-webhooks"
+        !area.contains("shoot") && area != "apply-webhooks" && area != "nodes"
     });
+}
+
+#[test]
+fn recorded_node_plans_agree() {
+    compare_areas(areas(), |area| area == "nodes");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::causes::CauseCollector;
+use super::causes::{CauseCollector, kubernetes_effect};
 use super::change::{
     CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange, ZoneChange,
 };
@@ -27,6 +27,16 @@ impl NodeAction {
             NodeEffect::Unknown => Self::Unknown,
             NodeEffect::Existence | NodeEffect::RestartKubelet | NodeEffect::Resize => Self::None,
         }
+    }
+
+    /// The action for a pool whose image version changes.
+    pub fn for_image_update(is_in_place: bool) -> Self {
+        Self::for_effect(NodeEffect::Update, is_in_place)
+    }
+
+    /// The action for a pool whose Kubernetes version changes.
+    pub fn for_kubernetes_update(before: &str, after: &str, is_in_place: bool) -> Self {
+        Self::for_effect(kubernetes_effect(before, after), is_in_place)
     }
 }
 

@@ -4,6 +4,7 @@
 mod admission;
 mod artifact;
 mod calendar;
+mod nodes;
 mod profile;
 mod shoot;
 mod simulation;

@@ -13,6 +13,7 @@ use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::{Cluster, SimulatedWindow};
+use crate::ops::maintain::nodes::explain_node_effects;
 use crate::ops::maintain::shoot::report_shoot;
 use crate::ops::maintain::{ForecastOptions, ShootForecast, SimulationMode};
 
@@ -62,7 +63,9 @@ impl<'v> FleetSimulator<'v> {
         let windows = forecasts.windows.get_or_compute(equivalence_key(item), || {
             select_windows(&forecasts.forecaster, subject, profile, options)
         });
-        report_shoot(subject, &windows, profile, options, self.sources)
+        let mut forecast = report_shoot(subject, &windows, profile, options, self.sources);
+        explain_node_effects(&mut forecast, item, shoot);
+        forecast
     }
 }
 

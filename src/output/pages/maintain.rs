@@ -10,10 +10,10 @@ use crate::base::model::time::Time;
 use crate::base::ordering::Order as _;
 use crate::base::sanitize::escape_name;
 use crate::base::source::Sources;
-use crate::ops::maintain::{MaintainReport, ShootForecast, UpdateOutcome, VersionCalendar};
+use crate::ops::maintain::{ShootForecast, UpdateOutcome, VersionCalendar};
 use crate::output::Document;
 use crate::output::pages::{PageSection, calendar, fleet_chart, render_page};
-use crate::output::views::maintain::{MaintenanceSummary, list_updates};
+use crate::output::views::maintain::{MaintainJson, MaintenanceSummary, list_updates};
 use crate::output::views::uses::{UsageFilter, UsesView};
 
 /// The level of detail.
@@ -30,13 +30,14 @@ pub(crate) struct MaintainPageOptions<'a> {
 
 /// Renders the page.
 pub(crate) fn maintain(
-    report: &MaintainReport<'_>,
+    json: &MaintainJson<'_>,
     calendars: &[VersionCalendar<'_>],
     uses: &UsageIndex<'_>,
     sources: &Sources,
     now: Time,
     options: MaintainPageOptions<'_>,
 ) -> String {
+    let report = json.report;
     let MaintainPageOptions {
         summary,
         explain,
@@ -103,7 +104,7 @@ pub(crate) fn maintain(
         [one] => format!("{}. {}.", one.profile.title(), one.profile.times()),
         _ => format!("As of {now}."),
     };
-    render_page(&title, &lead, &sections, report)
+    render_page(&title, &lead, &sections, json)
 }
 
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.

@@ -456,7 +456,7 @@ fn repeated_windows_reach_a_withdrawn_version() {
     );
     let reason = windows[1]["versions"][1]["reason"].as_str().unwrap();
     assert!(
-        reason.ends_with("No supported version qualifies, so the target is deprecated"),
+        reason.contains("No supported version qualifies, so the target is deprecated; replaces "),
         "{reason}"
     );
 }

@@ -240,12 +240,12 @@ impl MaintainCommand<'_> {
             explain: self.args.explain,
             quiet: self.args.display.quiet,
         };
-        let report = &answer.report;
-        pages::maintain(report, &calendars, &uses, self.sources, self.start, extent)
+        let json = table::MaintainJson::new(answer);
+        pages::maintain(&json, &calendars, &uses, self.sources, self.start, extent)
     }
 
     fn summary<'a>(&self, answer: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
-        let mut summary = MaintenanceSummary::new(&answer.report.shoots, answer.unanswered.len());
+        let mut summary = MaintenanceSummary::new(answer);
         summary.projects = self
             .args
             .group_by
@@ -284,7 +284,7 @@ impl MaintainCommand<'_> {
                 table::profiles_csv(&report.profiles)
             }
             MaintainFormat::Csv => table::shoots_csv(&report.shoots),
-            MaintainFormat::Json => return io.print_json(report),
+            MaintainFormat::Json => return io.print_json(&table::MaintainJson::new(answer)),
         };
         io.stdout.write_all(text.as_bytes())
     }

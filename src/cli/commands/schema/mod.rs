@@ -10,7 +10,6 @@ use crate::base::config::baseline::BaselineFile;
 use crate::base::config::file::Schema;
 use crate::check::rules;
 use crate::cli::{CliResult, Exit, Io};
-use crate::ops::maintain::MaintainReport;
 use crate::output::findings::JsonReport;
 use crate::output::schemas;
 use crate::output::views;
@@ -39,7 +38,9 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
         OutputSchema::Uses => generator.into_root_schema_for::<views::uses::UsesReport<'static>>(),
         OutputSchema::Check => generator.into_root_schema_for::<views::check::CheckJson<'static>>(),
         OutputSchema::Diff => generator.into_root_schema_for::<views::diff::DiffReport<'static>>(),
-        OutputSchema::Maintain => generator.into_root_schema_for::<MaintainReport<'static>>(),
+        OutputSchema::Maintain => {
+            generator.into_root_schema_for::<views::maintain::MaintainJson<'static>>()
+        }
         OutputSchema::MaintainSummary => {
             generator.into_root_schema_for::<views::maintain::MaintenanceSummary<'static>>()
         }

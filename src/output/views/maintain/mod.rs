@@ -3,12 +3,14 @@
 mod calendar;
 mod csv;
 mod document;
+mod nodes;
 mod projects;
 mod summary;
 mod updates;
 
 pub(crate) use calendar::changes;
 pub use csv::{profiles as profiles_csv, shoots as shoots_csv};
+pub(crate) use nodes::MaintainJson;
 pub(crate) use projects::ProjectUpdates;
 pub(crate) use summary::MaintenanceSummary;
 pub(crate) use updates::{ShootUpdate, list_updates};

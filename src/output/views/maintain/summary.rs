@@ -9,7 +9,8 @@ use serde::Serialize;
 use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
-use crate::ops::maintain::{SCHEMA_VERSION, ShootForecast, UpdateOutcome};
+use crate::ops::maintain::{MaintenanceForecast, SCHEMA_VERSION, UpdateOutcome};
+use crate::output::views::maintain::nodes::{NodesOnDate, nodes_by_date, write_nodes};
 use crate::output::views::maintain::projects::ProjectUpdates;
 use crate::output::views::maintain::updates::{describe_date, list_updates};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
@@ -27,6 +28,8 @@ pub(crate) struct MaintenanceSummary<'a> {
     shoots: ShootCounts,
     /// Failures, then forced updates, then automatic updates, each ordered by date and size.
     groups: Vec<UpdateGroup<'a>>,
+    /// The nodes that the updates drain, by date.
+    nodes: Vec<NodesOnDate>,
     /// With `--group-by project`: the projects that have updates or failures, by name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub projects: Option<ProjectUpdates<'a>>,
@@ -72,7 +75,8 @@ struct UpdateGroup<'a> {
 }
 
 impl<'a> MaintenanceSummary<'a> {
-    pub fn new(shoots: &'a [ShootForecast<'a>], unknown: usize) -> Self {
+    pub fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
+        let (shoots, unknown) = (&forecast.report.shoots, forecast.unanswered.len());
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
         let (mut indices, mut reasons) = (HashMap::new(), HashSet::new());
         for shoot in shoots {
@@ -126,6 +130,7 @@ impl<'a> MaintenanceSummary<'a> {
             schema_version: SCHEMA_VERSION,
             shoots,
             groups,
+            nodes: nodes_by_date(forecast),
             projects: None,
         }
     }
@@ -161,7 +166,7 @@ impl<'a> MaintenanceSummary<'a> {
         out
     }
 
-    /// Renders one table for each outcome.
+    /// Renders one table for each outcome, and one for the nodes.
     pub fn tables(&self, abbreviate: bool) -> Document {
         let mut out = Document::default();
         for section in self
@@ -215,6 +220,8 @@ impl<'a> MaintenanceSummary<'a> {
                 });
             }
         }
+        let limit = if abbreviate { MAX_ROWS } else { usize::MAX };
+        write_nodes(&self.nodes, limit, &mut out);
         out
     }
 }
