@@ -1,5 +1,6 @@
 //! Finds the Flux, Argo CD and helmfile definitions whose effect on Gardener objects is unknown.
 
+use crate::base::yaml::{self, YamlDocument};
 use crate::cli::landscapes::deployers::{Deployer, DeployerKind};
 use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
 use crate::cli::landscapes::inventory::{SourceInventory, has_file_in, values_files};
@@ -65,13 +66,35 @@ impl ManifestLoader<'_> {
         }
     }
 
-    /// A misspelled path would otherwise look like the removal of everything that it contained.
+    /// A misspelled path or a syntax error would otherwise look like the removal of everything that it contained.
     fn find_lost_target(
         &mut self,
         previous: &Deployer,
         head: &SourceInventory,
         search: GapSearch<'_>,
     ) {
+        let text = self.head.read_lossy(&previous.file);
+        if self.is_changed(&previous.file)
+            && head
+                .deployers_named(previous.kind, &previous.name)
+                .next()
+                .is_none()
+            && !yaml::read(&text).iter().all(YamlDocument::readable)
+        {
+            let problem = format!(
+                "had the {} `{}`, and is not valid YAML",
+                previous.kind.label(),
+                previous.name
+            );
+            let is_selected = search.selects(&previous.file);
+            self.add_gap(
+                &previous.file,
+                UNRENDERED,
+                &problem,
+                "correct the syntax",
+                is_selected,
+            );
+        }
         let key = (previous.kind, previous.name.clone(), previous.file.clone());
         if let Some(target) = head.missing_targets.get(&key) {
             let problem = format!(
@@ -184,6 +207,11 @@ fn advice(
             format!(
                 "add `- flux: {}` to the sources of a landscape, in place of any source for `{path}`",
                 search.config_path(tree, entry)
+            )
+        }
+        _ if inventory.chart_directories.contains(target) && deployer.overrides.is_null() => {
+            format!(
+                "add `- helm: {{chart: {path}}}` with the same `values` files to the sources of a landscape"
             )
         }
         _ if inventory.chart_directories.contains(target) => format!(

@@ -78,9 +78,10 @@ fn a_variable_from_a_secret_is_unknown_and_is_not_printed() {
 }
 
 #[test]
-fn a_path_that_does_not_exist_is_not_a_removal() {
+fn a_missing_path_or_a_syntax_error_is_not_a_removal() {
     let dir = repository(&[(GARDEN, &flux_kustomization("garden", "./garden", ""))]);
     assert_edit(&dir, (GARDEN, "./garden", "./gardn"), &[UNKNOWN]);
+    assert_edit(&dir, (GARDEN, "10m", "[10m"), &[UNKNOWN]);
 }
 
 #[test]
