@@ -32,7 +32,7 @@ def write_shoots(directory: Path, count: int, distinct: bool) -> None:
         text = inputs.shoot(2 * number, number // SHOOTS_PER_FILE, "aws")
         if distinct:
             text = text.replace("1.33.9", f"1.{generator.choice((32, 33, 34))}.{generator.randrange(10)}")
-            text = text.replace("maximum: 3", f"maximum: {3 + number % 997}")
+            text = text.replace("50Gi", f"{50 + number % 997}Gi")
             text = text.replace("Version: true", f"Version: {generator.choice(('true', 'false'))}")
         return text
 

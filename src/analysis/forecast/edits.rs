@@ -3,11 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Component, ForecastWindow};
+use super::Component;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
 use crate::base::yaml::NodeValue;
+use crate::gardener::maintenance::Cluster;
 
 /// The names of the entries that differ between two revisions of a profile and its parent.
 #[derive(Debug, Default)]
@@ -16,7 +17,9 @@ pub(crate) struct ProfileEdits<'a> {
     is_global: bool,
     /// Machine types, volume types and regions.
     names: BTreeSet<&'a str>,
-    /// Versions by image, which is empty for Kubernetes. An empty version is the image itself.
+    images: BTreeSet<&'a str>,
+    /// The versions whose edit matters to admission, by image. The image is empty for Kubernetes,
+    /// and an empty version is the image itself.
     versions: BTreeSet<(&'a str, &'a str)>,
 }
 
@@ -29,7 +32,7 @@ impl<'a> ProfileEdits<'a> {
         for pair in [(Some(old.item), Some(new.item)), (old.parent, new.parent)] {
             match pair {
                 (Some(old), Some(new)) => {
-                    edits.compare_specs([old, new].map(|item| item.cursor().field("spec")))
+                    edits.compare_specs([old, new].map(|item| item.cursor().field("spec")));
                 }
                 (None, None) => {}
                 _ => edits.is_global = true,
@@ -38,23 +41,13 @@ impl<'a> ProfileEdits<'a> {
         edits
     }
 
-    /// Whether the edits can change the Shoot's admission, or the plan of any of its windows.
-    pub fn may_affect(&self, shoot: &Shoot<'_>) -> bool {
-        let uses_list = |image: &str| {
-            let mut images = shoot.workers.iter().filter_map(|worker| worker.image);
-            image.is_empty() || images.any(|used| used.name.eq_ignore_ascii_case(image))
-        };
-        self.affects_settings(shoot) || self.versions.iter().any(|(image, _)| uses_list(image))
+    /// Whether any version of an image is edited, which can change the plan of any window.
+    pub(super) fn affects_image(&self, name: &str) -> bool {
+        (self.images.iter()).any(|image| image.eq_ignore_ascii_case(name))
     }
 
-    /// Whether the Shoot reads an edited entry on its way through `windows`.
-    pub fn affects(&self, shoot: &Shoot<'_>, windows: &[ForecastWindow<'_>]) -> bool {
-        let first = windows
-            .first()
-            .map(|window| window.simulated.cluster.clone());
-        let mut clusters = first
-            .into_iter()
-            .chain(windows.iter().map(ForecastWindow::resulting_cluster));
+    /// Whether the edits can change the admission or the images of a Shoot with these versions.
+    pub(super) fn affects(&self, shoot: &Shoot<'_>, cluster: &Cluster<'_>) -> bool {
         // Some providers match a version in `providerConfig` by its prefix.
         let is_edited = |(image, version): (&str, &str)| {
             (self.versions.iter()).any(|(name, edited)| {
@@ -63,11 +56,9 @@ impl<'a> ProfileEdits<'a> {
             })
         };
         self.affects_settings(shoot)
-            || clusters.any(|cluster| {
-                Component::list(&cluster)
-                    .filter_map(|component| component.find_version(&cluster))
-                    .any(is_edited)
-            })
+            || Component::list(cluster)
+                .filter_map(|component| component.find_version(cluster))
+                .any(is_edited)
     }
 
     fn affects_settings(&self, shoot: &Shoot<'_>) -> bool {
@@ -93,9 +84,7 @@ impl<'a> ProfileEdits<'a> {
                 }
                 "machineImages" => self.compare_images(sections),
                 "kubernetes" if list_edited_fields(sections) == ["versions"] => {
-                    let versions = find_edited_entries(field(sections, "versions"), "version");
-                    self.versions
-                        .extend(versions.into_keys().map(|version| ("", version)));
+                    self.compare_versions("", field(sections, "versions"));
                 }
                 "providerConfig" if list_edited_fields(sections) == ["machineImages"] => {
                     self.compare_images(field(sections, "machineImages"));
@@ -107,16 +96,26 @@ impl<'a> ProfileEdits<'a> {
 
     fn compare_images(&mut self, lists: [Cursor<'a>; 2]) {
         for (image, entries) in find_edited_entries(lists, "name") {
+            self.images.insert(image);
             match (&entries[0][..], &entries[1][..]) {
                 (&[old], &[new]) if list_edited_fields([old, new]) == ["versions"] => {
-                    let versions = find_edited_entries(
-                        [old, new].map(|entry| entry.field("versions")),
-                        "version",
-                    );
-                    self.versions
-                        .extend(versions.into_keys().map(|version| (image, version)));
+                    self.compare_versions(image, [old, new].map(|entry| entry.field("versions")));
                 }
                 _ => self.versions.extend([(image, "")]),
+            }
+        }
+    }
+
+    /// A new classification or expiration date changes only the plans of maintenance.
+    fn compare_versions(&mut self, image: &'a str, lists: [Cursor<'a>; 2]) {
+        for (version, entries) in find_edited_entries(lists, "version") {
+            let is_rescheduled = match (&entries[0][..], &entries[1][..]) {
+                (&[old], &[new]) => (list_edited_fields([old, new]).into_iter())
+                    .all(|name| matches!(name, "classification" | "expirationDate")),
+                _ => false,
+            };
+            if !is_rescheduled {
+                self.versions.insert((image, version));
             }
         }
     }

@@ -11,6 +11,10 @@ const IGNORED_FIELDS: &[&[&str]] = &[
     &["hibernation", "schedules"],
     &["maintenance", "timeWindow"],
     &["monitoring"],
+    &["provider", "workers", "annotations"],
+    &["provider", "workers", "labels"],
+    &["provider", "workers", "maximum"],
+    &["provider", "workers", "taints"],
     &["seedName"],
 ];
 
@@ -57,18 +61,21 @@ fn encode_value(tree: &Tree<'_>, node: NodeId, ignored: &[&[&str]], key: &mut Ve
         NodeValue::Sequence => {
             key.push(SEQUENCE);
             for item in tree.items(node) {
-                encode_value(tree, *item, &[], key);
+                encode_value(tree, *item, ignored, key);
             }
         }
         NodeValue::Mapping => {
             key.push(MAPPING);
             for entry in tree.entries(node) {
                 let name = tree.key(entry.key);
-                let below = (ignored.iter()).find_map(|path| path.strip_prefix(&[name]));
-                if below.is_none_or(|rest| !rest.is_empty()) {
+                let below: Vec<&[&str]> = (ignored.iter().copied())
+                    .filter(|path| path.first() == Some(&name))
+                    .map(|path| &path[1..])
+                    .collect();
+                if below.iter().all(|rest| !rest.is_empty()) {
                     key.extend(name.as_bytes());
                     key.push(END);
-                    encode_value(tree, entry.value, below.as_slice(), key);
+                    encode_value(tree, entry.value, &below, key);
                 }
             }
         }

@@ -20,7 +20,7 @@ use crate::base::config::Deployment;
 use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, Maintenance};
+use crate::gardener::maintenance::{Cluster, MaintainedPool, Maintenance, SimulatedWindow};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::provider::lookup::architectures::ArchitectureUse;
 use crate::gardener::shoot::{
@@ -122,20 +122,32 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         self
     }
 
-    fn forecast(&self, subject: ForecastSubject<'_, 'a>) -> Forecast<'a> {
+    /// Skips the windows that are known to be admitted and, without `checks_state`, the checks of
+    /// the Shoot's current state.
+    fn forecast(
+        &self,
+        subject: ForecastSubject<'_, 'a>,
+        checks_state: bool,
+        is_admitted: &dyn Fn(&SimulatedWindow<'a>) -> bool,
+    ) -> Forecast<'a> {
         let simulator = UpdateSimulator::new(self, subject);
-        let windows =
-            self.admit_schedule(self.plan_schedule(Cluster::new(subject.shoot)), &simulator);
-        let blockers = simulator.check_unrelated_update();
-        Forecast {
-            updatable: if blockers.is_empty() {
-                Ok(())
+        let check = |window: &SimulatedWindow<'a>| {
+            if is_admitted(window) {
+                Vec::new()
             } else {
-                Err(blockers)
-            },
-            unavailable: find_unavailable_entries(subject.shoot, self.catalog),
-            ..self.select_images(subject.shoot, windows)
+                simulator.check_window(window)
+            }
+        };
+        let windows = self.admit_schedule(self.plan_schedule(Cluster::new(subject.shoot)), &check);
+        let mut forecast = self.select_images(subject.shoot, windows);
+        if checks_state {
+            let blockers = simulator.check_unrelated_update();
+            if !blockers.is_empty() {
+                forecast.updatable = Err(blockers);
+            }
+            forecast.unavailable = find_unavailable_entries(subject.shoot, self.catalog);
         }
+        forecast
     }
 
     /// A forecast in which every update is admitted. It is much cheaper than the real one.
@@ -164,11 +176,18 @@ impl<'p, 'a> Forecaster<'p, 'a> {
 }
 
 /// Lists the ways in which a Shoot is worse off. Each array holds the old and the new revision.
+///
+/// If both revisions of the Shoot are the same, `edits` saves the checks that have the same result
+/// in both.
 pub(crate) fn find_regressions<'a>(
     forecasters: [&Forecaster<'_, 'a>; 2],
     [old, new]: [ForecastSubject<'_, 'a>; 2],
+    edits: Option<&ProfileEdits<'_>>,
 ) -> Vec<Regression<'a>> {
-    let after = forecasters[1].forecast(new);
+    let is_affected =
+        |cluster: &Cluster<'a>| edits.is_none_or(|edits| edits.affects(new.shoot, cluster));
+    let checks_state = is_affected(&Cluster::new(new.shoot));
+    let after = forecasters[1].forecast(new, checks_state, &|_| false);
     let compare = |before: Forecast<'a>| {
         let comparison = ForecastComparison {
             forecasters,
@@ -182,21 +201,46 @@ pub(crate) fn find_regressions<'a>(
     if compare(forecasters[0].forecast_optimistically(old.shoot)).is_empty() {
         return Vec::new();
     }
-    compare(forecasters[0].forecast(old))
+    let is_admitted = |window: &SimulatedWindow<'a>| {
+        let result = window.cluster.after(&window.plan);
+        let is_same = |known: &ForecastWindow<'a>| {
+            known.simulated.date.is_some() == window.date.is_some()
+                && known.simulated.cluster == window.cluster
+                && known.resulting_cluster() == result
+        };
+        !is_affected(&window.cluster) && !is_affected(&result) && after.windows.iter().any(is_same)
+    };
+    compare(forecasters[0].forecast(old, checks_state, &is_admitted))
 }
 
 /// Whether a profile change certainly leaves the forecast of an unchanged Shoot as it is.
+///
+/// The control plane and each pool are planned separately, because far more Shoots share those.
 pub(crate) fn is_unaffected<'a>(
     forecasters: [&Forecaster<'_, 'a>; 2],
     edits: &ProfileEdits<'_>,
     shoot: &Shoot<'a>,
 ) -> bool {
-    if !edits.may_affect(shoot) {
-        return true;
-    }
-    let [old, new] = forecasters.map(|forecaster| forecaster.plan_schedule(Cluster::new(shoot)));
-    let is_same = |(old, new): (&ForecastWindow<'a>, &ForecastWindow<'a>)| {
-        old.simulated.at == new.simulated.at && old.has_same_updates(new)
+    let cluster = Cluster::new(shoot);
+    let keeps_schedule = |pools: Vec<MaintainedPool<'a>>| {
+        let part = Cluster {
+            kubernetes: cluster.kubernetes,
+            auto_update: cluster.auto_update,
+            pools,
+        };
+        let [old, new] = forecasters.map(|forecaster| forecaster.plan_schedule(part.clone()));
+        old.len() == new.len()
+            && old.iter().zip(new.iter()).all(|(old, new)| {
+                old.simulated.at == new.simulated.at
+                    && old.has_same_updates(new)
+                    && !edits.affects(shoot, &new.resulting_cluster())
+            })
     };
-    old.len() == new.len() && old.iter().zip(new.iter()).all(is_same) && !edits.affects(shoot, &new)
+    let mut pools = cluster.pools.iter().filter(|pool| {
+        pool.kubernetes.is_some()
+            || (pool.image).is_some_and(|image| edits.affects_image(image.name))
+    });
+    !edits.affects(shoot, &cluster)
+        && keeps_schedule(Vec::new())
+        && pools.all(|pool| keeps_schedule(vec![pool.clone()]))
 }

@@ -89,7 +89,8 @@ impl<'a> Forecaster<'_, 'a> {
     /// The windows of a Shoot up to the end of the forecast.
     pub fn forecast_windows(&self, subject: ForecastSubject<'_, 'a>) -> Arc<[ForecastWindow<'a>]> {
         let schedule = self.plan_schedule(Cluster::new(subject.shoot));
-        self.admit_schedule(schedule, &UpdateSimulator::new(self, subject))
+        let simulator = UpdateSimulator::new(self, subject);
+        self.admit_schedule(schedule, &|window| simulator.check_window(window))
     }
 
     /// The windows that result if every update is admitted.
@@ -105,12 +106,11 @@ impl<'a> Forecaster<'_, 'a> {
     pub(super) fn admit_schedule(
         &self,
         schedule: Arc<[ForecastWindow<'a>]>,
-        simulator: &UpdateSimulator<'_, 'a>,
+        check: &dyn Fn(&SimulatedWindow<'a>) -> Vec<Rejection<'a>>,
     ) -> Arc<[ForecastWindow<'a>]> {
-        let check = |window: &SimulatedWindow<'a>| simulator.check_window(window);
         match schedule.first() {
             Some(first) if (schedule.iter()).any(|window| !check(&window.simulated).is_empty()) => {
-                self.chain_windows(first.simulated.cluster.clone(), &check)
+                self.chain_windows(first.simulated.cluster.clone(), check)
             }
             _ => schedule,
         }

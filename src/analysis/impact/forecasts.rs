@@ -68,7 +68,7 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
             shoot: stored,
         };
         if !user.changed {
-            let compare = || find_regressions(forecasters, [old, old]);
+            let compare = || find_regressions(forecasters, [old, old], Some(&self.edits));
             let regressions = self
                 .shared
                 .get_or_compute(equivalence_key(user.old), compare);
@@ -130,7 +130,7 @@ fn compare_changed_shoot<'a>(
         shoot: &shoots[side],
     });
     let all = locate_regressions(
-        find_regressions(forecasters, [old, new]),
+        find_regressions(forecasters, [old, new], None),
         new.item,
         new.shoot,
         true,
@@ -139,7 +139,7 @@ fn compare_changed_shoot<'a>(
         return [Vec::new(), all];
     }
     let unchanged = locate_regressions(
-        find_regressions(forecasters, [old, old]),
+        find_regressions(forecasters, [old, old], None),
         new.item,
         old.shoot,
         true,
