@@ -208,7 +208,7 @@ fn list_entries<'a>(found: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
         }
         versions.into_iter().flatten().map(version_entry)
     };
-    let mut entries: Vec<_> = match &found.regression.harm {
+    match &found.regression.harm {
         Harm::Blocked(cause) | Harm::Unavailable(cause) | Harm::ImagesBlocked(cause) => {
             rejected(cause).into_iter().collect()
         }
@@ -232,10 +232,5 @@ fn list_entries<'a>(found: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
         Harm::FlavorChanged(version, _) | Harm::ArtifactChanged(version, ..) => {
             vec![version_entry(*version)]
         }
-    };
-    if entries.is_empty() {
-        let image = found.pool().and_then(|pool| pool.image);
-        entries.extend(image.map(|image| version_entry((image.name, image.version))));
     }
-    entries
 }
