@@ -69,13 +69,6 @@ impl LintOutcome {
         self.remove_duplicates();
     }
 
-    /// Makes findings about stored objects name their object.
-    pub(crate) fn name_stored_objects(&mut self, sources: &Sources) {
-        let files = self.findings.iter().map(|finding| finding.place.file);
-        self.crowded
-            .extend(files.filter(|file| sources.get(*file).is_stored()));
-    }
-
     fn remove_duplicates(&mut self) {
         let (mut files, mut findings) = (HashSet::new(), HashSet::new());
         self.files.retain(|file| files.insert(*file));

@@ -294,7 +294,10 @@ fn draw(
     let (labels, far) = partition_labels(finding, sources);
     let own = format!("{}[{}]", finding.severity, link(finding.rule, look));
     let message = finding.says();
-    let path = format!("{whose}{}", finding.field);
+    let path = match finding.is_in_export(sources) {
+        true => finding.named_lead(sources),
+        false => format!("{whose}{}", finding.field),
+    };
     let excerpt = Excerpt {
         message: &message,
         title: Some(ExcerptTitle {

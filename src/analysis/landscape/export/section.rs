@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{API_VERSION, RecognizedObject};
 use crate::base::source::LineOrigins;
 use crate::base::source::{FilePosition, Source};
@@ -9,14 +10,29 @@ use crate::base::yaml::{NodeId, Tree, YamlDocument};
 use crate::gardener::apply::LAST_APPLIED;
 
 /// The fields that matter only if a manifest is applied to the object, or not at all.
-const UNUSED_FIELDS: [&[&str]; 6] = [
+const UNUSED_FIELDS: &[&[&str]] = &[
     &["metadata", "annotations", LAST_APPLIED],
+    &["metadata", "finalizers"],
+    &["metadata", "generation"],
     &["metadata", "managedFields"],
+    &["metadata", "resourceVersion"],
     &["status", "advertisedAddresses"],
     &["status", "cloudProfileSpec"],
+    &["status", "clusterIdentity"],
     &["status", "conditions"],
     &["status", "constraints"],
+    &["status", "gardener"],
+    &["status", "lastMaintenance"],
+    &["status", "lastOperation", "description"],
+    &["status", "lastOperation", "lastUpdateTime"],
+    &["status", "lastOperation", "progress"],
+    &["status", "observedGeneration"],
+    &["status", "seedName"],
+    &["status", "technicalID"],
+    &["status", "uid"],
 ];
+/// Unused too, unless a rotation is in progress.
+const ROTATION: &[&str] = &["status", "credentials", "rotation"];
 
 /// A stream of documents, one for each object.
 #[derive(Default)]
@@ -88,6 +104,14 @@ impl ExportSection {
     }
 }
 
+fn is_rotating(shoot: Cursor<'_>) -> bool {
+    let rotation = ROTATION.iter().copied().fold(shoot, Cursor::field);
+    let phases = rotation.map(|_, credential| *credential.field("phase").string());
+    phases
+        .iter()
+        .any(|phase| !matches!(*phase, "" | "Completed"))
+}
+
 /// Returns the ranges of the [`UNUSED_FIELDS`] that can be removed from `text`, in order.
 pub(super) fn find_unused_fields(
     document: &YamlDocument<'_>,
@@ -117,7 +141,10 @@ pub(super) fn find_unused_fields(
         let end = value.end + text.get(value.end - 1..)?.find('\n')?;
         (is_block && value.end >= key.end).then_some(before.len()..end)
     };
-    let mut ranges: Vec<_> = UNUSED_FIELDS.into_iter().filter_map(find).collect();
+    let mut ranges: Vec<_> = UNUSED_FIELDS.iter().filter_map(|path| find(path)).collect();
+    if !is_rotating(Cursor::new(tree, text, root)) {
+        ranges.extend(find(ROTATION));
+    }
     ranges.sort_by_key(|range| range.start);
     ranges
 }

@@ -45,7 +45,6 @@ pub(super) fn add_upgrade_findings(
         return Ok(outcome);
     }
     add_stored_findings(&mut outcome.findings, stored);
-    outcome.name_stored_objects(&loaded.sources);
     sort_findings(&mut outcome.findings, &loaded.sources);
     outcome.recount();
     Ok(outcome)
