@@ -1,0 +1,16 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: CloudProfile
+metadata: {name: demo}
+spec:
+  type: example
+  kubernetes:
+    versions:
+    - {version: 1.34.2}
+    - {version: 1.33.5}
+    - {version: 1.32.9}
+  machineImages:
+  - {name: linux, versions: [{version: 1.0.0}]}
+  machineTypes:
+  - {name: large, cpu: "2", gpu: "0", memory: 8Gi}
+  regions:
+  - {name: eu}
