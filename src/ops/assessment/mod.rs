@@ -8,13 +8,14 @@ mod nodes;
 mod policy;
 mod risks;
 mod summary;
+mod updates;
 
 use std::collections::{BTreeSet, HashMap};
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::impact::{Change, Risk};
+use crate::analysis::impact::{Change, ImpactKind, Risk};
 use crate::base::finding::Finding;
 use crate::base::source::Place;
 use crate::check::rules::{self, RuleCheck};
@@ -72,6 +73,7 @@ pub(crate) struct Assessment<'a> {
     /// The names in `--deny-impact` that the change matches.
     pub denied: Vec<&'static str>,
     pub summary: Summary,
+    pub updates: updates::RiskyUpdates<'a>,
     pub policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
     /// The removals that the API server rejects, by the old location of their entry.
@@ -112,6 +114,7 @@ impl<'a> Assessment<'a> {
             summary: Summary::new(diff, exit),
             policy,
             exit,
+            updates: updates::RiskyUpdates::default(),
             rejected_removals: HashMap::new(),
         };
         assessment.summary.lacks_shoots =
@@ -196,14 +199,33 @@ impl<'a> Assessment<'a> {
     fn add_objects(&mut self) {
         let finder = risks::RiskFinder::new(self.comparison, self.policy, self.exit);
         let (mut risks, mut changes, mut denied) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let diff = &self.comparison.diff;
+        let reported: BTreeSet<_> = (diff.refused.iter().chain(&diff.unchecked))
+            .map(|finding| (&*finding.subject, finding.field.to_string()))
+            .collect();
+        let rejected: BTreeSet<_> = diff.refused.iter().map(|error| &*error.subject).collect();
         for (index, object) in self.comparison.objects().enumerate() {
             let assessed = finder.assess(index, object);
             denied.extend(assessed.denied);
-            risks.extend(assessed.risks);
             self.rejected_removals.extend(assessed.rejected_removals);
-            changes.extend(assessed.changes.into_iter().map(|change| (object, change)));
+            // An edit that is named as the cause of a risk needs no entry of its own.
+            let edits = assessed.risks.iter().filter_map(|risk| risk.edit);
+            let causes: BTreeSet<_> = edits.map(|edit| (edit.kind(), &edit.entry)).collect();
+            let is_listed = |(category, change): &(Category, &'a Change<'a>)| {
+                *category != Category::Routine
+                    || change.entry.is_none()
+                    || !change.pools.is_empty()
+                    || !causes.contains(&(change.kind(), &change.entry))
+            };
+            let listed = assessed.changes.into_iter().filter(is_listed);
+            changes.extend(listed.map(|change| (object, change)));
+            risks.extend(assessed.risks);
+            let subject = &**object.item.subject();
             for field in &object.details.unanalyzed {
-                self.add(Category::Unanalyzed, ItemContent::Field(object, field));
+                // A field that is rejected or could not be checked is listed already.
+                if !reported.contains(&(subject, field.path.clone())) {
+                    self.add(Category::Unanalyzed, ItemContent::Field(object, field));
+                }
             }
             let details = object.details;
             if object.state == ChangeState::Renamed {
@@ -212,10 +234,12 @@ impl<'a> Assessment<'a> {
                 && details.risks.is_empty()
                 && details.unanalyzed.is_empty()
                 && !details.affects_nodes
+                && !(object.state == ChangeState::Changed && rejected.contains(subject))
             {
                 self.add(Category::Routine, ItemContent::Object(object));
             }
         }
+        self.updates = updates::RiskyUpdates::new(&risks);
         let mut at_risk = self.summary.count_shoots(&risks);
         for risk in risks::order_by_severity(risks) {
             let category = match risk.decision {
@@ -227,9 +251,16 @@ impl<'a> Assessment<'a> {
         at_risk.extend(self.add_nodes(&mut denied));
         self.summary.shoots_at_risk = at_risk.len();
         self.denied = denied.into_iter().map(DeniedKind::code).collect();
-        changes.sort_by_key(|(_, (_, change))| change.kind());
+        changes
+            .sort_by_key(|(object, (_, change))| (is_consequence(*object, change), change.kind()));
         for (object, (category, change)) in changes {
-            self.add(category, ItemContent::Change(object, change));
+            let is_routine = |pool| self.updates.is_routine(change, pool);
+            if category != Category::Routine
+                || change.pools.is_empty()
+                || change.pools.iter().any(is_routine)
+            {
+                self.add(category, ItemContent::Change(object, change));
+            }
         }
     }
 
@@ -238,5 +269,14 @@ impl<'a> Assessment<'a> {
         let finder = risks::RiskFinder::new(self.comparison, self.policy, self.exit);
         let objects = self.comparison.objects();
         objects.map(|object| finder.change_risks(object)).collect()
+    }
+}
+
+/// Whether a change is an expected result of other changes, and is listed after them.
+fn is_consequence(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
+    match change.kind() {
+        ImpactKind::Default | ImpactKind::Maintenance => true,
+        ImpactKind::Flavor | ImpactKind::Artifact => object.is_shoot(),
+        _ => false,
     }
 }

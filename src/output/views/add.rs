@@ -323,7 +323,6 @@ impl<'a> AddReport<'a> {
                 .clone_into(&mut report.headline);
         }
         out.append(report.document(ReportExtent {
-            expand: false,
             max_impacts: MOST_IMPACTS,
             only_impacts: false,
         }));

@@ -93,7 +93,6 @@ fn format_report(
         CheckFormat::Human => {
             let is_unlimited = args.expand || args.max_impacts == 0;
             let extent = ReportExtent {
-                expand: args.expand,
                 max_impacts: if is_unlimited {
                     usize::MAX
                 } else {

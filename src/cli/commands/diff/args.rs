@@ -121,7 +121,6 @@ impl DiffArgs {
     pub fn extent(&self) -> ReportExtent {
         let default = if self.expand { 0 } else { MAX_IMPACTS };
         ReportExtent {
-            expand: self.expand,
             max_impacts: match self.max_impacts.unwrap_or(default) {
                 0 => usize::MAX,
                 most => most,

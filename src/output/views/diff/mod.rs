@@ -34,8 +34,6 @@ pub(crate) use summary::{describe_effects, describe_unanalyzed};
 /// How much of the report the text format prints.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ReportExtent {
-    /// Print lists of names in full.
-    pub expand: bool,
     /// The maximum number of entries per section.
     pub max_impacts: usize,
     /// Omit the verdict and findings, for commands that print their own.

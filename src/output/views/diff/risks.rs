@@ -18,7 +18,7 @@ use crate::ops::assessment::{
     unite_pools,
 };
 
-/// The number of further effects that an entry lists.
+/// Up to this many further effects are all listed.
 const MAX_EFFECTS: usize = 2;
 
 /// Equal for the risks that share an entry.
@@ -31,6 +31,7 @@ enum GroupKey<'a> {
 
 /// What one or more effects look like in an entry.
 struct EffectText {
+    kind: RiskKind,
     text: String,
     place: Option<Place>,
     /// The labelled lines that follow the text.
@@ -121,11 +122,8 @@ fn describe<'a>(
     let Some(first) = effects.next() else {
         return entry;
     };
-    let further = distinct(
-        effects
-            .map(|effect| effect.text)
-            .filter(|text| *text != first.text),
-    );
+    let further = effects.filter(|effect| effect.text != first.text);
+    let further = distinct(further.map(|effect| (effect.kind, effect.text)));
     (entry.text, entry.location) = (first.text, context.location(first.place));
     for (label, text) in first.details {
         entry.add_detail(label, text);
@@ -144,7 +142,7 @@ fn describe<'a>(
         }
         entry.add_detail("cause", Some(cause));
     }
-    add_further_effects(&mut entry, further, context.expand);
+    add_further_effects(&mut entry, first.kind, further, context.expand);
     let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
         let unknown = "unknown; the input has no Shoots for this profile (use --stored)";
@@ -205,6 +203,7 @@ fn describe_effects<'a>(
                     .filter(|_| depends_on_region(kind)),
             );
             EffectText {
+                kind,
                 text: risk.effect.clone(),
                 place: risk.place,
                 details: vec![
@@ -230,6 +229,7 @@ fn describe_effects<'a>(
             let combined = CombinedChange::new(&changes.collect::<Vec<_>>());
             let description = ChangeDescription::new(object, &combined, Some(risk), expand);
             EffectText {
+                kind,
                 text: description.text(),
                 place: first.new.or(first.old),
                 details: vec![("effect", description.effect())],
@@ -247,17 +247,24 @@ fn describe_effects<'a>(
     texts
 }
 
-fn add_further_effects(entry: &mut ReportEntry, texts: Vec<String>, expand: bool) {
-    let shown = match texts.len() {
-        count if expand || count <= MAX_EFFECTS + 1 => count,
-        _ => MAX_EFFECTS,
-    };
-    let omitted = texts.len() - shown;
-    for text in texts.into_iter().take(shown) {
+/// Lists few effects in full, and otherwise one for each kind of risk other than `first`.
+fn add_further_effects(
+    entry: &mut ReportEntry,
+    first: RiskKind,
+    mut effects: Vec<(RiskKind, String)>,
+    expand: bool,
+) {
+    let count = effects.len();
+    if !expand && count > MAX_EFFECTS {
+        let mut kinds = BTreeSet::from([first]);
+        effects.retain(|(kind, _)| kinds.insert(*kind));
+    }
+    let omitted = count - effects.len();
+    for (_, text) in effects {
         entry.add_detail("also", Some(text));
     }
     if omitted > 0 {
-        let more = format!("{} (use --expand)", pluralize(omitted, "more effect"));
+        let more = format!("{} (use --expand)", pluralize(omitted, "similar effect"));
         entry.add_detail("also", Some(more));
     }
 }

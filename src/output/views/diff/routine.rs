@@ -6,7 +6,8 @@ use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
 use super::{ReportEntry, messages};
 use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
 use crate::analysis::messages::group_by_key;
-use crate::ops::assessment::{Category, ItemContent};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::ops::assessment::{Category, ItemContent, unite_pools};
 use crate::ops::diff::ComparedObject;
 
 /// Equal for the changes of an object that can share an entry.
@@ -65,6 +66,17 @@ fn repeats_default_image(object: ComparedObject<'_>, change: &Change<'_>) -> boo
     !change.images.is_empty() && object.details.changes.iter().any(is_same)
 }
 
+/// Whether a different flavor is known to select the same provider images.
+fn keeps_provider_images(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
+    let are_known = |profiles: [&EffectiveProfile<'_>; 2]| {
+        profiles.iter().all(|profile| profile.artifacts.is_some())
+    };
+    change.kind() == ImpactKind::Flavor
+        && !change.pools.is_empty()
+        && object.profiles.is_some_and(are_known)
+        && (object.details.changes.iter()).all(|other| other.moves().is_empty())
+}
+
 /// Describes one change, or several siblings.
 pub(super) fn describe<'a>(
     context: ReportContext<'a>,
@@ -87,10 +99,21 @@ pub(super) fn describe<'a>(
             _ => "~",
         };
     }
-    entry.add_detail("effect", description.effect());
+    let is_relabeled = keeps_provider_images(object, change);
+    let unchanged = is_relabeled.then(|| "the provider images stay the same".to_owned());
+    entry.add_detail("effect", description.effect().or(unchanged));
     entry.add_detail("cause", description.cause());
     if !object.is_shoot() && !object.is_removed_in_use() {
-        entry.add_affected(&change.pools, context.sources, context.expand);
+        let updates = &context.assessment.updates;
+        let lists: Vec<Vec<_>> = (changes.iter())
+            .map(|change| {
+                let is_listed =
+                    |pool: &_| category != Category::Routine || updates.is_routine(change, pool);
+                change.pools.iter().copied().filter(is_listed).collect()
+            })
+            .collect();
+        let pools = unite_pools(lists.iter().map(Vec::as_slice));
+        entry.add_affected(&pools, context.sources, context.expand);
     }
     entry
 }

@@ -9,7 +9,6 @@ use crate::analysis::impact::{
 };
 use crate::analysis::messages::{group_by_key, join_truncated};
 use crate::base::model::natural::compare_naturally;
-use crate::ops::assessment::unite_pools;
 
 /// Up to this many edits of the same kind are listed individually.
 pub(super) const MAX_UNGROUPED: usize = 3;
@@ -64,7 +63,7 @@ impl<'a> SiblingKey<'a> {
     }
 }
 
-/// A change whose entry stands for one or more entries.
+/// A change whose entry stands for one or more entries. Its `pools` are those of the first.
 pub(super) struct CombinedChange<'a> {
     pub change: Change<'a>,
     pub entries: usize,
@@ -93,7 +92,6 @@ impl<'a> CombinedChange<'a> {
         if let ImpactDetail::NoArtifact(_, own) | ImpactDetail::Artifact(own) = &mut change.what {
             *own = moves;
         }
-        change.pools = unite_pools(all().map(|other| other.pools.as_slice()));
         Self {
             change,
             entries: names.len(),

@@ -245,7 +245,6 @@ pub(crate) fn risks(assessment: &Assessment<'_>, sources: &Sources) -> Document 
         .entries
         .retain(|entry| entry.section == Category::Risk);
     report.document(ReportExtent {
-        expand: false,
         max_impacts: SHOWN,
         only_impacts: true,
     })

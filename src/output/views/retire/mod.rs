@@ -395,7 +395,6 @@ impl<'a> RetireReport<'a> {
         if let Some(changes) = changes.filter(|_| self.changes_others(plan)) {
             out.wrapped(0, "Impact of this edit:");
             out.append(changes.report().document(ReportExtent {
-                expand: false,
                 max_impacts: MOST_IMPACTS,
                 only_impacts: true,
             }));
