@@ -19,7 +19,7 @@ use crate::base::finding::Edit;
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml;
 
-use changes::{Change, find_changes};
+use changes::{Change, Operation, find_changes};
 use origins::{OriginIndex, SourceDocument};
 
 /// The number of origins that are tried for one change. Each costs a run of the renderer.
@@ -110,13 +110,20 @@ impl Transfer<'_> {
         let mut edits: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
         let (mut paths, mut targets) = (HashSet::new(), HashSet::new());
         // Edits at the end of a collection and at the end of its last member would get mixed up.
+        // Deletions come last, because their text may move to another item.
         let section = || {
             changes
                 .iter()
                 .filter(|change| change.section == changes[0].section)
         };
-        let depth = section().map(|change| change.ancestors.len()).min();
-        for change in section().filter(|change| Some(change.ancestors.len()) == depth) {
+        let order = |change: &Change<'_>| {
+            (
+                matches!(change.operation, Operation::Delete(_)),
+                change.ancestors.len(),
+            )
+        };
+        let first = section().map(order).min();
+        for change in section().filter(|change| Some(order(change)) == first) {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
             let mut candidates = index.origins(change).into_iter().filter_map(|origin| {
                 let document = &documents[origin.document];

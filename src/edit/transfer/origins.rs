@@ -80,7 +80,7 @@ pub(super) struct Origin {
 pub(super) fn members<'t>(
     tree: &'t Tree<'t>,
     collection: NodeId,
-) -> HashMap<Identity<'t>, (usize, NodeId)> {
+) -> BTreeMap<Identity<'t>, (usize, NodeId)> {
     let items = tree.items(collection);
     let listed = identities(tree, collection).into_iter();
     let keyed = tree.entries(collection).enumerate();

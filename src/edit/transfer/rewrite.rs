@@ -4,7 +4,7 @@ use super::changes::{Change, Identity, Operation, identities, identity_node, is_
 use super::origins::{SourceDocument, members, similarity};
 use crate::base::finding::Edit;
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
 use crate::edit::copies::ItemCopy;
 use crate::edit::fragment::{Fragment, FragmentEntry, FragmentItem};
 use crate::edit::layout::SourceLayout;
@@ -92,6 +92,19 @@ fn set_entry(
             collect_maps(tree, old, &mut builder.moved_maps);
         }
     }
+    if let (Some(list), Some(new_list)) = (
+        enclosing_list(tree, map),
+        enclosing_list(new_tree, intended_map),
+    ) {
+        let remaining = members(new_tree, new_list);
+        for (name, index) in identities(tree, list) {
+            if !remaining.contains_key(&name) {
+                let item = tree.items(list)[index];
+                builder.moved_entries.extend(layout.pairs(item));
+                collect_maps(tree, item, &mut builder.moved_maps);
+            }
+        }
+    }
     let keys = new_tree
         .entries(intended_map)
         .map(|entry| new_tree.key(entry.key));
@@ -105,6 +118,19 @@ fn set_entry(
         builder.build(value),
         (previous.unwrap_or_default(), false),
     )
+}
+
+/// Returns the list that `item` is written in.
+fn enclosing_list(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
+    let mut node = tree.root()?;
+    for step in tree.way_to(tree.span(item).start) {
+        node = match step {
+            TreeStep::Key(key) => tree.get(node, tree.key(key))?.value,
+            TreeStep::Item(_, child) if child == item => return Some(node),
+            TreeStep::Item(_, child) => child,
+        };
+    }
+    None
 }
 
 fn collect_maps(tree: &Tree<'_>, node: NodeId, maps: &mut Vec<NodeId>) {
@@ -124,7 +150,7 @@ fn collect_maps(tree: &Tree<'_>, node: NodeId, maps: &mut Vec<NodeId>) {
 struct FragmentBuilder<'a> {
     source: SourceLayout<'a>,
     intended: SourceLayout<'a>,
-    /// The source entries that the change replaces or removes.
+    /// The source entries that the change replaces or removes, also in neighbouring items.
     moved_entries: Vec<(NodeId, NodeId)>,
     /// The maps inside those entries.
     moved_maps: Vec<NodeId>,
@@ -155,12 +181,11 @@ impl FragmentBuilder<'_> {
         }
         let is_flow = self.intended.is_flow(node);
         let entries = tree.entries(node).map(|entry| {
-            let moved = self
-                .moved_entries
-                .iter()
-                .find(|moved| self.is_part_of(**moved, node));
             let name = tree.key(entry.key);
-            match moved.filter(|(key, _)| !is_flow && self.source.tree.key(*key) == name) {
+            let mut moved = self.moved_entries.iter().filter(|_| !is_flow);
+            match moved
+                .find(|pair| self.source.tree.key(pair.0) == name && self.is_part_of(**pair, node))
+            {
                 Some((key, value)) => FragmentEntry::Kept(*key, *value),
                 None => FragmentEntry::Named(name.to_owned(), self.build(entry.value)),
             }

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::impact::{Change, Impact, ImpactKind};
+use crate::analysis::impact::{AffectedPool, Change, Impact, ImpactKind};
 use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind, sibling_versions};
+use crate::base::config::risk::RiskKind;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::ops::assessment::{Assessment, Category, ItemContent};
 use crate::ops::retire::Retirement;
 
 impl<'a> Retirement<'a> {
@@ -30,6 +32,28 @@ impl<'a> Retirement<'a> {
             })
             .filter(counts)
     }
+}
+
+/// Returns the Shoots on other versions whose maintenance fails after the next edit.
+pub(crate) fn failing_shoots(
+    plan: &Retirement<'_>,
+    assessment: Option<&Assessment<'_>>,
+) -> Vec<String> {
+    let name = |pool: &AffectedPool<'_>| qualified_name(pool.namespace, pool.shoot);
+    let mut names = BTreeSet::new();
+    for item in assessment.iter().flat_map(|assessment| &assessment.items) {
+        if let (Category::Risk, ItemContent::Risk(risk)) = (item.category, &item.content)
+            && risk.kind == RiskKind::MaintenanceFails
+        {
+            names.extend(risk.pools.iter().map(name));
+        }
+    }
+    for user in &plan.shoots {
+        let (_, namespace, name) = user.item.key();
+        names.remove(&qualified_name(namespace, name));
+    }
+    names.extend(plan.fails().flat_map(|impact| &impact.pools).map(name));
+    names.into_iter().collect()
 }
 
 /// Returns the Shoots on lower versions that can no longer be upgraded once `entry` is removed.

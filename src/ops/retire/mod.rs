@@ -11,6 +11,7 @@ mod selection;
 mod usage;
 
 pub(super) use deprecation::deprecate_version;
+pub(crate) use effects::failing_shoots;
 pub use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 pub(crate) use plan::plan_retirement;
 pub use removal::EntryRemoval;
@@ -146,6 +147,8 @@ pub(crate) struct RetirementDetails {
     pub profile_shoots: usize,
     /// Whether the next edit removes a version that is neither deprecated nor expired.
     pub is_unannounced_removal: bool,
+    /// The Shoots on other versions whose maintenance fails after the next edit.
+    pub failing_shoots: Vec<String>,
     pub projects: Projects,
 }
 

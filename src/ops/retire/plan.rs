@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::effects::lost_upgrade_paths;
+use super::effects::{failing_shoots, lost_upgrade_paths};
 use super::next_edit::NextEdit;
 use super::selection::{require_unambiguous, select_profile};
 use super::usage::EntryUsage;
@@ -58,7 +58,8 @@ pub(crate) fn plan_retirement<T>(
     let version = version_of(spec, entry);
     let classification = version.map(|version| version.classification_at(now));
     let is_removable = edit.state == RetirementState::Removable;
-    let details = RetirementDetails {
+    let mut details = RetirementDetails {
+        failing_shoots: Vec::new(),
         lost_upgrade_paths: match is_removable {
             true => lost_upgrade_paths(profile, spec, entry, now),
             false => Vec::new(),
@@ -135,11 +136,9 @@ pub(crate) fn plan_retirement<T>(
     }
     Ok(edited.assess(texts.inputs, policy, settings, |assessment| {
         let diff = Some(&assessment.comparison.diff);
-        report(
-            &Retirement { diff, ..retirement },
-            &details,
-            Some(assessment),
-        )
+        let retirement = Retirement { diff, ..retirement };
+        details.failing_shoots = failing_shoots(&retirement, Some(assessment));
+        report(&retirement, &details, Some(assessment))
     }))
 }
 

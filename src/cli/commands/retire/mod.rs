@@ -198,7 +198,7 @@ impl RetireRun<'_, '_> {
         let (args, edits) = (self.args, &mut *self.edits);
         let changes = assessment.map(|assessment| EditEffects::assessed(assessment, plan.sources));
         let report = RetireReport::new(plan, changes.as_ref(), self.loaded.settings.now)
-            .with_details(details);
+            .with_details(plan, details);
         self.notifications.add(plan, &report, &details.projects);
         match args.format {
             RetireFormat::Json => edits.reports.push(json::text(&report)?),

@@ -155,6 +155,7 @@ impl RetireReport<'_> {
             .iter()
             .any(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)))
             || self.strands_all()
+            || !self.lost.is_empty()
             || plan.fails().next().is_some()
     }
 
@@ -166,13 +167,4 @@ impl RetireReport<'_> {
         ) && self.users().is_empty()
             && !self.stuck.is_empty()
     }
-}
-
-/// Returns the Shoots on other versions whose maintenance fails after the next edit.
-pub(super) fn newly_failing_shoots(plan: &Retirement<'_>) -> Vec<String> {
-    let pools = plan.fails().flat_map(|impact| &impact.pools);
-    let names: BTreeSet<String> = pools
-        .map(|pool| qualified_name(pool.namespace, pool.shoot))
-        .collect();
-    names.into_iter().collect()
 }

@@ -20,7 +20,9 @@ use crate::gardener::maintenance::just_after;
 use crate::ops::maintain::{
     DocumentLocation, FleetSimulator, ForecastOptions, MissingUpgradePath, ShootForecast,
 };
-use crate::ops::retire::{Retirement, RetirementDetails, RetirementShoot, RetirementState};
+use crate::ops::retire::{
+    Retirement, RetirementDetails, RetirementShoot, RetirementState, failing_shoots,
+};
 use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent};
 use crate::output::{Document, DocumentBlock, ListMarker, Paragraph};
 
@@ -279,7 +281,7 @@ impl<'a> RetireReport<'a> {
             maintenance: simulator.forecast(shoot.item, &shoot.stored, shoot.profile),
         };
         let place = plan.place;
-        let mut report = Self {
+        let report = Self {
             schema_version: SCHEMA_VERSION,
             what: match plan.entry.what {
                 EntryKind::KubernetesVersion => "kubernetes",
@@ -316,23 +318,29 @@ impl<'a> RetireReport<'a> {
             stuck: &plan.stuck,
             fails: false,
             lost_upgrade_paths: Vec::new(),
-            lost: effects::newly_failing_shoots(plan),
+            lost: failing_shoots(plan, None),
             profile_shoots: 0,
             is_unannounced_removal: false,
             diff: changes.map(|changes| changes.json()),
         };
-        report.steps = report.steps(plan);
-        report.fails = report.fails(plan);
-        report
+        report.with_steps(plan)
     }
 
-    pub(crate) fn with_details(self, details: &RetirementDetails) -> Self {
+    pub(crate) fn with_details(self, plan: &Retirement<'_>, details: &RetirementDetails) -> Self {
         Self {
             lost_upgrade_paths: details.lost_upgrade_paths.clone(),
             profile_shoots: details.profile_shoots,
             is_unannounced_removal: details.is_unannounced_removal,
+            lost: details.failing_shoots.clone(),
             ..self
         }
+        .with_steps(plan)
+    }
+
+    fn with_steps(mut self, plan: &Retirement<'_>) -> Self {
+        self.steps = self.steps(plan);
+        self.fails = self.fails(plan);
+        self
     }
 
     fn is_version(&self) -> bool {
