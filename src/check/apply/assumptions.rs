@@ -60,6 +60,11 @@ pub(super) fn assume_stored_shoots<'a>(
                         let range = field.value_in(new.cursor()).string();
                         assumed_default::report(new, field, *range, &mut found);
                     }
+                    StoredDependency::AdoptedValue(field)
+                        if field.contradicts_default([old.cursor(), new.cursor()]) =>
+                    {
+                        populated_field::report_replacement(new, field, &mut found);
+                    }
                     _ => unknown_stored_state::report_dependency(new, dependency, span, &mut found),
                 }
             }

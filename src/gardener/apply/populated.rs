@@ -73,6 +73,15 @@ impl PopulatedField {
         }
     }
 
+    /// Whether the value that `new` sets differs from any that `old` can have been given. Without
+    /// DNS settings, a scheduled Shoot has a default domain, which starts with its name.
+    pub fn contradicts_default(&self, [old, new]: [Cursor<'_>; 2]) -> bool {
+        let name = *field_at(new, "metadata.name").string();
+        self.populator == Populator::DefaultDomain
+            && !field_at(old, "spec.dns").is_set()
+            && !self.value_in(new).string().starts_with(name)
+    }
+
     /// Whether a field manager has written this field by other means than an apply.
     pub fn has_foreign_owner(&self, export: Cursor<'_>) -> bool {
         let owners = field_at(export, "metadata.managedFields").list(|entry| {

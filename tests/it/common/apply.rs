@@ -269,9 +269,8 @@ pub fn assert_manifest_verdicts(is_flux: bool) {
     }
     assert!(cases.len() > 300, "only {} cases", cases.len());
     assert!(wrong.is_empty(), "{wrong:#?}");
-    // At most 3 %, rounded up.
     assert!(
-        unknown.len() <= (cases.len() * 3).div_ceil(100),
-        "unknown: {unknown:#?}"
+        unknown.len() * 100 <= cases.len() * 3,
+        "more than 3 % are unknown: {unknown:#?}"
     );
 }

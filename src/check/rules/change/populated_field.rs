@@ -36,6 +36,22 @@ pub(crate) fn report_removal(
         .report(report.help("keep the field in the manifest"));
 }
 
+/// Reports a first value for a field that the API server has filled with another one.
+pub(crate) fn report_replacement(
+    shoot: &DecodedObject<'_>,
+    field: &PopulatedField,
+    out: &mut Vec<Finding>,
+) {
+    let message = format!(
+        "the Shoot was created without this field, so it has {}, which is immutable",
+        field.describe_default()
+    );
+    let report = FindingBuilder::new(field.value_in(shoot.cursor()).at(), field.path, message)
+        .error(ErrorType::Invalid)
+        .help("remove the field. If the live Shoot already has this value, pass `--stored FILE`");
+    RULE.reporter_of(shoot, out).report(report);
+}
+
 /// Reports a changed failure tolerance. The validator does so only if it sees a `seedName`.
 pub(crate) fn report_failure_tolerance(
     old: &DecodedObject<'_>,

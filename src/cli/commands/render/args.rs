@@ -20,7 +20,7 @@ use crate::cli::settings::args::GateArgs;
 #[command(mut_arg("quiet", |arg| arg.help("Omit notes on stderr")))]
 pub(in crate::cli) struct RenderArgs {
     /// Files, directories, globs, or `-` for stdin.
-    #[arg(value_name = "PATH", required_unless_present_any = ["profiles", "landscape"])]
+    #[arg(value_name = "PATH", required_unless_present_any = ["profiles", "landscape", "render"])]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,

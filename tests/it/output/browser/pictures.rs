@@ -35,6 +35,12 @@ const PICTURES: &[Picture] = &[
         },
     ),
     (
+        "fleet",
+        "maintain --format html --until 120d testdata/cases/views/fleet/fleet.yaml",
+        720,
+        |_| {},
+    ),
+    (
         "change",
         "diff --format html testdata/diff/old.yaml testdata/diff/new.yaml --with \
          testdata/diff/shoot.yaml",
