@@ -2,14 +2,15 @@
 //! printing a large profile, and one for each goal in `docs/reference/performance.md`.
 #![allow(clippy::unwrap_used)]
 
-use cpcap::config::Settings;
-use cpcap::diff::{Revisions, diff};
-use cpcap::landscape::{InputFile, Landscape, parse_files};
-use cpcap::lint::{lint, lint_parsed};
-use cpcap::model::time::Time;
-use cpcap::report::{self, FindingDisplayOptions, FindingFormat};
-use cpcap::source::{Source, Sources};
-use cpcap::yaml;
+use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::base::config::Settings;
+use cpcap::base::model::time::Time;
+use cpcap::base::source::{Source, Sources};
+use cpcap::base::yaml;
+use cpcap::check::lint::{lint, lint_parsed};
+use cpcap::ops::diff::{Revisions, diff};
+use cpcap::output::findings;
+use cpcap::output::findings::{FindingDisplayOptions, FindingFormat};
 
 fn main() {
     divan::main();
@@ -259,8 +260,8 @@ fn findings_to_print(bencher: divan::Bencher<'_, '_>) {
     let outcome = lint(&sources, &input, &[], &settings);
     bencher.bench(|| {
         let mut out = Vec::new();
-        let look = FindingDisplayOptions::default();
-        report::write(FindingFormat::Human, &outcome, &sources, look, &mut out).unwrap();
+        let options = FindingDisplayOptions::default();
+        findings::write(FindingFormat::Human, &outcome, &sources, options, &mut out).unwrap();
         out.len()
     });
 }

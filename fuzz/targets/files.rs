@@ -2,19 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::config::baseline::{Baseline, accept, read as read_baseline};
-use cpcap::config::file::{self, ValueParsers};
-use cpcap::config::{ProviderRules, Settings};
-use cpcap::diff::{ChangeState, Revisions};
-use cpcap::finding::{ErrorType, Finding, Severity};
-use cpcap::fix::{FixJob, fix};
-use cpcap::impact::{Impact, ImpactKind};
-use cpcap::landscape::{InputFile, parse_files};
-use cpcap::lint::{LintOutcome, lint_with_context};
+use cpcap::analysis::impact::{Impact, ImpactKind};
+use cpcap::analysis::landscape::{InputFile, parse_files};
+use cpcap::base::config::baseline::{Baseline, accept, read as read_baseline};
+use cpcap::base::config::file;
+use cpcap::base::config::file::ValueParsers;
+use cpcap::base::config::{ProviderRules, Settings};
+use cpcap::base::finding::{ErrorType, Finding, Severity};
+use cpcap::base::source::{FileId, Source, Sources, Span};
+use cpcap::base::yaml;
+use cpcap::check::fix::{FixJob, fix};
+use cpcap::check::lint::{LintOutcome, lint_with_context};
 use cpcap::lsp::{PositionConverter, PositionEncoding, apply_changes};
-use cpcap::report::{self, FindingDisplayOptions, FindingFormat};
-use cpcap::source::{FileId, Source, Sources, Span};
-use cpcap::yaml;
+use cpcap::ops::diff::{ChangeState, Revisions};
+use cpcap::output::findings as report;
+use cpcap::output::findings::{FindingDisplayOptions, FindingFormat};
 use lsp_types::TextDocumentContentChangeEvent;
 use serde_json::Value;
 
@@ -43,8 +45,8 @@ fn print(format: FindingFormat, outcome: &LintOutcome, sources: &Sources) -> Vec
     out
 }
 
-fn lint(sources: &Sources, judged: &[InputFile], settings: &Settings) -> LintOutcome {
-    lint_with_context(sources, judged, &[], &[], settings)
+fn lint(sources: &Sources, validated: &[InputFile], settings: &Settings) -> LintOutcome {
+    lint_with_context(sources, validated, &[], &[], settings)
 }
 
 /// A finding's content without its location.
@@ -156,9 +158,9 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, landscape);
     let settings = settings();
     let mut sources = Sources::default();
-    let judged = [input(&mut sources, "x.yaml", &text)];
-    let files = BTreeSet::from([judged[0].file]);
-    let before = lint(&sources, &judged, &settings);
+    let validated = [input(&mut sources, "x.yaml", &text)];
+    let files = BTreeSet::from([validated[0].file]);
+    let before = lint(&sources, &validated, &settings);
     let were = errors(&before);
     // Without unsafe fixes, both modes are equivalent.
     let mut has_unsafe = true;
@@ -168,7 +170,7 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
             break;
         }
         let job = FixJob {
-            judged: &judged,
+            judged: &validated,
             context: &[],
             old: &[],
             files: &files,
@@ -176,9 +178,11 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
             with_unsafe,
         };
         let fixed = fix(&sources, before.clone(), job);
-        let offered = before.findings.iter().chain(&fixed.outcome.findings);
-        has_unsafe = offered.chain(fixed.fixed.values().flatten()).any(is_unsafe);
-        let fixed_text = fixed.sources.get(judged[0].file).text();
+        let available = before.findings.iter().chain(&fixed.outcome.findings);
+        has_unsafe = available
+            .chain(fixed.fixed.values().flatten())
+            .any(is_unsafe);
+        let fixed_text = fixed.sources.get(validated[0].file).text();
         ensure!(
             (fixed.count() > 0) == (fixed_text != text),
             "{} fixes, but the text is {fixed_text:?}: {text:?}",
@@ -187,7 +191,7 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
         if fixed.count() == 0 {
             continue;
         }
-        let anew = lint(&fixed.sources, &judged, &settings);
+        let anew = lint(&fixed.sources, &validated, &settings);
         ensure!(
             anew.findings == fixed.outcome.findings && anew.summary == fixed.outcome.summary,
             "what is said after the fixes is not what the fixed text says: {text:?}\n{fixed_text:?}"
@@ -204,7 +208,7 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
             again.count() == 0,
             "{} more fixes at once: {text:?}\n{fixed_text:?}\n{:?}",
             again.count(),
-            again.sources.get(judged[0].file).text()
+            again.sources.get(validated[0].file).text()
         );
     }
     Ok(())
@@ -215,9 +219,9 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, landscape);
     let settings = settings();
     let mut sources = Sources::default();
-    let judged = [input(&mut sources, "x.yaml", &text)];
-    let found = lint(&sources, &judged, &settings).findings;
-    let names = BTreeMap::from([(judged[0].file, "x.yaml".to_owned())]);
+    let validated = [input(&mut sources, "x.yaml", &text)];
+    let found = lint(&sources, &validated, &settings).findings;
+    let names = BTreeMap::from([(validated[0].file, "x.yaml".to_owned())]);
     let written =
         serde_json::to_string(&accept(&found, &names)).map_err(|error| error.to_string())?;
     let baseline = |written: &str| -> Result<Baseline, String> {
@@ -240,13 +244,13 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
         whole.accepted
     );
     // Removing one baseline entry reveals exactly that finding or an identical one.
-    if let Some(gone) = found
+    if let Some(removed) = found
         .len()
         .checked_sub(1)
         .map(|last| usize::from(*bytes.last().unwrap_or(&0)) % (last + 1))
     {
         let mut rest = found.clone();
-        let gone = rest.remove(gone);
+        let removed = rest.remove(removed);
         let written =
             serde_json::to_string(&accept(&rest, &names)).map_err(|error| error.to_string())?;
         let mut left = found.clone();
@@ -254,10 +258,10 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
         ensure!(
             accepted == rest.len()
                 && left.len() == 1
-                && (left[0].rule, &left[0].anchor) == (gone.rule, &gone.anchor),
+                && (left[0].rule, &left[0].anchor) == (removed.rule, &removed.anchor),
             "without {} {}, {:?} is told: {text:?}",
-            gone.rule,
-            gone.anchor,
+            removed.rule,
+            removed.anchor,
             left.iter()
                 .map(|finding| (finding.rule, &finding.anchor))
                 .collect::<Vec<_>>()
@@ -326,8 +330,8 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     let sent = document.tree.to_json(root).to_string();
     let (other, others) = file::read(&yaml::read(&sent), &sent, words);
     // Ignore spans, and sort maps as in JSON.
-    let said = |config: &file::ConfigFile, problems: &[file::ConfigProblem]| {
-        let texts = |all: &[cpcap::model::cursor::Spanned<String>]| {
+    let output = |config: &file::ConfigFile, problems: &[file::ConfigProblem]| {
+        let texts = |all: &[cpcap::base::model::cursor::Spanned<String>]| {
             all.iter()
                 .map(|text| text.value.clone())
                 .collect::<Vec<_>>()
@@ -363,7 +367,7 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
             config.overrides.len(),
         )
     };
-    let (one, other) = (said(&config, &problems), said(&other, &others));
+    let (one, other) = (output(&config, &problems), output(&other, &others));
     ensure!(one == other, "{one}\nbut as JSON\n{other}\n{text:?}");
     Ok(())
 }
@@ -429,21 +433,21 @@ fn told(old: &str, new: &str) -> Option<Told> {
         are_files: true,
         asked: None,
     };
-    cpcap::diff::diff(revisions, &settings(), |diff| {
+    cpcap::ops::diff::diff(revisions, &settings(), |diff| {
         // The API server uses the first of several entries with the same name, and rejects such
         // profiles.
         let is_repeated = |finding: &Finding| finding.error_type == Some(ErrorType::Duplicate);
         if !diff.unreadable.is_empty() || diff.refused.iter().any(is_repeated) {
             return None;
         }
-        let mut told = Told {
+        let mut findings = Told {
             objects: BTreeSet::new(),
             changed: 0,
             entries: BTreeSet::new(),
         };
         for object in &diff.objects {
             let is_changed = object.state != ChangeState::Same || !object.impacts.is_empty();
-            told.changed += usize::from(is_changed);
+            findings.changed += usize::from(is_changed);
             let kind = object.item.object.kind.as_str();
             // An unchanged child reports only the pairs that pools use, and a pool's version
             // depends on the revision.
@@ -469,11 +473,15 @@ fn told(old: &str, new: &str) -> Option<Told> {
                     )
             };
             if object.state != ChangeState::Same || object.impacts.iter().any(is_mirrored) {
-                told.objects.insert((kind.to_owned(), object.state));
+                findings.objects.insert((kind.to_owned(), object.state));
             }
-            for impact in object.impacts.iter().filter(|of| !is_through_parent(of)) {
+            for impact in object
+                .impacts
+                .iter()
+                .filter(|item| !is_through_parent(item))
+            {
                 // Removing an entry in use is reported as an `impossible` impact.
-                let is = if impact.is_gone() {
+                let is = if impact.is_removed() {
                     ImpactKind::Removed
                 } else {
                     impact.kind()
@@ -482,14 +490,14 @@ fn told(old: &str, new: &str) -> Option<Told> {
                     // An impact without an entry means that the profile was deleted while in use.
                     (ImpactKind::Added | ImpactKind::Removed, Some(entry)) => {
                         let entry = format!("{:?} {entry}", entry.list);
-                        told.entries.insert((kind.to_owned(), is, entry));
+                        findings.entries.insert((kind.to_owned(), is, entry));
                     }
                     // For a changed Shoot, the reverse diff may report an `impossible` impact
                     // instead.
                     (ImpactKind::Compatible | ImpactKind::Incompatible, _) if kind != "Shoot" => {
                         for machine in &impact.machine_types {
                             for (image, version) in &impact.images {
-                                told.entries.insert((
+                                findings.entries.insert((
                                     kind.to_owned(),
                                     is,
                                     format!("{machine} {image} {version}"),
@@ -501,7 +509,7 @@ fn told(old: &str, new: &str) -> Option<Told> {
                 }
             }
         }
-        Some(told)
+        Some(findings)
     })
 }
 
@@ -520,8 +528,11 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
     });
     let what = format!("{one}\n=====\n{other}");
     for text in [&one, &other] {
-        if let Some(told) = told(text, text) {
-            ensure!(told.changed == 0, "{told:?} between equal texts: {text}");
+        if let Some(findings) = told(text, text) {
+            ensure!(
+                findings.changed == 0,
+                "{findings:?} between equal texts: {text}"
+            );
         }
     }
     let (Some(forth), Some(back)) = (told(&one, &other), told(&other, &one)) else {
@@ -544,12 +555,12 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
         objects: back
             .objects
             .iter()
-            .map(|(of, is)| (of.clone(), state(*is)))
+            .map(|(item, is)| (item.clone(), state(*is)))
             .collect(),
         entries: back
             .entries
             .iter()
-            .map(|(of, is, name)| (of.clone(), kind(*is), name.clone()))
+            .map(|(item, is, name)| (item.clone(), kind(*is), name.clone()))
             .collect(),
     };
     ensure!(

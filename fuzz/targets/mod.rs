@@ -21,11 +21,11 @@ pub mod tape;
 pub mod trees;
 pub mod values;
 
-use cpcap::config::{Gates, Settings};
-use cpcap::landscape::InputFile;
-use cpcap::model::time::Time;
-use cpcap::source::{Source, Sources};
-use cpcap::yaml;
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::{Gates, Settings};
+use cpcap::base::model::time::Time;
+use cpcap::base::source::{Source, Sources};
+use cpcap::base::yaml;
 use serde_json::Value;
 use tape::Tape;
 

@@ -1,18 +1,18 @@
 //! Fuzz targets for NamespacedCloudProfile merging and Shoot maintenance.
 
-use cpcap::effective;
-use cpcap::landscape::{DecodedObject, Landscape, parse_files};
-use cpcap::maintenance::{Cluster, Maintenance, Outcome, UpdateMethod, just_after};
-use cpcap::matching::Matcher;
-use cpcap::merge;
-use cpcap::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use cpcap::model::cursor::Cursor;
-use cpcap::model::shoot::Shoot;
-use cpcap::model::time::Time;
-use cpcap::model::version::Version;
-use cpcap::resolution::parents::{DefaultedChild, ParentProfile, as_namespaced};
-use cpcap::source::Sources;
-use cpcap::yaml;
+use cpcap::analysis::landscape::{DecodedObject, Landscape, parse_files};
+use cpcap::analysis::resolution::parents::{DefaultedChild, ParentProfile, as_namespaced};
+use cpcap::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap::base::model::cursor::Cursor;
+use cpcap::base::model::shoot::Shoot;
+use cpcap::base::model::time::Time;
+use cpcap::base::model::version::Version;
+use cpcap::base::source::Sources;
+use cpcap::base::yaml;
+use cpcap::gardener::effective;
+use cpcap::gardener::maintenance::{Cluster, Maintenance, Outcome, UpdateMethod, just_after};
+use cpcap::gardener::matching::Matcher;
+use cpcap::gardener::merge;
 use serde_json::{Value, json};
 
 use super::tape::Tape;
@@ -64,13 +64,13 @@ pub fn render(parent: &ParentProfile<'_>, item: &DecodedObject<'_>) -> Value {
 /// strategy, container runtimes, and flavors that replace an empty list.
 pub fn beside_defaults(once: &Value, twice: &Value, path: &str) -> Option<String> {
     let below = |key: &dyn std::fmt::Display| format!("{path}/{key}");
-    let of_images = ["updateStrategy", "capabilityFlavors", "cri"];
+    let image_entries = ["updateStrategy", "capabilityFlavors", "cri"];
     match (once, twice) {
         (Value::Object(once), Value::Object(twice)) => {
             let lost = once.keys().find(|key| !twice.contains_key(*key));
             lost.map(|key| below(key)).or_else(|| {
                 twice.iter().find_map(|(key, value)| match once.get(key) {
-                    None if of_images.contains(&key.as_str()) => None,
+                    None if image_entries.contains(&key.as_str()) => None,
                     None => Some(below(key)),
                     Some(before) if key == "capabilityFlavors" && *before == json!([]) => None,
                     Some(before) => beside_defaults(before, value, &below(key)),
@@ -232,16 +232,16 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     samples.sort();
     samples.dedup();
     for time in samples {
-        let said = timeline.iter().rfind(|entry| entry.at <= time);
+        let output = timeline.iter().rfind(|entry| entry.at <= time);
         ensure!(
-            said.is_some_and(|entry| entry.plan.says_the_same(&maintenance.plan(&cluster, time))),
+            output.is_some_and(|entry| entry.plan.is_equivalent(&maintenance.plan(&cluster, time))),
             "the timeline says something else at {time}: {}",
             what()
         );
     }
     for pair in timeline.windows(2) {
         ensure!(
-            !pair[0].plan.says_the_same(&pair[1].plan)
+            !pair[0].plan.is_equivalent(&pair[1].plan)
                 && pair[1]
                     .date
                     .is_some_and(|date| just_after(date) == pair[1].at),

@@ -1,10 +1,11 @@
 //! Fuzz targets for YAML parsing and object decoding.
 
-use cpcap::landscape::{InputFile, Landscape, parse_files};
-use cpcap::model::canonical::{self, SerializationPurpose};
-use cpcap::model::schema;
-use cpcap::source::Sources;
-use cpcap::yaml;
+use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::base::model::canonical;
+use cpcap::base::model::canonical::SerializationPurpose;
+use cpcap::base::model::schema;
+use cpcap::base::source::Sources;
+use cpcap::base::yaml;
 use serde_json::{Map, Value};
 
 use super::{input, landscape, text, trees};
@@ -104,14 +105,14 @@ struct Seen {
 fn seen(sources: &Sources, input: InputFile) -> Vec<Seen> {
     let files = parse_files(sources, &[input]);
     let landscape = Landscape::new(&files);
-    let of = |item: &cpcap::landscape::DecodedObject<'_>| {
+    let entry = |item: &cpcap::analysis::landscape::DecodedObject<'_>| {
         let kind = item.object.kind.as_str();
-        let mut refused: Vec<String> = item
+        let mut rejected: Vec<String> = item
             .shape
             .iter()
             .map(|problem| format!("{}: {:?}", problem.field, problem.kind))
             .collect();
-        refused.sort();
+        rejected.sort();
         let stored = schema::root(kind).map(|root| {
             canonical::object_to_json(
                 &item.document.tree,
@@ -122,11 +123,11 @@ fn seen(sources: &Sources, input: InputFile) -> Vec<Seen> {
         });
         Seen {
             name: format!("{kind} {}", item.object.qualified()),
-            refused,
+            refused: rejected,
             stored: stored.unwrap_or_default(),
         }
     };
-    landscape.items.iter().map(of).collect()
+    landscape.items.iter().map(entry).collect()
 }
 
 /// Whether an input decodes to any object.

@@ -1,11 +1,11 @@
 //! Compares bitset-based compatibility and selection with a naive list-based implementation.
 
-use cpcap::capability::{
+use cpcap::base::model::cloudprofile::CloudProfile;
+use cpcap::base::model::cursor::Cursor;
+use cpcap::base::yaml;
+use cpcap::gardener::capability::{
     BitLayout, CapabilityRow, SelectionOutcome, Vocabulary, choose_flavor, select,
 };
-use cpcap::model::cloudprofile::CloudProfile;
-use cpcap::model::cursor::Cursor;
-use cpcap::yaml;
 use serde_json::{Map, Value, json};
 
 use super::tape::Tape;
@@ -172,7 +172,7 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
         .iter()
         .map(|flavor| naive_defaulted(&naive, flavor))
         .collect();
-    let fits = |machine: &Value, flavors: &[Value]| {
+    let is_compatible = |machine: &Value, flavors: &[Value]| {
         with_profile(&vocabulary, machine, &json!(flavors), |profile| {
             let words = Vocabulary::new(&profile.machine_capabilities);
             let layout = BitLayout::new(&words);
@@ -180,7 +180,7 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
             choose_flavor(&layout, &machine, &rows) != SelectionOutcome::Nothing
         })
     };
-    let fit = with_profile(&vocabulary, &machine, &json!(flavors), |profile| {
+    let compatibility = with_profile(&vocabulary, &machine, &json!(flavors), |profile| {
         let words = Vocabulary::new(&profile.machine_capabilities);
         let layout = BitLayout::new(&words);
         let (machine, rows) = rows(profile, &layout);
@@ -232,11 +232,11 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
         Ok(selected != SelectionOutcome::Nothing)
     })?;
     ensure!(
-        !fit || fits(&wider, &flavors),
+        !compatibility || is_compatible(&wider, &flavors),
         "lost by the wider {wider}: {what}"
     );
     ensure!(
-        !fit || fits(&machine, &more),
+        !compatibility || is_compatible(&machine, &more),
         "lost by a flavor more, {more:?}: {what}"
     );
     Ok(())

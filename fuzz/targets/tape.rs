@@ -33,8 +33,8 @@ impl<'a> Tape<'a> {
     }
 
     /// Returns true with probability `of_256 / 256`.
-    pub fn chance(&mut self, of_256: u8) -> bool {
-        self.byte() > 255 - of_256
+    pub fn chance(&mut self, for_256: u8) -> bool {
+        self.byte() > 255 - for_256
     }
 
     /// Picks a subset, preserving order.

@@ -1,7 +1,7 @@
 //! Generates YAML and checks that the single-pass parser builds the same trees as the general
 //! parser. Shared by `main.rs` and the integration tests.
 
-use cpcap::yaml;
+use cpcap::base::yaml;
 use fastrand::Rng;
 
 /// The tokens of generated lines.
@@ -154,15 +154,15 @@ pub const CHARACTERS: &[char] = &[
 /// trees differ.
 pub fn compare(text: &str) -> Result<(usize, usize), String> {
     let mut documents = yaml::read(text);
-    let judge = yaml::read_by_parser(text);
+    let validate = yaml::read_by_parser(text);
     let quick = documents.iter().filter(|document| document.quick).count();
     for document in &mut documents {
         document.quick = false;
     }
-    if documents == judge {
+    if documents == validate {
         return Ok((documents.len(), quick));
     }
-    let (ours, theirs) = (format!("{documents:?}"), format!("{judge:?}"));
+    let (ours, theirs) = (format!("{documents:?}"), format!("{validate:?}"));
     let same = ours
         .bytes()
         .zip(theirs.bytes())

@@ -2,13 +2,13 @@
 
 use std::cmp::Ordering;
 
-use cpcap::model::constraint::{Constraint, Operator};
-use cpcap::model::duration::Duration;
-use cpcap::model::natural::compare_naturally;
-use cpcap::model::normalised::{cmp_normalised, normalised};
-use cpcap::model::quantity::Quantity;
-use cpcap::model::time::Time;
-use cpcap::model::version::Version;
+use cpcap::base::model::constraint::{Constraint, Operator};
+use cpcap::base::model::duration::Duration;
+use cpcap::base::model::natural::compare_naturally;
+use cpcap::base::model::normalised::{cmp_normalised, normalised};
+use cpcap::base::model::quantity::Quantity;
+use cpcap::base::model::time::Time;
+use cpcap::base::model::version::Version;
 
 /// Tokens for versions and constraints.
 const OF_VERSIONS: [&str; 32] = [
@@ -155,8 +155,9 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
         let (Some(a), Some(b)) = (lines.get(a), lines.get(b)) else {
             continue;
         };
-        let says = |operator| cmp_normalised(a, operator, b);
-        let [less, equal, greater] = [Operator::Less, Operator::Exact, Operator::Greater].map(says);
+        let message = |operator| cmp_normalised(a, operator, b);
+        let [less, equal, greater] =
+            [Operator::Less, Operator::Exact, Operator::Greater].map(message);
         // With a partial version, `=` is a prefix match.
         let is_whole = |text: &str| {
             let other = |c: char| "xX*,|".contains(c) || c.is_whitespace();
@@ -165,16 +166,16 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
         if is_whole(&normalised(b)) {
             let count = [less, equal, greater]
                 .iter()
-                .filter(|says| **says == Some(true))
+                .filter(|message| **message == Some(true))
                 .count();
             ensure!(
                 less.is_none() && equal.is_none() && greater.is_none() || count == 1,
                 "{a:?} and {b:?}: {less:?} {equal:?} {greater:?}"
             );
             ensure!(
-                says(Operator::NotEqual) == equal.map(|equal| !equal)
-                    && says(Operator::LessEqual) == greater.map(|greater| !greater)
-                    && says(Operator::GreaterEqual) == less.map(|less| !less),
+                message(Operator::NotEqual) == equal.map(|equal| !equal)
+                    && message(Operator::LessEqual) == greater.map(|greater| !greater)
+                    && message(Operator::GreaterEqual) == less.map(|less| !less),
                 "{a:?} and {b:?}: the negations differ"
             );
         }
@@ -256,9 +257,9 @@ pub fn quantities(bytes: &[u8]) -> Result<(), String> {
             Err(error) => {
                 ensure!(!error.to_string().is_empty(), "no message");
                 if let Some(suffix) = error.suggestion() {
-                    let meant = format!("1{suffix}");
+                    let intended = format!("1{suffix}");
                     ensure!(
-                        Quantity::parse(&meant).is_ok(),
+                        Quantity::parse(&intended).is_ok(),
                         "{line:?}: the advice {suffix:?} is no suffix"
                     );
                 }
@@ -288,10 +289,10 @@ pub fn quantities(bytes: &[u8]) -> Result<(), String> {
                     "{error} at {:?} of {line:?}",
                     error.range
                 );
-                if let Some(meant) = &error.suggestion {
+                if let Some(intended) = &error.suggestion {
                     ensure!(
-                        Time::parse(meant).is_ok(),
-                        "{line:?}: the advice {meant:?} is no time"
+                        Time::parse(intended).is_ok(),
+                        "{line:?}: the advice {intended:?} is no time"
                     );
                 }
             }

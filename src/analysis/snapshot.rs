@@ -207,7 +207,7 @@ impl<'a> Snapshot<'a> {
     /// # Errors
     /// Fails if several equally near profiles match and their specs differ.
     pub fn require_unambiguous(&self, object: &DecodedObject<'_>) -> Result<(), Uncertainty<'_>> {
-        match self.ties().of_user(object) {
+        match self.ties().for_user(object) {
             Some(tie) => Err(Uncertainty::AmbiguousProfile(tie)),
             None => Ok(()),
         }

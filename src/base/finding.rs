@@ -186,7 +186,7 @@ pub struct Finding {
     pub error_type: Option<ErrorType>,
     /// The value that is wrong, as the server prints it.
     pub value: Option<String>,
-    /// The problem and its consequence. Use [`Finding::says`] for display.
+    /// The problem and its consequence. Use [`Finding::display_message`] for display.
     pub message: String,
     /// Advice for the author, as an imperative.
     pub help: Option<String>,
@@ -247,7 +247,7 @@ impl Finding {
 
     /// Marks the finding as reported only once earlier errors are fixed.
     #[must_use]
-    pub fn put_off(mut self) -> Self {
+    pub fn deferred(mut self) -> Self {
         self.afterwards = true;
         self
     }
@@ -299,16 +299,16 @@ impl Finding {
 
     /// The message, with a suffix if [`Finding::afterwards`] is set.
     #[must_use]
-    pub fn says(&self) -> Cow<'_, str> {
+    pub fn display_message(&self) -> Cow<'_, str> {
         self.marked(Cow::Borrowed(&self.message))
     }
 
     /// The field and the message.
-    pub(crate) fn told(&self) -> String {
-        format!("{}: {}", self.field, self.says())
+    pub(crate) fn field_and_message(&self) -> String {
+        format!("{}: {}", self.field, self.display_message())
     }
 
-    /// Appends the suffix of [`Finding::says`] to a different message.
+    /// Appends the suffix of [`Finding::display_message`] to a different message.
     #[must_use]
     pub fn marked<'m>(&self, message: Cow<'m, str>) -> Cow<'m, str> {
         if self.afterwards {

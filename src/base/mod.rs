@@ -7,7 +7,6 @@ pub mod finding;
 pub(crate) mod memo;
 #[allow(missing_docs)]
 pub mod model;
-pub(crate) mod ordering;
 pub mod release;
 pub(crate) mod sanitize;
 pub(crate) mod short_strings;

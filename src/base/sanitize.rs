@@ -79,7 +79,7 @@ pub(crate) fn mask_unsafe_characters(text: &str) -> Cow<'_, str> {
     if !non_printable_characters(text).any(masks) {
         return Cow::Borrowed(text);
     }
-    let stand_in = |(at, character): (usize, char)| -> &str {
+    let replacement = |(at, character): (usize, char)| -> &str {
         match character.len_utf8() {
             length if !masks((at, character)) => &text[at..at + length],
             1 if character == '\0' => " ",
@@ -90,7 +90,7 @@ pub(crate) fn mask_unsafe_characters(text: &str) -> Cow<'_, str> {
             _ => "\u{fffd}?",
         }
     };
-    Cow::Owned(text.char_indices().map(stand_in).collect())
+    Cow::Owned(text.char_indices().map(replacement).collect())
 }
 
 #[cfg(test)]

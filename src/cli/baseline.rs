@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::{Baseline, accept, read};
 use crate::base::finding::Finding;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
 use crate::cli::paths::normalize_path;
@@ -69,7 +68,7 @@ pub(super) fn load(
             names,
         }),
         Err((span, message)) => {
-            let look = FindingDisplayOptions {
+            let options = FindingDisplayOptions {
                 color: io.color(io.stderr_terminal, None),
                 width: io.columns(),
                 ..FindingDisplayOptions::default()
@@ -83,7 +82,7 @@ pub(super) fn load(
                     span,
                 },
                 sources,
-                look,
+                options,
                 io.stderr,
             ));
             Err(CliError::Config(format!(
@@ -125,5 +124,5 @@ fn relative_input_names(
             .to_string();
         (input.file, path.replace(std::path::MAIN_SEPARATOR, "/"))
     };
-    inputs.iter().map(name).collect_ordered()
+    inputs.iter().map(name).collect()
 }

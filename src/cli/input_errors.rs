@@ -8,7 +8,6 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_REL
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::{DecodingCheck, UnreadableUser, describe_uncertainty};
 use crate::cli::Io;
@@ -19,13 +18,13 @@ use crate::cli::inputs::UnreadablePath;
 const MAX_ERRORS_PER_FILE: usize = 3;
 
 /// Prints the paths that could not be read.
-pub(super) fn of_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
+pub(super) fn print_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
     for failure in failures {
-        io.complain(&of_failure(failure));
+        io.complain(&describe_failure(failure));
     }
 }
 
-pub(super) fn of_failure(failure: &UnreadablePath) -> String {
+pub(super) fn describe_failure(failure: &UnreadablePath) -> String {
     format!("cannot read {}: {}", failure.path, failure.reason)
 }
 
@@ -58,7 +57,7 @@ pub(super) fn files_with_syntax_problems(landscapes: &[&Landscape<'_>]) -> Vec<F
 }
 
 /// Reports that the input has no NamespacedCloudProfile, and what it has instead.
-pub(super) fn of_nothing(landscape: &Landscape<'_>, io: &mut Io<'_>) {
+pub(super) fn print_missing_namespaced_profile(landscape: &Landscape<'_>, io: &mut Io<'_>) {
     let mut others = Vec::new();
     for kind in [ObjectKind::CloudProfile, ObjectKind::Shoot] {
         let count = landscape
@@ -79,7 +78,7 @@ pub(super) fn of_nothing(landscape: &Landscape<'_>, io: &mut Io<'_>) {
 }
 
 /// Prints the objects that may use an entry that an update removes.
-pub(super) fn of_unread_users(users: &[UnreadableUser], sources: &Sources, io: &mut Io<'_>) {
+pub(super) fn print_unreadable_users(users: &[UnreadableUser], sources: &Sources, io: &mut Io<'_>) {
     for user in users {
         io.complain(&format!(
             "{}: the update of {} may affect this object: {}",
@@ -91,7 +90,11 @@ pub(super) fn of_unread_users(users: &[UnreadableUser], sources: &Sources, io: &
 }
 
 /// Prints the objects that match several stored objects. Returns whether there are any.
-pub(super) fn of_rivals(groups: &[AmbiguousPairing], sources: &Sources, io: &mut Io<'_>) -> bool {
+pub(super) fn print_ambiguous_pairings(
+    groups: &[AmbiguousPairing],
+    sources: &Sources,
+    io: &mut Io<'_>,
+) -> bool {
     for group in groups {
         io.complain(&messages::describe_ambiguous_pairing(group, sources));
     }
@@ -99,7 +102,7 @@ pub(super) fn of_rivals(groups: &[AmbiguousPairing], sources: &Sources, io: &mut
 }
 
 /// Prints an object's first decoding error, if it has any.
-pub(super) fn of_shape(item: &DecodedObject<'_>, sources: &Sources, io: &mut Io<'_>) {
+pub(super) fn print_decoding_error(item: &DecodedObject<'_>, sources: &Sources, io: &mut Io<'_>) {
     let Some((first, rest)) = item.shape.split_first() else {
         return;
     };
@@ -126,12 +129,12 @@ pub(super) fn explain_unusable(
     profile: &EffectiveProfile<'_>,
     sources: &Sources,
 ) -> Option<String> {
-    for (item, whose) in [(Some(profile.item), ""), (profile.parent, " of its parent")] {
+    for (item, owner) in [(Some(profile.item), ""), (profile.parent, " of its parent")] {
         if let Some(item) = item
             && let Some(first) = item.shape.iter().min_by_key(|problem| problem.span)
         {
             return Some(format!(
-                "{}: cannot show {}: the API server cannot decode {}{whose}; run `cpcap lint` for \
+                "{}: cannot show {}: the API server cannot decode {}{owner}; run `cpcap lint` for \
                  details",
                 item.source.place_of(first.span.start),
                 messages::describe_object(profile.item),
@@ -186,8 +189,5 @@ pub(super) fn print_decoding_errors(
         let name = sources.get(errors[0].place.file).name();
         io.complain(&format!("{name}: {more}{partial}{}", lint_hint(name)));
     }
-    findings
-        .iter()
-        .map(|finding| finding.place.file)
-        .collect_ordered()
+    findings.iter().map(|finding| finding.place.file).collect()
 }

@@ -13,7 +13,6 @@ use ignore::gitignore::Gitignore;
 use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Source, Sources};
 use crate::base::yaml;
 use crate::cli::Io;
@@ -146,7 +145,7 @@ fn read_files(
         .map(|found| &found.path)
         .filter(|path| !path.is_symlink())
         .map(canonical)
-        .collect_ordered();
+        .collect();
     for ((name, _), found) in files {
         let DiscoveredFile {
             path,

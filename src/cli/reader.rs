@@ -12,7 +12,6 @@ use crate::base::config::file::{Configuration, LandscapeConfig};
 use crate::base::config::{ProviderRules, Settings};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Sources;
 use crate::cli::exports::ExportPlan;
 use crate::cli::flags::{InputArgs, ProviderArgs};
@@ -178,7 +177,7 @@ impl<'a> InputReader<'a> {
             path.canonicalize().unwrap_or(path)
         };
         if !context.is_empty() {
-            let files: BTreeSet<PathBuf> = primary.iter().map(canonical).collect_ordered();
+            let files: BTreeSet<PathBuf> = primary.iter().map(canonical).collect();
             context.retain(|input| !files.contains(&canonical(input)));
         }
         (primary, context, failures)

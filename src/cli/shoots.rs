@@ -20,7 +20,7 @@ pub(super) fn print_profile_decoding_errors(
         .flat_map(|usable| std::iter::once(usable.item).chain(usable.parent))
     {
         if reported.insert((item.file, item.document.index, item.object.prefix.clone())) {
-            input_errors::of_shape(item, sources, io);
+            input_errors::print_decoding_error(item, sources, io);
         }
     }
 }

@@ -230,7 +230,7 @@ pub(crate) fn remove_entry_at(tree: &Tree<'_>, text: &str, key_span: Span) -> Op
 mod tests {
     use super::*;
 
-    fn without(text: &str, parts: &[&str], gone: usize) -> Option<String> {
+    fn without(text: &str, parts: &[&str], removed: usize) -> Option<String> {
         let spans: Vec<Span> = parts
             .iter()
             .map(|part| {
@@ -238,7 +238,7 @@ mod tests {
                 Span::new(start, start + part.len())
             })
             .collect();
-        let edit = remove_list_item(text, &spans, gone)?;
+        let edit = remove_list_item(text, &spans, removed)?;
         let mut text = text.to_owned();
         text.replace_range(edit.span.range(), &edit.text);
         Some(text)

@@ -350,15 +350,15 @@ mod tests {
         );
         assert_eq!(moved("{a: 1}"), None);
         assert_eq!(moved("a:\n  b: 1\n"), None);
-        let gone = |text: &str| {
+        let removed = |text: &str| {
             rewritten(text, |tree, map, (key, _)| {
                 Some(vec![crate::edit::remove_entry(tree, text, map, key)?])
             })
         };
-        assert_eq!(gone("a: 1 # c\nb: 2\n").unwrap(), "b: 2\n");
-        assert_eq!(gone("b: 2\na:\n  c: 1\n").unwrap(), "b: 2\n");
-        assert_eq!(gone("b: 2\na: 1").unwrap(), "b: 2");
-        assert_eq!(gone("a: 1\n"), None);
-        assert_eq!(gone("{a: 1, b: 2}").unwrap(), "{b: 2}");
+        assert_eq!(removed("a: 1 # c\nb: 2\n").unwrap(), "b: 2\n");
+        assert_eq!(removed("b: 2\na:\n  c: 1\n").unwrap(), "b: 2\n");
+        assert_eq!(removed("b: 2\na: 1").unwrap(), "b: 2");
+        assert_eq!(removed("a: 1\n"), None);
+        assert_eq!(removed("{a: 1, b: 2}").unwrap(), "{b: 2}");
     }
 }

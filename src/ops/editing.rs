@@ -143,9 +143,13 @@ impl EditedFiles {
                 .values()
                 .any(|copy| copy.file == error.place.file)
             {
-                error.told()
+                error.field_and_message()
             } else {
-                format!("{}: {}", self.sources.place_of(error.place), error.told())
+                format!(
+                    "{}: {}",
+                    self.sources.place_of(error.place),
+                    error.field_and_message()
+                )
             }
         };
         errors.iter().map(describe).collect()

@@ -60,15 +60,15 @@ pub(crate) struct ExcerptTitle<'e> {
 impl ExcerptTitle<'_> {
     /// Formats the title, wrapping it if necessary.
     fn text(self, limit: usize) -> String {
-        let of_input = sanitize::escape_line(self.of_input);
-        if self.own.is_empty() || of_input.is_empty() {
-            return format!("{}{of_input}", self.own);
+        let input_text = sanitize::escape_line(self.of_input);
+        if self.own.is_empty() || input_text.is_empty() {
+            return format!("{}{input_text}", self.own);
         }
-        if self.own_width + 1 + width(&of_input) <= limit {
-            return format!("{} {of_input}", self.own);
+        if self.own_width + 1 + width(&input_text) <= limit {
+            return format!("{} {input_text}", self.own);
         }
         let available = limit.saturating_sub(2);
-        let lines = wrap(&of_input, available, available, LongWordPolicy::RunsOver);
+        let lines = wrap(&input_text, available, available, LongWordPolicy::RunsOver);
         format!("{}\n  {}", self.own, lines.join("\n  "))
     }
 }
@@ -82,17 +82,17 @@ pub(crate) struct ExcerptRenderer<'a> {
 }
 
 impl<'a> ExcerptRenderer<'a> {
-    pub fn new(sources: &'a Sources, look: TerminalOptions) -> Self {
+    pub fn new(sources: &'a Sources, options: TerminalOptions) -> Self {
         let theme = GraphicalTheme {
             characters: ThemeCharacters::unicode(),
-            styles: if look.color {
+            styles: if options.color {
                 ThemeStyles::ansi()
             } else {
                 ThemeStyles::none()
             },
         };
         let handler = GraphicalReportHandler::new_themed(theme)
-            .with_width(look.width)
+            .with_width(options.width)
             .with_links(false)
             .with_context_lines(CONTEXT_LINES)
             .with_wrap_lines(true)
@@ -103,7 +103,7 @@ impl<'a> ExcerptRenderer<'a> {
         Self {
             sources,
             handler,
-            width: look.width,
+            width: options.width,
             texts: BTreeMap::new(),
         }
     }

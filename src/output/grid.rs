@@ -41,16 +41,16 @@ struct GridLayout {
 }
 
 impl Grid {
-    pub(super) fn write(&self, look: TerminalOptions, out: &mut String) {
+    pub(super) fn write(&self, options: TerminalOptions, out: &mut String) {
         let has_content = |column: usize| self.cells().any(|cells| !cells[column].text.is_empty());
         let shown: Vec<bool> = (0..self.heading.len())
             .map(|at| !self.optional.contains(&at) || has_content(at))
             .collect();
-        let mut columns = Some(self.columns(&shown, look.width));
+        let mut columns = Some(self.columns(&shown, options.width));
         if self.folds && columns.as_ref().is_some_and(|columns| !columns.fits) {
             let mut rest = shown.clone();
             rest[self.names] = false;
-            columns = Some(self.columns(&rest, look.width)).filter(|columns| columns.fits);
+            columns = Some(self.columns(&rest, options.width)).filter(|columns| columns.fits);
         }
         if let Some(columns) = columns.as_ref().filter(|_| self.cells().next().is_some()) {
             self.line(
@@ -60,22 +60,22 @@ impl Grid {
                     .iter()
                     .map(|text| StyledText::from(*text))
                     .collect::<Vec<_>>(),
-                look,
+                options,
                 out,
             );
         }
         for row in &self.rows {
             match (row, &columns) {
-                (GridRow::Between(block), _) => terminal::write_block(block, look, out),
+                (GridRow::Between(block), _) => terminal::write_block(block, options, out),
                 (GridRow::Cells(cells), Some(columns)) => {
-                    self.line(columns, cells, look, out);
+                    self.line(columns, cells, options, out);
                     if columns.widths[self.names] == 0 && !cells[self.names].text.is_empty() {
                         let text =
                             format!("{}: {}", self.heading[self.names], cells[self.names].text);
-                        write_paragraph(2 * self.indent, text, look, out);
+                        write_paragraph(2 * self.indent, text, options, out);
                     }
                 }
-                (GridRow::Cells(cells), None) => self.stacked(cells, &shown, look, out),
+                (GridRow::Cells(cells), None) => self.stacked(cells, &shown, options, out),
             }
         }
     }
@@ -128,7 +128,7 @@ impl Grid {
         &self,
         columns: &GridLayout,
         cells: &[StyledText],
-        look: TerminalOptions,
+        options: TerminalOptions,
         out: &mut String,
     ) {
         let shown = |(cell, limit): (&StyledText, &usize)| {
@@ -148,7 +148,7 @@ impl Grid {
                 .filter(|(_, limit)| **limit > 0)
             {
                 let text = lines.get(at).map_or("", String::as_str);
-                line.push_str(&apply_style(text, cell.style, look));
+                line.push_str(&apply_style(text, cell.style, options));
                 line.extend(std::iter::repeat_n(
                     ' ',
                     limit.saturating_sub(width(text)) + GAP.len(),
@@ -164,7 +164,7 @@ impl Grid {
         &self,
         cells: &[StyledText],
         shown: &[bool],
-        look: TerminalOptions,
+        options: TerminalOptions,
         out: &mut String,
     ) {
         let lines = self.heading.iter().zip(cells).zip(shown).enumerate();
@@ -176,9 +176,9 @@ impl Grid {
             } else {
                 (2 * self.indent, LABEL_WIDTH)
             };
-            let available = look.width.saturating_sub(first + label_width);
+            let available = options.width.saturating_sub(first + label_width);
             if at == self.names && width(&cell.text) > available {
-                write_paragraph(first, format!("{heading}: {}", cell.text), look, out);
+                write_paragraph(first, format!("{heading}: {}", cell.text), options, out);
                 continue;
             }
             for (n, line) in wrap(&cell.text, available, available, LongWordPolicy::Breaks)
@@ -189,14 +189,14 @@ impl Grid {
                 out.push_str(&format!(
                     "{:first$}{label:label_width$}{}\n",
                     "",
-                    apply_style(line, cell.style, look)
+                    apply_style(line, cell.style, options)
                 ));
             }
         }
     }
 }
 
-fn write_paragraph(indent: usize, text: String, look: TerminalOptions, out: &mut String) {
+fn write_paragraph(indent: usize, text: String, options: TerminalOptions, out: &mut String) {
     let paragraph = Paragraph {
         text: text.into(),
         first: indent,
@@ -204,7 +204,7 @@ fn write_paragraph(indent: usize, text: String, look: TerminalOptions, out: &mut
         breaks: true,
         ..Paragraph::default()
     };
-    terminal::write_block(&DocumentBlock::Paragraph(paragraph), look, out);
+    terminal::write_block(&DocumentBlock::Paragraph(paragraph), options, out);
 }
 
 fn shrink_columns(widths: &mut [usize], minimums: &[usize], available: usize) {

@@ -432,8 +432,8 @@ impl Document {
     }
 
     /// Renders the document for a terminal.
-    pub fn text(&self, look: TerminalOptions) -> String {
-        runner_commands::escape_runner_commands(terminal::text(&self.blocks, look))
+    pub fn text(&self, options: TerminalOptions) -> String {
+        runner_commands::escape_runner_commands(terminal::text(&self.blocks, options))
     }
 
     pub fn markdown(&self) -> String {

@@ -13,38 +13,38 @@ use super::{
 };
 
 /// Renders blocks as text.
-pub(super) fn text(blocks: &[DocumentBlock], look: TerminalOptions) -> String {
+pub(super) fn text(blocks: &[DocumentBlock], options: TerminalOptions) -> String {
     let mut out = String::new();
     blocks
         .iter()
-        .for_each(|block| self::write_block(block, look, &mut out));
+        .for_each(|block| self::write_block(block, options, &mut out));
     out
 }
 
-pub(super) fn write_block(block: &DocumentBlock, look: TerminalOptions, out: &mut String) {
+pub(super) fn write_block(block: &DocumentBlock, options: TerminalOptions, out: &mut String) {
     match block {
         DocumentBlock::Heading(text) => {
-            for line in wrap(text, look.width, look.width, LongWordPolicy::Breaks) {
-                write_line(0, &apply_style(&line, TextStyle::BOLD, look), out);
+            for line in wrap(text, options.width, options.width, LongWordPolicy::Breaks) {
+                write_line(0, &apply_style(&line, TextStyle::BOLD, options), out);
             }
         }
-        DocumentBlock::Line(spans) => write_wrapped(spans, HANGING, look, out),
-        DocumentBlock::Flow(spans) => write_wrapped(spans, 0, look, out),
-        DocumentBlock::Paragraph(content) => write_paragraph(content, look, out),
-        DocumentBlock::List(entries) => write_list(entries, look.width, out),
-        DocumentBlock::Table(content) => write_table(content, look, out),
-        DocumentBlock::Item(_, content) => self::write_block(content, look, out),
-        DocumentBlock::Grid(content) => content.write(look, out),
+        DocumentBlock::Line(spans) => write_wrapped(spans, HANGING, options, out),
+        DocumentBlock::Flow(spans) => write_wrapped(spans, 0, options, out),
+        DocumentBlock::Paragraph(content) => write_paragraph(content, options, out),
+        DocumentBlock::List(entries) => write_list(entries, options.width, out),
+        DocumentBlock::Table(content) => write_table(content, options, out),
+        DocumentBlock::Item(_, content) => self::write_block(content, options, out),
+        DocumentBlock::Grid(content) => content.write(options, out),
         DocumentBlock::Remark(blocks) => {
             for block in blocks {
-                self::write_block(block, look, out);
+                self::write_block(block, options, out);
             }
         }
         DocumentBlock::Blank => out.push('\n'),
     }
 }
 
-fn write_paragraph(paragraph: &Paragraph, look: TerminalOptions, out: &mut String) {
+fn write_paragraph(paragraph: &Paragraph, options: TerminalOptions, out: &mut String) {
     let lead: usize = paragraph.lead.iter().map(|span| width(&span.text)).sum();
     let long = if paragraph.breaks {
         LongWordPolicy::Breaks
@@ -52,18 +52,18 @@ fn write_paragraph(paragraph: &Paragraph, look: TerminalOptions, out: &mut Strin
         LongWordPolicy::RunsOver
     };
     let (first, rest) = (
-        look.width.saturating_sub(paragraph.first + lead),
-        look.width.saturating_sub(paragraph.rest),
+        options.width.saturating_sub(paragraph.first + lead),
+        options.width.saturating_sub(paragraph.rest),
     );
     for (at, text) in wrap(&paragraph.text.text, first, rest, long)
         .into_iter()
         .enumerate()
     {
-        let text = apply_style(&text, paragraph.text.style, look);
+        let text = apply_style(&text, paragraph.text.style, options);
         if at == 0 {
             write_line(
                 paragraph.first,
-                &(render_spans(&paragraph.lead, look) + &text),
+                &(render_spans(&paragraph.lead, options) + &text),
                 out,
             );
         } else {
@@ -83,15 +83,15 @@ fn write_line(indent: usize, line: &str, out: &mut String) {
 }
 
 /// Wraps spans, indenting continuation lines by `hanging` more columns.
-fn write_wrapped(spans: &[StyledText], hanging: usize, look: TerminalOptions, out: &mut String) {
-    if spans.iter().map(StyledText::width).sum::<usize>() <= look.width {
-        return write_line(0, &render_spans(spans, look), out);
+fn write_wrapped(spans: &[StyledText], hanging: usize, options: TerminalOptions, out: &mut String) {
+    if spans.iter().map(StyledText::width).sum::<usize>() <= options.width {
+        return write_line(0, &render_spans(spans, options), out);
     }
     let text: String = spans.iter().map(|span| span.text.as_str()).collect();
     let indent = text.len() - text.trim_start().len() + hanging;
-    let rest = look.width.saturating_sub(indent);
+    let rest = options.width.saturating_sub(indent);
     let mut at = 0;
-    for (n, part) in wrap(&text, look.width, rest, LongWordPolicy::RunsOver)
+    for (n, part) in wrap(&text, options.width, rest, LongWordPolicy::RunsOver)
         .iter()
         .enumerate()
     {
@@ -100,7 +100,7 @@ fn write_wrapped(spans: &[StyledText], hanging: usize, look: TerminalOptions, ou
         let end = at + part.len();
         write_line(
             if n > 0 { indent } else { 0 },
-            &render_range(spans, at, end, look),
+            &render_range(spans, at, end, options),
             out,
         );
         at = end;
@@ -111,7 +111,7 @@ fn write_wrapped(spans: &[StyledText], hanging: usize, look: TerminalOptions, ou
 const HANGING: usize = 2;
 
 /// Renders a byte range of the concatenated spans.
-fn render_range(spans: &[StyledText], from: usize, to: usize, look: TerminalOptions) -> String {
+fn render_range(spans: &[StyledText], from: usize, to: usize, options: TerminalOptions) -> String {
     let mut start = 0;
     let mut out = String::new();
     for span in spans {
@@ -120,23 +120,23 @@ fn render_range(spans: &[StyledText], from: usize, to: usize, look: TerminalOpti
             .text
             .get(range.start.saturating_sub(start)..range.end.saturating_sub(start))
         {
-            out.push_str(&apply_style(text, span.style, look));
+            out.push_str(&apply_style(text, span.style, options));
         }
         start += span.text.len();
     }
     out
 }
 
-fn render_spans(spans: &[StyledText], look: TerminalOptions) -> String {
+fn render_spans(spans: &[StyledText], options: TerminalOptions) -> String {
     spans
         .iter()
-        .map(|span| apply_style(&span.text, span.style, look))
+        .map(|span| apply_style(&span.text, span.style, options))
         .collect()
 }
 
 /// Applies a style to text that is already sanitized.
-pub(super) fn apply_style(text: &str, style: TextStyle, look: TerminalOptions) -> String {
-    if !look.color || style == TextStyle::PLAIN || text.is_empty() {
+pub(super) fn apply_style(text: &str, style: TextStyle, options: TerminalOptions) -> String {
+    if !options.color || style == TextStyle::PLAIN || text.is_empty() {
         return text.to_owned();
     }
     text.style(ansi_style(style)).to_string()
@@ -205,7 +205,7 @@ fn measure_columns(table: &DocumentTable, text: impl Fn(&str) -> usize) -> Vec<u
 }
 
 /// Writes each row as `heading  value` lines, for terminals that are too narrow for the table.
-fn write_stacked(table: &DocumentTable, look: TerminalOptions, out: &mut String) {
+fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut String) {
     let indent = table.indent + usize::from(table.padding.0);
     let labels = table
         .header
@@ -219,12 +219,12 @@ fn write_stacked(table: &DocumentTable, look: TerminalOptions, out: &mut String)
             cell.lines
                 .lines()
                 .flat_map(|line| wrap(line, available, available, LongWordPolicy::RunsOver))
-                .map(|line| apply_style(&line, cell.style, look))
+                .map(|line| apply_style(&line, cell.style, options))
                 .collect()
         };
         for (at, cell) in row.iter().enumerate() {
             let offset = if at == 0 { indent } else { first + rest };
-            for (n, text) in texts(cell, look.width.saturating_sub(offset))
+            for (n, text) in texts(cell, options.width.saturating_sub(offset))
                 .iter()
                 .enumerate()
             {
@@ -240,22 +240,22 @@ fn write_stacked(table: &DocumentTable, look: TerminalOptions, out: &mut String)
     }
 }
 
-fn write_table(source: &DocumentTable, look: TerminalOptions, out: &mut String) {
+fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut String) {
     let fixed = matches!(source.widths, ColumnWidths::Fixed(_));
-    let available = look.width.saturating_sub(source.indent);
-    let fits = |needs: &[usize]| fixed || needs.iter().sum::<usize>() <= available;
+    let available = options.width.saturating_sub(source.indent);
+    let compatible = |needs: &[usize]| fixed || needs.iter().sum::<usize>() <= available;
     let words = measure_columns(source, |line| line.split(' ').map(width).max().unwrap_or(0));
-    if !fits(&words) {
-        return write_stacked(source, look, out);
+    if !compatible(&words) {
+        return write_stacked(source, options, out);
     }
-    let within =
-        matches!(source.widths, ColumnWidths::Within) || !fits(&measure_columns(source, width));
+    let within = matches!(source.widths, ColumnWidths::Within)
+        || !compatible(&measure_columns(source, width));
     let mut table = comfy_table::Table::new();
     table.load_style(match source.rule {
         Some(fill) => TableStyle::new().header_separator(LineStyle::none().fill(fill)),
         None => comfy_table::presets::NOTHING,
     });
-    if look.color {
+    if options.color {
         table.enforce_styling();
     } else {
         table.force_no_tty();
@@ -276,7 +276,7 @@ fn write_table(source: &DocumentTable, look: TerminalOptions, out: &mut String) 
     let cells = |cells: &[TableCell]| {
         cells
             .iter()
-            .map(|content| convert_cell(content, look))
+            .map(|content| convert_cell(content, options))
             .collect::<Vec<_>>()
     };
     table.set_header(cells(&source.header));
@@ -308,9 +308,9 @@ fn columns(width: usize) -> u16 {
     width.try_into().unwrap_or(u16::MAX)
 }
 
-fn convert_cell(content: &TableCell, look: TerminalOptions) -> comfy_table::Cell {
+fn convert_cell(content: &TableCell, options: TerminalOptions) -> comfy_table::Cell {
     let cell = comfy_table::Cell::new(&content.lines);
-    if !look.color {
+    if !options.color {
         return cell;
     }
     let cell = match content.style.color {

@@ -3,14 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::config::Operation;
-use cpcap::effective;
-use cpcap::finding::{Finding, Origin};
-use cpcap::landscape::{Body, Input, Landscape, read};
-use cpcap::lint::lint;
-use cpcap::merge::Dropped;
-use cpcap::model::cloudprofile::CloudProfile;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::base::config::Operation;
+use cpcap::base::finding::{Finding, Origin};
+use cpcap::base::model::cloudprofile::CloudProfile;
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::lint;
+use cpcap::gardener::effective;
+use cpcap::gardener::merge::DroppedVersions;
 use serde_json::{Value, json};
 
 use crate::common::errors::{compare, server_errors, settings};
@@ -111,7 +111,7 @@ fn areas() -> Vec<Area> {
         };
         ((*name).to_owned(), (*file).to_owned(), *area, *agrees)
     });
-    let of = |provider: &'static str| {
+    let item = |provider: &'static str| {
         let area = move |(area, agrees): &(&'static str, Agrees)| {
             let file = format!("provider-{provider}");
             (format!("{area} {provider}"), file, *area, *agrees)
@@ -119,9 +119,9 @@ fn areas() -> Vec<Area> {
         PROVIDER_AREAS.iter().map(area)
     };
     core.chain(
-        cpcap::provider::ALL
+        cpcap::gardener::provider::ALL
             .iter()
-            .flat_map(|provider| of(provider.name)),
+            .flat_map(|provider| item(provider.name)),
     )
     .collect()
 }
@@ -147,7 +147,7 @@ fn mutated_areas() -> Vec<Area> {
 #[ignore = "slow sweep"]
 fn findings_after_a_refusal_match_the_recorded_ones() {
     type Behind = fn(&Value) -> Option<Result<(), String>>;
-    let of_providers: Vec<String> = PROVIDERS
+    let provider_parts: Vec<String> = PROVIDERS
         .iter()
         .map(|provider| format!("provider-{provider}"))
         .collect();
@@ -162,17 +162,17 @@ fn findings_after_a_refusal_match_the_recorded_ones() {
         ("namespaced", core("namespaced"), namespaced::behind),
         (
             "profile, provider",
-            of_providers.clone(),
+            provider_parts.clone(),
             provider::behind_profile,
         ),
         (
             "namespaced, provider",
-            of_providers.clone(),
+            provider_parts.clone(),
             provider::behind_child,
         ),
         (
             "admission, provider",
-            of_providers,
+            provider_parts,
             provider::behind_admission,
         ),
     ] {
@@ -359,18 +359,18 @@ fn lines_that_lack_something_are_named() {
 
 struct Texts {
     sources: Sources,
-    judged: Vec<Input>,
-    old: Vec<Input>,
+    judged: Vec<InputFile>,
+    old: Vec<InputFile>,
 }
 
 fn texts(object: &str, old: Option<&str>) -> Texts {
     let mut sources = Sources::default();
-    let judged = vec![Input {
+    let validated = vec![InputFile {
         file: sources.add(Source::new("object.yaml", object)),
         fault: None,
     }];
     let old = old
-        .map(|old| Input {
+        .map(|old| InputFile {
             file: sources.add(Source::new("old.yaml", old)),
             fault: None,
         })
@@ -378,7 +378,7 @@ fn texts(object: &str, old: Option<&str>) -> Texts {
         .collect();
     Texts {
         sources,
-        judged,
+        judged: validated,
         old,
     }
 }
@@ -403,11 +403,11 @@ fn cloudprofile(case: &Value) -> Result<(), String> {
     let outcome = lint(&texts.sources, &texts.judged, &[], &settings);
     compare(&create["errors"], &server_errors(&outcome.findings), false)
         .map_err(|error| format!("create: {error}"))?;
-    let files = read(&texts.sources, &texts.judged);
+    let files = parse_files(&texts.sources, &texts.judged);
     let landscape = Landscape::new(&files);
     let mut profile = the_profile(&landscape).clone();
-    let of_create = Dropped::on_create(&profile, settings.now);
-    let dropped: Vec<String> = of_create
+    let for_create = DroppedVersions::on_create(&profile, settings.now);
+    let dropped: Vec<String> = for_create
         .versions_of(&profile)
         .map(|dropped| {
             let image = dropped.image.map_or("kubernetes", |(_, name)| name);
@@ -425,7 +425,7 @@ fn cloudprofile(case: &Value) -> Result<(), String> {
     }
     if let Some(wanted) = create.get("canonical") {
         effective::default(&mut profile);
-        of_create.take_from(&mut profile);
+        for_create.take_from(&mut profile);
         effective::canonicalise(&mut profile, false);
         same(wanted, &canonical(&profile))?;
     }
@@ -456,10 +456,10 @@ fn cloudprofile_update(case: &Value) -> Result<(), String> {
         .collect();
     compare(&errors, &server_errors(&outcome.findings), true)?;
     if let Some(wanted) = expect.get("canonical") {
-        let files = read(&texts.sources, &texts.judged);
+        let files = parse_files(&texts.sources, &texts.judged);
         let landscape = Landscape::new(&files);
         let mut profile = the_profile(&landscape).clone();
-        let old_files = read(&texts.sources, &texts.old);
+        let old_files = parse_files(&texts.sources, &texts.old);
         let old_landscape = Landscape::new(&old_files);
         let old = the_profile(&old_landscape);
         effective::default(&mut profile);
@@ -472,14 +472,16 @@ fn cloudprofile_update(case: &Value) -> Result<(), String> {
 
 fn the_profile<'a>(landscape: &'a Landscape<'a>) -> &'a CloudProfile<'a> {
     match &landscape.items[0].body {
-        Body::CloudProfile(profile) => profile,
-        Body::NamespacedCloudProfile(_) | Body::Shoot(_) => panic!("not a CloudProfile"),
+        ObjectSpec::CloudProfile(profile) => profile,
+        ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => {
+            panic!("not a CloudProfile")
+        }
     }
 }
 
 fn canonical(profile: &CloudProfile<'_>) -> Value {
-    let map = |capabilities: &cpcap::model::cloudprofile::Capabilities<'_>| {
-        let entry = |capability: &cpcap::model::cloudprofile::Capability<'_>| {
+    let map = |capabilities: &cpcap::base::model::cloudprofile::Capabilities<'_>| {
+        let entry = |capability: &cpcap::base::model::cloudprofile::Capability<'_>| {
             (
                 (*capability.name).to_owned(),
                 capability
@@ -538,7 +540,7 @@ fn is_decode(finding: &Finding) -> bool {
 fn is_unknown_field(finding: &Finding) -> bool {
     is_decode(finding)
         && finding.message.contains("field")
-        && cpcap::rules::find(finding.rule).is_some_and(|rule| rule.name.ends_with("-field"))
+        && cpcap::check::rules::find(finding.rule).is_some_and(|rule| rule.name.ends_with("-field"))
 }
 
 fn decodes(findings: &[Finding]) -> Result<(), String> {
@@ -596,7 +598,7 @@ fn documents(case: &Value) -> Result<(), String> {
     let text =
         std::fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
     let mut sources = Sources::default();
-    let input = [Input {
+    let input = [InputFile {
         file: sources.add(Source::new("file.yaml", text)),
         fault: None,
     }];
@@ -608,7 +610,7 @@ fn documents(case: &Value) -> Result<(), String> {
             .or_default()
             .push(finding);
     }
-    let files = read(&sources, &input);
+    let files = parse_files(&sources, &input);
     let documents = &files[0].documents;
     let wanted = case["expect"]["documents"].as_array().unwrap();
     for (index, wanted) in wanted.iter().enumerate() {

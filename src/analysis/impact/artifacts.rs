@@ -11,7 +11,6 @@ use crate::analysis::impact::{
     ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
 };
 use crate::base::model::cursor::Spanned;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Catalog, MissingArtifact, NoArtifact, RegionalArtifacts};
@@ -80,8 +79,8 @@ pub(super) fn compare_artifacts<'a>(
         let Some(at_before) = old.versions.get(&(image, version)) else {
             continue;
         };
-        let [offered, offers] =
-            [before, after].map(|catalog| catalog.offers(image, version, &regions));
+        let [available, artifacts] =
+            [before, after].map(|catalog| catalog.regional_artifacts(image, version, &regions));
         let [text, text_before] = [(new, *at), (old, *at_before)]
             .map(|(side, at)| version_key(side.matcher.versions()[at].version));
         let own = is_own(new.matcher.versions()[*at].version);
@@ -94,18 +93,18 @@ pub(super) fn compare_artifacts<'a>(
                 &old.matcher.machines()[machine.old],
                 &new.matcher.machines()[machine.new],
             );
-            let fits = |side: &ProfileRevision<'a>, machine, at: usize| {
+            let compatible = |side: &ProfileRevision<'a>, machine, at: usize| {
                 side.matcher
                     .answer(machine, &side.matcher.versions()[at])
                     .compatible
             };
             // Compatibility changes are reported separately.
-            if !fits(old, a, *at_before) || !fits(new, b, *at) {
+            if !compatible(old, a, *at_before) || !compatible(new, b, *at) {
                 continue;
             }
             let (was, is) = (
-                look_up_regions((old, before), &offered, a, &regions),
-                look_up_regions((new, after), &offers, b, &regions),
+                look_up_regions((old, before), &available, a, &regions),
+                look_up_regions((new, after), &artifacts, b, &regions),
             );
             // Selecting a different flavor also selects its provider image.
             let mut why = None;
@@ -144,15 +143,11 @@ pub(super) fn compare_artifacts<'a>(
         }
     }
     for mut impact in collected.by_flavor.into_values().chain(collected.by_part) {
-        let concerned: BTreeSet<&str> = impact
-            .moves()
-            .iter()
-            .map(|moved| moved.region)
-            .collect_ordered();
+        let affected: BTreeSet<&str> = impact.moves().iter().map(|moved| moved.region).collect();
         impact.regions = regions
             .iter()
             .copied()
-            .filter(|region| regional && concerned.contains(region))
+            .filter(|region| regional && affected.contains(region))
             .collect();
         found.push(impact);
     }
@@ -262,13 +257,13 @@ fn regional_changes<'a>(
 /// Looks up the provider image in each region.
 fn look_up_regions<'a>(
     (side, catalog): (&ProfileRevision<'a>, &Catalog<'a, 'a>),
-    offers: &RegionalArtifacts<'_, 'a, 'a, 'a>,
+    artifacts: &RegionalArtifacts<'_, 'a, 'a, 'a>,
     machine: &crate::gardener::matching::IndexedMachineType<'a, 'a>,
     regions: &[&str],
 ) -> Vec<RegionalLookup<'a>> {
     let mut all = vec![Err(NoArtifact::Elsewhere); regions.len()];
     let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-    offers.of(machine.machine_type, architecture, |at, found| {
+    artifacts.of(machine.machine_type, architecture, |at, found| {
         if let Some(answer) = all.get_mut(at) {
             *answer = found.map(|flavor| {
                 let artifact = catalog.artifact(flavor);

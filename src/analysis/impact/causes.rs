@@ -18,11 +18,11 @@ pub(super) struct ProfileComparison<'c, 'a> {
 }
 
 impl ProfileComparison<'_, '_> {
-    /// The causes of a different Kubernetes update. `concerned` holds the current version and both
+    /// The causes of a different Kubernetes update. `affected` holds the current version and both
     /// targets.
-    pub fn kubernetes_causes(self, concerned: &[&str]) -> Vec<ImpactCause> {
+    pub fn kubernetes_causes(self, affected: &[&str]) -> Vec<ImpactCause> {
         let mut found = Vec::new();
-        for name in concerned {
+        for name in affected {
             found.extend(self.kubernetes_version_cause(name));
         }
         if found.is_empty() {
@@ -52,10 +52,10 @@ impl ProfileComparison<'_, '_> {
         self,
         image: &str,
         machine_type: Option<&str>,
-        concerned: &[(&str, &str)],
+        affected: &[(&str, &str)],
     ) -> Vec<ImpactCause> {
         let mut found = self.strategy(image);
-        found.extend(self.version_causes(concerned.iter().copied(), machine_type, true));
+        found.extend(self.version_causes(affected.iter().copied(), machine_type, true));
         if found.is_empty() {
             found = self.image_causes(image, machine_type, true);
         }
@@ -67,9 +67,9 @@ impl ProfileComparison<'_, '_> {
         self,
         image: &str,
         machine_type: Option<&str>,
-        concerned: &[(&str, &str)],
+        affected: &[(&str, &str)],
     ) -> Vec<ImpactCause> {
-        let mut found = self.version_causes(concerned.iter().copied(), machine_type, false);
+        let mut found = self.version_causes(affected.iter().copied(), machine_type, false);
         if found.is_empty() {
             found = self.image_causes(image, machine_type, false);
         }
@@ -84,10 +84,10 @@ impl ProfileComparison<'_, '_> {
         conditions: bool,
     ) -> Vec<ImpactCause> {
         let all = self.old.versions.keys().chain(self.new.versions.keys());
-        let of_image = all
+        let image_versions = all
             .filter(|(name, _)| name.eq_ignore_ascii_case(image))
             .copied();
-        self.version_causes(of_image, machine_type, conditions)
+        self.version_causes(image_versions, machine_type, conditions)
     }
 
     fn version_causes<'v>(
@@ -150,10 +150,10 @@ impl ProfileComparison<'_, '_> {
         {
             let [a, b] = [(self.old, a), (self.new, b)]
                 .map(|(side, at)| machine_key(side.matcher.machines()[at].machine_type));
-            let of_version =
+            let per_version =
                 selection_causes(a != b, version_key(was) != version_key(is), self.vocabulary);
             found.extend(
-                of_version
+                per_version
                     .into_iter()
                     .map(|cause| self.new.attribute_flavor_change(is, cause)),
             );

@@ -197,11 +197,11 @@ fn compare_pair<'a>(
     version: &ImageVersionGroup<'a>,
     vocabulary: &[ImpactCause],
 ) -> Option<Change<'a>> {
-    let ((fitted, before), (fits, after)) = (
+    let ((fitted, before), (compatible, after)) = (
         select_flavor(old, machine.old, version.old),
         select_flavor(new, machine.new, version.new),
     );
-    let what = match (fitted, fits) {
+    let what = match (fitted, compatible) {
         (true, false) => ImpactDetail::Incompatible,
         (false, true) => ImpactDetail::Compatible,
         // Getting flavors through a conversion is not a change in itself. Provider images are
@@ -294,11 +294,11 @@ fn compare_defaults<'a>(
         if key(&before) == key(&after) {
             continue;
         }
-        let concerned: Vec<(&str, &str)> = key(&before).into_iter().chain(key(&after)).collect();
+        let affected: Vec<(&str, &str)> = key(&before).into_iter().chain(key(&after)).collect();
         let image_name = image
-            .or_else(|| concerned.first().map(|(image, _)| *image))
+            .or_else(|| affected.first().map(|(image, _)| *image))
             .unwrap_or_default();
-        let causes = choice.default_causes(image_name, machine.names.first().copied(), &concerned);
+        let causes = choice.default_causes(image_name, machine.names.first().copied(), &affected);
         let mut impact = Change::new(ImpactDetail::Default, causes);
         impact.machine_types.clone_from(&machine.names);
         impact.images = image.map(|name| (name, "")).into_iter().collect();

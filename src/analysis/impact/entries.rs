@@ -10,7 +10,6 @@ use crate::analysis::impact::{
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::maintenance::just_after;
 
@@ -27,7 +26,7 @@ pub(super) fn compare_entries<'a>(
     let regions = new.usable.profile.regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions
         .filter(|name| old.offer.region(name).is_some())
-        .collect_ordered();
+        .collect();
     let (before, after) = (
         index_entries(&old.usable.profile, &in_both),
         index_entries(&new.usable.profile, &in_both),

@@ -8,7 +8,6 @@ use crate::analysis::impact::{
     MissingUpgradePath, RejectionScope,
 };
 use crate::base::model::natural::{compare_naturally, natural_all};
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 
 /// Impacts with equal keys are merged.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -25,7 +24,7 @@ struct ImpactMergeKey<'a> {
 }
 
 fn merge_key<'a>(impact: &Change<'a>) -> ImpactMergeKey<'a> {
-    let united = is_per_pool(impact);
+    let is_merged = is_per_pool(impact);
     let mut artifacts = impact.moves().to_vec();
     artifacts.sort_unstable();
     ImpactMergeKey {
@@ -33,18 +32,18 @@ fn merge_key<'a>(impact: &Change<'a>) -> ImpactMergeKey<'a> {
         causes: impact.causes.clone(),
         entry: impact.entry.clone(),
         outcome: (impact.before.clone(), impact.after.clone()),
-        stuck: impact.stuck().cloned(),
+        stuck: impact.missing_upgrade_path().cloned(),
         refusal: (
-            impact.refusal(),
+            impact.rejection_scope(),
             impact.missing().map(|missing| missing.why.code()),
         ),
-        machine_types: if united {
+        machine_types: if is_merged {
             Vec::new()
         } else {
             impact.machine_types.clone()
         },
         // A removed entry is one impact for all images, whereas incompatibility is per version.
-        images: if united && impact.entry.is_some() {
+        images: if is_merged && impact.entry.is_some() {
             Vec::new()
         } else {
             impact.images.clone()
@@ -78,7 +77,7 @@ pub(crate) struct ChangeMerger<'a> {
 
 impl<'a> ChangeMerger<'a> {
     /// Starts with the impacts of a parent profile.
-    pub fn of_parent(all: Vec<Change<'a>>) -> Self {
+    pub fn from_parent(all: Vec<Change<'a>>) -> Self {
         let mut by_key = BTreeMap::new();
         for (at, impact) in all.iter().enumerate() {
             by_key.entry(merge_key(impact)).or_insert(at);
@@ -164,7 +163,7 @@ impl<'a> ChangeMerger<'a> {
                 let at = *alike
                     .entry((
                         impact.causes.clone(),
-                        impact.refusal(),
+                        impact.rejection_scope(),
                         impact.machine_types.clone(),
                     ))
                     .or_insert(all.len());
@@ -189,50 +188,44 @@ fn deduplicate_names(impact: &mut Change<'_>) {
     impact.machine_types.dedup();
     impact.volume_types.sort_unstable();
     impact.volume_types.dedup();
-    impact.regions.order_by(|a, b| compare_naturally(a, b));
+    impact.regions.sort_by(|a, b| compare_naturally(a, b));
     impact.regions.dedup();
     impact.images.dedup();
 }
 
 fn sort_names(impact: &mut Change<'_>) {
-    impact
-        .machine_types
-        .order_by(|a, b| compare_naturally(a, b));
+    impact.machine_types.sort_by(|a, b| compare_naturally(a, b));
     // Provider image changes refer to `images` by index.
     if impact.moves().is_empty() {
         impact
             .images
-            .order_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
+            .sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
     }
 }
 
 /// Lists the regions of affected worker pools first.
 fn in_use_first(impact: &mut Change<'_>) {
-    let used: BTreeSet<&str> = impact
-        .pools
-        .iter()
-        .map(|pool| pool.region)
-        .collect_ordered();
+    let used: BTreeSet<&str> = impact.pools.iter().map(|pool| pool.region).collect();
     if impact.regions.len() > 1 && !used.is_empty() {
-        impact.regions.order_by_key(|region| !used.contains(region));
+        impact.regions.sort_by_key(|region| !used.contains(region));
         if let Some(moves) = impact.artifact_replacements_mut() {
-            moves.order_by_key(|moved| (moved.image, !used.contains(moved.region)));
+            moves.sort_by_key(|moved| (moved.image, !used.contains(moved.region)));
         }
     }
 }
 
 /// Merges the removal of an entry into the impact for the worker pools that it invalidates.
 pub(super) fn merge_removals(all: &mut Vec<Change<'_>>) {
-    let mut gone: BTreeMap<ImpactEntry<'_>, usize> = BTreeMap::new();
+    let mut removed: BTreeMap<ImpactEntry<'_>, usize> = BTreeMap::new();
     for (at, impact) in all.iter().enumerate() {
-        if let (true, Some(entry)) = (impact.is_gone(), &impact.entry) {
-            gone.entry(entry.clone()).or_insert(at);
+        if let (true, Some(entry)) = (impact.is_removed(), &impact.entry) {
+            removed.entry(entry.clone()).or_insert(at);
         }
     }
     let mut reported = BTreeSet::new();
     for at in 0..all.len() {
         let impact = &all[at];
-        let known = impact.entry.as_ref().and_then(|entry| gone.get(entry));
+        let known = impact.entry.as_ref().and_then(|entry| removed.get(entry));
         if let (ImpactKind::Removed, Some(known)) = (impact.kind(), known.copied()) {
             let pools = std::mem::take(&mut all[at].pools);
             all[known].pools.extend(pools);
@@ -284,7 +277,7 @@ pub(super) fn sort_impacts(all: &mut [Change<'_>]) {
             .then_with(|| natural_all([a.of, &a.name], [b.of, &b.name])),
         (a, b) => a.is_some().cmp(&b.is_some()),
     };
-    all.order_by(|a, b| {
+    all.sort_by(|a, b| {
         (a.kind(), &a.causes)
             .cmp(&(b.kind(), &b.causes))
             .then_with(|| by_entry(a, b))
@@ -292,7 +285,7 @@ pub(super) fn sort_impacts(all: &mut [Change<'_>]) {
     for impact in all {
         sort_names(impact);
         in_use_first(impact);
-        impact.pools.order_by(|a, b| {
+        impact.pools.sort_by(|a, b| {
             natural_all(
                 [a.namespace, a.shoot, a.pool],
                 [b.namespace, b.shoot, b.pool],

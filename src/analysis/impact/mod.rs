@@ -361,7 +361,7 @@ impl<'a> Impact<'a> {
 
     /// Which requests are rejected after the change.
     #[must_use]
-    pub fn refusal(&self) -> Option<RejectionScope> {
+    pub fn rejection_scope(&self) -> Option<RejectionScope> {
         if let ImpactDetail::Impossible { refusal, .. } = self.what {
             return refusal;
         }
@@ -385,16 +385,16 @@ impl<'a> Impact<'a> {
     }
 
     #[must_use]
-    pub fn stuck(&self) -> Option<&MissingUpgradePath<'a>> {
+    pub fn missing_upgrade_path(&self) -> Option<&MissingUpgradePath<'a>> {
         match &self.what {
-            ImpactDetail::Stuck(of) => Some(of),
+            ImpactDetail::Stuck(item) => Some(item),
             _ => None,
         }
     }
 
     /// Whether worker pools become invalid because an entry is removed.
     #[must_use]
-    pub fn is_gone(&self) -> bool {
+    pub fn is_removed(&self) -> bool {
         matches!(self.what, ImpactDetail::Impossible { gone: true, .. })
     }
 
@@ -402,14 +402,14 @@ impl<'a> Impact<'a> {
     /// profile with capabilities lacks their machine type.
     #[must_use]
     pub fn fails_updates(&self) -> bool {
-        self.is_gone()
-            && self.refusal() == Some(RejectionScope::EveryUpdate)
+        self.is_removed()
+            && self.rejection_scope() == Some(RejectionScope::EveryUpdate)
             && self.list() == Some(ImpactEntryKind::MachineType)
     }
 
     /// The removal of a profile that is still referenced.
     #[must_use]
-    pub fn gone(old: Place, pools: Vec<AffectedPool<'a>>) -> Self {
+    pub fn removed(old: Place, pools: Vec<AffectedPool<'a>>) -> Self {
         Self {
             old: Some(old),
             pools,

@@ -18,7 +18,6 @@ use crate::analysis::impact::{
 };
 use crate::analysis::uses::in_use::has_full_versions;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::{
     Cluster, ImageStep, ImagesFault, MaintainedPool, MaintenancePlan, Outcome,
 };
@@ -265,10 +264,10 @@ fn attach_affected_pools<'a>(found: &mut [Change<'a>], uses: &PoolIndex<'a>) {
                 // An upgrade path may be missing only for some Kubernetes versions, or for in-place
                 // updates.
                 let concerns = |runs: &&RunningPool<'a>| {
-                    impact.stuck().is_none_or(|stuck| {
-                        (runs.in_place || !stuck.in_place)
-                            && (stuck.kubernetes.is_empty()
-                                || stuck.kubernetes.contains(&runs.kubernetes))
+                    impact.missing_upgrade_path().is_none_or(|dead_end| {
+                        (runs.in_place || !dead_end.in_place)
+                            && (dead_end.kubernetes.is_empty()
+                                || dead_end.kubernetes.contains(&runs.kubernetes))
                     })
                 };
                 Some(
@@ -325,14 +324,14 @@ fn pools_with_changed_artifact<'a>(
         else {
             continue;
         };
-        let regions: BTreeSet<&str> = moves.iter().map(|moved| moved.region).collect_ordered();
+        let regions: BTreeSet<&str> = moves.iter().map(|moved| moved.region).collect();
         let concerns = |region: &str| regions.contains(region) || regions.contains("");
-        let of_types = impact
+        let type_entries = impact
             .machine_types
             .iter()
             .filter_map(|machine| uses.pairs.get(&(*machine, *image, *version)));
         users.extend(
-            of_types
+            type_entries
                 .flatten()
                 .map(|runs| runs.user)
                 .filter(|user| concerns(user.region)),
@@ -383,12 +382,12 @@ fn compare_maintenance<'a>(
             .entry(missing.as_ref().map(|missing| missing.why.code()))
             .or_insert_with(|| {
                 let versions = std::iter::once(image.version).chain(targets.into_iter().flatten());
-                let concerned: Vec<(&str, &str)> =
+                let affected: Vec<(&str, &str)> =
                     versions.map(|version| (image.name, version)).collect();
                 let causes = if was == is {
                     vec![ImpactCause::ChangedProviderPart]
                 } else {
-                    choice.maintenance_causes(image.name, Some(pool.machine_type), &concerned)
+                    choice.maintenance_causes(image.name, Some(pool.machine_type), &affected)
                 };
                 let mut impact = Change::new(ImpactDetail::Maintenance(missing.clone()), causes);
                 impact.entry = Some(ImpactEntry::nested(
@@ -447,12 +446,12 @@ fn compare_control_plane<'a>(
         target_version(&before.kubernetes.outcome),
         target_version(&after.kubernetes.outcome),
     ];
-    let concerned: Vec<&str> = std::iter::once(current)
+    let affected: Vec<&str> = std::iter::once(current)
         .chain(targets.into_iter().flatten())
         .collect();
     let mut impact = Change::new(
         ImpactDetail::Maintenance(None),
-        choice.kubernetes_causes(&concerned),
+        choice.kubernetes_causes(&affected),
     );
     impact.entry = Some(ImpactEntry::new(
         ImpactEntryKind::KubernetesVersion,

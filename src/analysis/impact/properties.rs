@@ -9,7 +9,6 @@ use crate::analysis::impact::{
 use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::quantity::Quantity;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 
 /// The entry name for `spec.type`.
@@ -382,5 +381,5 @@ fn compare_availability<'a>(
 }
 
 fn names<'a>(list: &[Spanned<&'a str>]) -> BTreeSet<&'a str> {
-    list.iter().map(|name| name.value).collect_ordered()
+    list.iter().map(|name| name.value).collect()
 }

@@ -138,7 +138,7 @@ pub(super) fn add_invalid_pools<'a>(
         let Some(mut change) = describe_invalid_pool(comparison, found, cause) else {
             continue;
         };
-        let kind = if change.is_gone() {
+        let kind = if change.is_removed() {
             Some(ImpactCause::ChangedLists)
         } else {
             change.causes.first().copied()
@@ -164,8 +164,8 @@ fn describe_invalid_pool<'a>(
 
     let (old, new, region) = (comparison.old, comparison.new, found.affected.region);
     let (entry, edit) = find_rejected_entry(cause, region)?;
-    let gone = matches!(edit, ImpactCause::ChangedLists | ImpactCause::RemovedZone);
-    let refusal = match (&found.regression.harm, cause) {
+    let removed = matches!(edit, ImpactCause::ChangedLists | ImpactCause::RemovedZone);
+    let rejection = match (&found.regression.harm, cause) {
         (
             _,
             Cause::UnknownKubernetesVersion(_)
@@ -182,7 +182,13 @@ fn describe_invalid_pool<'a>(
         }
         _ => Some(RejectionScope::EveryUpdate),
     };
-    let mut change = Change::new(ImpactDetail::Impossible { refusal, gone }, vec![edit]);
+    let mut change = Change::new(
+        ImpactDetail::Impossible {
+            refusal: rejection,
+            gone: removed,
+        },
+        vec![edit],
+    );
     let text = |text: String| Some(ChangeValue::Text(text));
     if let Some(pool) = found.pool()
         && (entry.list == ImpactEntryKind::ImageVersion
@@ -378,7 +384,7 @@ pub(super) fn add_later_dead_ends<'a>(
         });
     let arrivals: BTreeMap<_, _> = group_by_key(arrivals).into_iter().collect();
     for change in changes.iter_mut().filter(|change| change.after.is_some()) {
-        let (Some(stuck), Some(entry)) = (change.stuck(), &change.entry) else {
+        let (Some(dead_end), Some(entry)) = (change.missing_upgrade_path(), &change.entry) else {
             continue;
         };
         let is_stuck = |found: &&&PoolRegression<'a>| {
@@ -387,7 +393,7 @@ pub(super) fn add_later_dead_ends<'a>(
                 .filter(|_| entry.list == ImpactEntryKind::ImageVersion)
                 .is_none_or(|pool| {
                     change.machine_types.contains(&pool.machine_type)
-                        && (pool.in_place || !stuck.in_place)
+                        && (pool.in_place || !dead_end.in_place)
                 })
         };
         let stuck_pools = arrivals.get(entry).into_iter().flatten().filter(is_stuck);

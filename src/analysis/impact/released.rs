@@ -37,8 +37,8 @@ pub struct ImpactMerger<'a>(ChangeMerger<'a>);
 impl<'a> ImpactMerger<'a> {
     /// Starts with the impacts of a parent profile.
     #[must_use]
-    pub fn of_parent(all: Vec<Impact<'a>>) -> Self {
-        Self(ChangeMerger::of_parent(
+    pub fn from_parent(all: Vec<Impact<'a>>) -> Self {
+        Self(ChangeMerger::from_parent(
             all.into_iter().map(Change::from).collect(),
         ))
     }

@@ -10,7 +10,6 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::maintenance::MaintainedPool;
@@ -56,14 +55,14 @@ impl<'a> ProfileRevision<'a> {
             kubernetes.entry(*version.version).or_insert(version);
         }
         let catalog = usable.decoded_catalog();
-        let offer =
+        let profile_catalog =
             ProfileCatalog::for_release(usable.item.release(), matcher, usable.identity(), now);
         Self {
             usable,
             matcher,
             catalog,
             maintenance: Maintenance::new(matcher),
-            offer,
+            offer: profile_catalog,
             kubernetes,
             machines,
             versions,
@@ -212,8 +211,7 @@ pub(super) fn vocabulary_causes(
         });
         pairs.collect()
     });
-    let [in_before, in_after] =
-        [&before, &after].map(|list| list.iter().collect_ordered::<BTreeSet<_>>());
+    let [in_before, in_after] = [&before, &after].map(|list| list.iter().collect::<BTreeSet<_>>());
     let mut causes = Vec::new();
     if !before
         .iter()

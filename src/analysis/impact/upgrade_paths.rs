@@ -11,7 +11,6 @@ use crate::analysis::impact::{
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::{StuckOn, UpdateFailure};
 
 /// The list, image (empty for Kubernetes) and version, the reason, and whether only in-place pools
@@ -97,7 +96,7 @@ pub(super) fn compare_upgrade_paths<'a>(
         .filter(|name| old.kubernetes.contains_key(*name))
         .copied()
         .collect();
-    let keys: BTreeSet<&DeadEndKey<'a>> = before.keys().chain(after.keys()).collect_ordered();
+    let keys: BTreeSet<&DeadEndKey<'a>> = before.keys().chain(after.keys()).collect();
     let mut others: BTreeMap<(ImpactEntryKind, &'a str, Option<&'a str>), Vec<ImpactCause>> =
         BTreeMap::new();
     for key in keys {
@@ -119,7 +118,7 @@ pub(super) fn compare_upgrade_paths<'a>(
             pools
                 .flat_map(|pools| pools.machines.iter().copied())
                 .filter(in_both)
-                .collect_ordered()
+                .collect()
         };
         for (kubernetes, [pools_before, pools]) in group_kubernetes_versions(&shared, [was, is]) {
             let (types_before, types) = (machines(was, &pools_before), machines(is, &pools));
@@ -133,7 +132,7 @@ pub(super) fn compare_upgrade_paths<'a>(
             if (&date_before, &types_before) == (&date_after, &types) {
                 continue;
             }
-            let concerned: Vec<&'a str> =
+            let affected: Vec<&'a str> =
                 if date_before == date_after && types.difference(&types_before).next().is_some() {
                     types.difference(&types_before).copied().collect()
                 } else if date_after.is_some() {
@@ -141,15 +140,15 @@ pub(super) fn compare_upgrade_paths<'a>(
                 } else {
                     types_before.into_iter().collect()
                 };
-            let other_life = listed_before
+            let lifecycle_changed = listed_before
                 .is_some_and(|before| lifecycle_timeline(before) != lifecycle_timeline(listed));
-            let causes = if other_life {
+            let causes = if lifecycle_changed {
                 vec![ImpactCause::ChangedDates]
             } else if new_version {
                 vec![ImpactCause::ChangedLists]
             } else {
                 // Finding causes is expensive, so the first machine type represents the rest.
-                let group = (list, image, concerned.first().copied());
+                let group = (list, image, affected.first().copied());
                 others
                     .entry(group)
                     .or_insert_with(|| match list {
@@ -166,7 +165,7 @@ pub(super) fn compare_upgrade_paths<'a>(
                 kubernetes,
             });
             let mut impact = Change::new(what, causes);
-            impact.machine_types = concerned;
+            impact.machine_types = affected;
             if list == ImpactEntryKind::ImageVersion {
                 impact.images.push((image, version));
             }
@@ -248,8 +247,8 @@ fn lifecycle_timeline<'t>(version: &ExpirableVersion<'t>) -> LifecycleTimeline<'
 
 fn dead_ends<'a>(side: &ProfileRevision<'a>, now: Time) -> BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> {
     let mut all: BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> = BTreeMap::new();
-    for stuck in side.maintenance.stuck(now, Time::MAX) {
-        let (key, pools) = match stuck.on {
+    for dead_end in side.maintenance.dead_ends(now, Time::MAX) {
+        let (key, pools) = match dead_end.on {
             StuckOn::Kubernetes(at) => {
                 let Some(version) = side.usable.profile.kubernetes_versions.get(at) else {
                     continue;
@@ -259,7 +258,7 @@ fn dead_ends<'a>(side: &ProfileRevision<'a>, now: Time) -> BTreeMap<DeadEndKey<'
                         ImpactEntryKind::KubernetesVersion,
                         "",
                         *version.version,
-                        stuck.fault,
+                        dead_end.fault,
                         false,
                     ),
                     PoolSelector {
@@ -288,7 +287,7 @@ fn dead_ends<'a>(side: &ProfileRevision<'a>, now: Time) -> BTreeMap<DeadEndKey<'
                         ImpactEntryKind::ImageVersion,
                         *version.image.name,
                         *version.version.version(),
-                        stuck.fault,
+                        dead_end.fault,
                         in_place,
                     ),
                     pools,
@@ -297,7 +296,7 @@ fn dead_ends<'a>(side: &ProfileRevision<'a>, now: Time) -> BTreeMap<DeadEndKey<'
         };
         all.entry(key)
             .or_insert_with(|| DeadEnd {
-                date: stuck.date,
+                date: dead_end.date,
                 pools: Vec::new(),
             })
             .pools

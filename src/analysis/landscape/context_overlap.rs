@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::analysis::landscape::pairing::ObjectKey;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::model::object::ObjectKind;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Source};
 
 /// Maps a file to the file whose location is used to resolve its references.
@@ -38,11 +37,9 @@ impl<'t> Landscape<'t> {
             }
         }
         // Deduplicate by file, since one file can contain many Shoots.
-        let users: BTreeMap<FileId, &Source> = self
-            .users()
-            .map(|user| (user.file, user.source))
-            .collect_ordered();
-        let (mut replaced, mut homes) = (BTreeSet::new(), HomeFiles::new());
+        let users: BTreeMap<FileId, &Source> =
+            self.users().map(|user| (user.file, user.source)).collect();
+        let (mut replaced, mut origins) = (BTreeSet::new(), HomeFiles::new());
         for (key, at) in &context_by_key {
             let Some(sides) = by_key.get(key) else {
                 continue;
@@ -62,18 +59,18 @@ impl<'t> Landscape<'t> {
                 let file = self.items[only].file;
                 for item in sides.iter().flatten() {
                     if !item.source.was_searched() {
-                        homes.entry(item.file).or_insert(file);
+                        origins.entry(item.file).or_insert(file);
                     }
                 }
             }
         }
-        if homes.is_empty()
+        if origins.is_empty()
             && let (Some(old), Some(new)) = (old.single_listed_file(), new.single_listed_file())
         {
-            homes.extend(self.common_home(old, new));
+            origins.extend(self.common_origin(old, new));
         }
         self.retain(|at, _| !replaced.contains(&at));
-        homes
+        origins
     }
 
     /// The only candidate that is an exact copy of one of the compared objects.
@@ -89,22 +86,22 @@ impl<'t> Landscape<'t> {
         let others = || sides.iter().flatten();
         let mut copies = among.iter().copied().filter(|at| {
             let item = &self.items[*at];
-            others().any(|other| other.says_the_same(item))
+            others().any(|other| other.is_equivalent(item))
         });
         let only = copies.next().filter(|_| copies.next().is_none())?;
         let source = self.items[only].source;
         let is_separate = others().any(|other| source.is_searched_with(other.source));
-        let lives_elsewhere = || {
+        let is_elsewhere = || {
             users.values().any(|user| {
                 let there = user.nearness(source);
                 others().any(|other| user.nearness(other.source) > there)
             })
         };
-        (!is_separate && !lives_elsewhere()).then_some(only)
+        (!is_separate && !is_elsewhere()).then_some(only)
     }
 
     /// Maps one revision of a file to the other, choosing the one that more of the context is near.
-    fn common_home(
+    fn common_origin(
         &self,
         old: (FileId, &Source),
         new: (FileId, &Source),
@@ -136,9 +133,9 @@ impl<'t> Landscape<'t> {
     }
 
     /// Sets the home file of each object.
-    pub fn settle(&mut self, homes: &HomeFiles) {
+    pub fn settle(&mut self, origins: &HomeFiles) {
         for item in self.items.iter_mut().chain(&mut self.superseded) {
-            item.home = homes.get(&item.file).copied().unwrap_or(item.home);
+            item.home = origins.get(&item.file).copied().unwrap_or(item.home);
         }
     }
 }

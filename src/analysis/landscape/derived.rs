@@ -19,7 +19,7 @@ impl<'t> ObjectSpec<'t> {
             ObjectKind::NamespacedCloudProfile => {
                 Self::NamespacedCloudProfile(Box::new(NamespacedCloudProfile::read(object)))
             }
-            ObjectKind::Shoot => Self::Shoot(ProfileReference::of_shoot(object)),
+            ObjectKind::Shoot => Self::Shoot(ProfileReference::for_shoot(object)),
         }
     }
 }
@@ -95,7 +95,7 @@ impl<'t> Landscape<'t> {
             .collect();
         self.retain(|_, item| {
             let old = previous.get(&(item.source.place(), item.object.owned_key()));
-            !old.is_some_and(|old| old.says_the_same(item))
+            !old.is_some_and(|old| old.is_equivalent(item))
         });
         old.remove_create_only(sources);
     }

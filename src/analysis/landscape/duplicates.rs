@@ -10,7 +10,6 @@ use crate::base::config::Preview;
 use crate::base::finding::Subject;
 use crate::base::model::object::{self, DocumentContent};
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::{YamlDocument, may_be_template};
 
@@ -84,7 +83,7 @@ impl<'t> Landscape<'t> {
             for (at, file) in texts.into_iter().enumerate() {
                 order.entry(file).or_insert(at);
             }
-            all.order_by_key(|item| (order.get(&item.file), item.standing()));
+            all.sort_by_key(|item| (order.get(&item.file), item.object_id()));
         }
         all
     }
@@ -93,18 +92,14 @@ impl<'t> Landscape<'t> {
     pub(super) fn superseded(
         &self,
     ) -> impl Iterator<Item = (&DecodedObject<'t>, &DecodedObject<'t>)> {
-        let files: BTreeSet<FileId> = self
-            .superseded
-            .iter()
-            .map(|item| item.file)
-            .collect_ordered();
+        let files: BTreeSet<FileId> = self.superseded.iter().map(|item| item.file).collect();
         let here = |item: &&DecodedObject<'t>| !files.is_empty() && files.contains(&item.file);
         let last: BTreeMap<(FileId, ObjectKey<'_>), &DecodedObject<'t>> = self
             .items
             .iter()
             .filter(here)
             .map(|item| ((item.file, item.key()), item))
-            .collect_ordered();
+            .collect();
         self.superseded
             .iter()
             .filter_map(move |item| Some((item, *last.get(&(item.file, item.key()))?)))
@@ -140,7 +135,7 @@ impl<'t> Landscape<'t> {
             return;
         }
         let items = self.items.split_off(from);
-        self.of_kind
+        self.by_kind
             .values_mut()
             .for_each(|all| all.retain(|at| *at < from));
         for (at, item) in items.into_iter().enumerate() {
@@ -169,17 +164,17 @@ fn superseded_indices(items: &[DecodedObject<'_>]) -> BTreeSet<usize> {
             all.pop();
             all
         })
-        .collect_ordered()
+        .collect()
 }
 
 impl DecodedObject<'_> {
     /// Whether the name and namespace are valid and no syntax error could hide part of them.
     fn has_known_key(&self) -> bool {
-        let is_refused = |path: &'static str| self.refused.covers(FieldPath::from(path).steps());
+        let is_rejected = |path: &'static str| self.refused.covers(FieldPath::from(path).steps());
         !self.object.meta.name.is_empty()
             && !self.unread.is_incomplete()
             && !self.hides_key()
-            && (self.refused.is_empty() || !KEY_FIELDS.into_iter().any(is_refused))
+            && (self.refused.is_empty() || !KEY_FIELDS.into_iter().any(is_rejected))
     }
 }
 

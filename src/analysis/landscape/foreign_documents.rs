@@ -14,7 +14,7 @@ pub(super) fn ignore_foreign_documents(
     text: &str,
     documents: &mut [YamlDocument<'_>],
 ) -> BTreeSet<usize> {
-    let mut strangers = BTreeSet::new();
+    let mut foreign_documents = BTreeSet::new();
     for document in documents
         .iter_mut()
         .filter(|document| !document.problems.is_empty() || has_marker(text, document))
@@ -22,10 +22,10 @@ pub(super) fn ignore_foreign_documents(
         if !may_be_gardener_manifest(text, document) {
             document.problems.clear();
             document.incomplete = false;
-            strangers.insert(document.index);
+            foreign_documents.insert(document.index);
         }
     }
-    strangers
+    foreign_documents
 }
 
 /// Detects template directives that happen to parse as one long plain scalar.

@@ -189,7 +189,7 @@ pub struct Landscape<'t> {
     /// Whether the name of a Shoot is unreadable.
     hides_shoot_names: bool,
     /// Indices into `items`, by kind.
-    of_kind: BTreeMap<ObjectKind, Vec<usize>>,
+    by_kind: BTreeMap<ObjectKind, Vec<usize>>,
     files: Vec<&'t ParsedFile<'t>>,
 }
 
@@ -355,14 +355,14 @@ fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
         Some(fault) => vec![YamlDocument::undecodable(text, fault)],
     };
     documents.shrink_to_fit();
-    let strangers = if source.was_searched() {
+    let foreign_documents = if source.was_searched() {
         foreign_documents::ignore_foreign_documents(text, &mut documents)
     } else {
         BTreeSet::new()
     };
     // Template syntax in a stored value is just text.
     let template = (!source.is_stored())
-        .then(|| find_template(text, &documents, &strangers))
+        .then(|| find_template(text, &documents, &foreign_documents))
         .flatten();
     ParsedFile {
         file: input.file,
@@ -371,7 +371,7 @@ fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
         text,
         documents,
         template,
-        strangers,
+        strangers: foreign_documents,
         patch_of: source.is_patch_of().map(str::to_owned),
     }
 }
@@ -452,8 +452,8 @@ impl<'t> Landscape<'t> {
             .reserve_exact(parts.iter().map(|part| part.items.len()).sum());
         for mut part in parts {
             let before = all.items.len();
-            for (kind, positions) in part.of_kind {
-                all.of_kind
+            for (kind, positions) in part.by_kind {
+                all.by_kind
                     .entry(kind)
                     .or_default()
                     .extend(positions.iter().map(|at| before + at));
@@ -574,15 +574,15 @@ impl<'t> Landscape<'t> {
     }
 
     fn push(&mut self, item: DecodedObject<'t>) {
-        let of_kind = self.of_kind.entry(item.object.kind).or_default();
-        of_kind.push(self.items.len());
+        let by_kind = self.by_kind.entry(item.object.kind).or_default();
+        by_kind.push(self.items.len());
         self.items.push(item);
     }
 
     /// Retains the objects for which `is_kept(index, object)` is true.
     fn retain(&mut self, is_kept: impl Fn(usize, &DecodedObject<'t>) -> bool) {
         let items = std::mem::take(&mut self.items);
-        self.of_kind.clear();
+        self.by_kind.clear();
         items
             .into_iter()
             .enumerate()
@@ -593,7 +593,7 @@ impl<'t> Landscape<'t> {
     /// The only object of a kind, provided that all objects come from one file.
     #[must_use]
     pub fn only(&self, kind: ObjectKind) -> Option<&DecodedObject<'t>> {
-        let [only] = self.of_kind.get(&kind)?.as_slice() else {
+        let [only] = self.by_kind.get(&kind)?.as_slice() else {
             return None;
         };
         let one_text =
@@ -698,7 +698,7 @@ fn decode_object<'t>(
         shape.retain(|problem| !may_be_newer_field(object.kind, problem));
     }
     let body = ObjectSpec::read(object.kind, cursor);
-    let refused = RejectedFields::of(&shape);
+    let rejected = RejectedFields::of(&shape);
     let unread = UnreadableFields::new(document, object.node, &shape, read.template.is_some());
     DecodedObject {
         file: read.file,
@@ -708,7 +708,7 @@ fn decode_object<'t>(
         document,
         object,
         shape,
-        refused,
+        refused: rejected,
         unread,
         body,
         patch,

@@ -9,7 +9,6 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Place};
 
 /// The kind, namespace and name of an object.
@@ -41,7 +40,7 @@ impl DecodedObject<'_> {
 
     /// The ID of the object, which is unique even if names are not.
     #[must_use]
-    pub fn standing(&self) -> ObjectId<'_> {
+    pub fn object_id(&self) -> ObjectId<'_> {
         (self.file, self.document.index, &self.object.prefix)
     }
 
@@ -56,7 +55,7 @@ impl DecodedObject<'_> {
 
     /// Whether two objects are equal, ignoring comments and key order.
     #[must_use]
-    pub fn says_the_same(&self, other: &DecodedObject<'_>) -> bool {
+    pub fn is_equivalent(&self, other: &DecodedObject<'_>) -> bool {
         let [own_text, other_text] =
             [self, other].map(|item| item.text.get(item.document.span.range()));
         let matched =
@@ -74,7 +73,7 @@ impl DecodedObject<'_> {
             let node = item.cursor().field("spec").node();
             node.map(|node| item.document.tree.to_json(node))
         };
-        self.says_the_same(other) || spec(self) == spec(other)
+        self.is_equivalent(other) || spec(self) == spec(other)
     }
 
     /// Whether a finding refers to this object.
@@ -85,7 +84,7 @@ impl DecodedObject<'_> {
     }
 
     fn is(&self, other: &DecodedObject<'_>) -> bool {
-        std::ptr::eq(self.text, other.text) && self.standing() == other.standing()
+        std::ptr::eq(self.text, other.text) && self.object_id() == other.object_id()
     }
 }
 
@@ -169,10 +168,10 @@ impl<'a> RevisionPairing<'a> {
         for mut group in groups.into_values() {
             group
                 .old
-                .order_by_key(|item| (item.source.place(), item.standing()));
+                .sort_by_key(|item| (item.source.place(), item.object_id()));
             group
                 .new
-                .order_by_key(|item| (item.source.place(), item.standing()));
+                .sort_by_key(|item| (item.source.place(), item.object_id()));
             all.add(group);
         }
         all
@@ -181,11 +180,7 @@ impl<'a> RevisionPairing<'a> {
     fn add(&mut self, mut group: AmbiguousGroup<'a>) {
         let mut pairs: Vec<ObjectRevisions<'a>> = Vec::new();
         if group.old.len() > 1 || group.new.len() > 1 {
-            let places: BTreeSet<&str> = group
-                .old
-                .iter()
-                .map(|item| item.source.place())
-                .collect_ordered();
+            let places: BTreeSet<&str> = group.old.iter().map(|item| item.source.place()).collect();
             for place in places {
                 let here = |items: &mut Vec<&'a DecodedObject<'a>>| -> Vec<&'a DecodedObject<'a>> {
                     items
@@ -212,9 +207,9 @@ impl<'a> RevisionPairing<'a> {
         } else {
             self.ambiguous.push(group);
         }
-        pairs.order_by_key(|(old, new)| {
+        pairs.sort_by_key(|(old, new)| {
             new.or(*old)
-                .map(|item| (item.source.place(), item.standing()))
+                .map(|item| (item.source.place(), item.object_id()))
         });
         self.pairs.append(&mut pairs);
     }
@@ -250,8 +245,8 @@ impl<'a> RevisionPairing<'a> {
                 else {
                     return true;
                 };
-                if !item.says_the_same(beside) {
-                    let group = unclear.entry(beside.standing()).or_default();
+                if !item.is_equivalent(beside) {
+                    let group = unclear.entry(beside.object_id()).or_default();
                     group.beside = Some(beside);
                     match is_new {
                         true => group.new.push(item),
@@ -299,11 +294,11 @@ impl<'a> AmbiguousGroup<'a> {
             .iter()
             .flatten()
             .flatten()
-            .map(|item| item.standing())
-            .collect_ordered();
+            .map(|item| item.object_id())
+            .collect();
         [&mut self.old, &mut self.new]
             .into_iter()
-            .for_each(|items| items.retain(|item| left.contains(&item.standing())));
+            .for_each(|items| items.retain(|item| left.contains(&item.object_id())));
     }
 
     /// Matches the remaining objects if each revision has exactly one.
@@ -345,18 +340,18 @@ impl<'a> StoredObjects<'a> {
         let RevisionPairing { pairs, ambiguous } = RevisionPairing::new(stored, landscape);
         let mut by_new_object: BTreeMap<_, _> = pairs
             .into_iter()
-            .filter_map(|(old, new)| Some((new?.standing(), old?)))
-            .collect_ordered();
+            .filter_map(|(old, new)| Some((new?.object_id(), old?)))
+            .collect();
         for kind in ObjectKind::ALL {
             if let (Some(new), Some(old)) = (landscape.only(kind), stored.only(kind)) {
-                by_new_object.entry(new.standing()).or_insert(old);
+                by_new_object.entry(new.object_id()).or_insert(old);
             }
         }
         // Pair a superseded duplicate with itself, so that it does not count as a change.
         let replaces: Vec<_> = landscape
             .superseded()
-            .filter(|(_, last)| by_new_object.contains_key(&last.standing()))
-            .map(|(item, _)| (item.standing(), item))
+            .filter(|(_, last)| by_new_object.contains_key(&last.object_id()))
+            .map(|(item, _)| (item.object_id(), item))
             .collect();
         by_new_object.extend(replaces);
         Self {
@@ -375,14 +370,14 @@ impl<'a> StoredObjects<'a> {
         let stored: BTreeMap<ObjectId<'_>, &'a DecodedObject<'a>> = stored
             .items
             .iter()
-            .map(|item| (item.standing(), item))
-            .collect_ordered();
+            .map(|item| (item.object_id(), item))
+            .collect();
         let old =
-            |item: &DecodedObject<'_>| stored.get(known.stored.get(&item.standing())?).copied();
+            |item: &DecodedObject<'_>| stored.get(known.stored.get(&item.object_id())?).copied();
         let by_new_object = landscape
             .items
             .iter()
-            .filter_map(|item| Some((item.standing(), old(item)?)))
+            .filter_map(|item| Some((item.object_id(), old(item)?)))
             .collect();
         Self {
             by_new_object,
@@ -393,14 +388,14 @@ impl<'a> StoredObjects<'a> {
     /// The stored object that `item` updates.
     #[must_use]
     pub fn of(&self, item: &DecodedObject<'_>) -> Option<&'a DecodedObject<'a>> {
-        self.by_new_object.get(&item.standing()).copied()
+        self.by_new_object.get(&item.object_id()).copied()
     }
 }
 
 impl Landscape<'_> {
     /// Retains only the objects with the given IDs.
     pub fn keep_only(&mut self, known: &BTreeSet<ObjectId<'_>>) {
-        self.retain(|_, item| known.contains(&item.standing()));
+        self.retain(|_, item| known.contains(&item.object_id()));
     }
 }
 

@@ -12,9 +12,9 @@ impl<'t> Landscape<'t> {
         for objects in [&mut self.items, &mut self.superseded] {
             objects.retain(|item| item.object.kind != ObjectKind::Shoot || is_selected(item));
         }
-        self.of_kind.clear();
+        self.by_kind.clear();
         for (index, item) in self.items.iter().enumerate() {
-            self.of_kind
+            self.by_kind
                 .entry(item.object.kind)
                 .or_default()
                 .push(index);

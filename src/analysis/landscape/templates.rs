@@ -52,7 +52,7 @@ pub(super) fn marker_in(text: &str, document: &YamlDocument<'_>) -> Option<yaml:
 pub(super) fn find_template(
     text: &str,
     documents: &[YamlDocument<'_>],
-    strangers: &BTreeSet<usize>,
+    foreign_documents: &BTreeSet<usize>,
 ) -> Option<UnrenderedTemplate> {
     // Binary files can contain template delimiters by chance.
     if memchr::memchr(0, text.as_bytes()).is_some() {
@@ -71,7 +71,7 @@ pub(super) fn find_template(
     let own = || {
         documents
             .iter()
-            .filter(|document| !strangers.contains(&document.index))
+            .filter(|document| !foreign_documents.contains(&document.index))
     };
     let mut broken = own()
         .filter(|document| is_broken(document))

@@ -56,7 +56,7 @@ pub fn describe_failure(
             describe_criterion(chosen.by),
         )
     });
-    let fits = machine.as_ref().map_or_else(String::new, |(machine, by)| {
+    let compatible = machine.as_ref().map_or_else(String::new, |(machine, by)| {
         format!("compatible with {}, {by}", describe_machine_type(machine))
     });
     let image = bastion.image.map_or("", |chosen| {
@@ -74,7 +74,7 @@ pub fn describe_failure(
         }
         NoBastion::NoMachineType => "no usable machine type has a known architecture".to_owned(),
         NoBastion::UnknownImage(name) => format!("the profile has no image {}", quoted(name)),
-        NoBastion::NoImage => format!("no image has a supported version {fits}"),
+        NoBastion::NoImage => format!("no image has a supported version {compatible}"),
         NoBastion::UnknownVersion(version) => {
             format!("image {} has no version {}", quoted(image), quoted(version))
         }
@@ -87,7 +87,7 @@ pub fn describe_failure(
             )
         }
         NoBastion::NoVersion => format!(
-            "image {}, set in `spec.bastion`, has no supported version {fits}",
+            "image {}, set in `spec.bastion`, has no supported version {compatible}",
             quoted(image)
         ),
     })

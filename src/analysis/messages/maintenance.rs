@@ -92,14 +92,14 @@ pub(crate) fn describe_missing_upgrade_path(fault: UpdateFailure, names: QuoteSt
 /// Explains that one pool's missing machine type or image blocks the image updates of all pools.
 pub(crate) fn describe_blocked_updates(
     profile: &str,
-    thing: &str,
+    symbol: &str,
     name: &str,
     pool: &str,
     names: QuoteStyle,
 ) -> String {
     let (name, pool) = (names.format_name(name), names.format_name(pool));
     format!(
-        "{profile} has no {thing} {name}, which pool {pool} uses, so maintenance cannot update \
+        "{profile} has no {symbol} {name}, which pool {pool} uses, so maintenance cannot update \
          the image of any pool in this Shoot"
     )
 }

@@ -19,7 +19,6 @@ use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::object::qualified_name;
 use crate::base::model::spelling;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Sources};
 
 /// Maximum number of names printed in a list.
@@ -159,16 +158,19 @@ pub(crate) fn describe_shadowed_profile(profile: &DecodedObject<'_>) -> String {
 }
 
 /// Explains why objects with the same name cannot be paired across revisions.
-pub(crate) fn describe_ambiguous_pairing(rivals: &AmbiguousPairing, sources: &Sources) -> String {
+pub(crate) fn describe_ambiguous_pairing(
+    ambiguous: &AmbiguousPairing,
+    sources: &Sources,
+) -> String {
     let at = |places: &[Place]| format_locations(places, sources);
-    if let Some(beside) = &rivals.beside {
-        let all = [&rivals.old[..], &rivals.new].concat();
+    if let Some(beside) = &ambiguous.beside {
+        let all = [&ambiguous.old[..], &ambiguous.new].concat();
         let in_file = all.iter().all(|place| place.file == beside.file);
         let is_beside = |place: &Place| sources.get(place.file).is_beside(sources.get(beside.file));
         let in_directory = all.iter().all(is_beside);
         return format!(
             "{} is ambiguous: {} {} the same name as {} in the same {}. Keep only one",
-            describe_subject(&rivals.subject),
+            describe_subject(&ambiguous.subject),
             at(&all),
             if all.len() == 1 { "has" } else { "have" },
             at(&[*beside]),
@@ -181,10 +183,10 @@ pub(crate) fn describe_ambiguous_pairing(rivals: &AmbiguousPairing, sources: &So
     }
     format!(
         "{}: cannot determine which old definition ({}) corresponds to which new one ({}). {}",
-        describe_subject(&rivals.subject),
-        at(&rivals.old),
-        at(&rivals.new),
-        if rivals.share_a_file() {
+        describe_subject(&ambiguous.subject),
+        at(&ambiguous.old),
+        at(&ambiguous.new),
+        if ambiguous.share_a_file() {
             "Keep one in each file"
         } else {
             "Use the same relative paths in both directories, or compare the files one by one"
@@ -312,7 +314,7 @@ pub(crate) fn ask_to_select_profile(
     sources: &Sources,
 ) -> String {
     let is_other = |a: &DecodedObject<'_>, b: &DecodedObject<'_>| {
-        a.standing() != b.standing() && a.key() == b.key()
+        a.object_id() != b.object_id() && a.key() == b.key()
     };
     let pairs = || {
         profiles
@@ -402,7 +404,7 @@ pub(crate) fn names_in_several_files<N: Ord>(
         texts.entry(name).or_default().insert(file);
     }
     let several = texts.into_iter().filter(|(_, files)| files.len() > 1);
-    several.map(|(name, _)| name).collect_ordered()
+    several.map(|(name, _)| name).collect()
 }
 
 /// `1 flavor`, `2 flavors`.

@@ -23,7 +23,7 @@ pub struct ProfileAmbiguities<'a> {
     /// One entry per set of candidates.
     pub all: Vec<Tie<'a>>,
     /// Indices into `all`, by referencing object.
-    of_user: BTreeMap<ObjectId<'a>, usize>,
+    by_user: BTreeMap<ObjectId<'a>, usize>,
 }
 
 impl<'a> ProfileAmbiguities<'a> {
@@ -41,7 +41,7 @@ impl<'a> ProfileAmbiguities<'a> {
     }
 
     pub(crate) fn among(items: &[&'a DecodedObject<'a>], index: &ProfileIndex<'a>) -> Self {
-        if !index.have_namesakes() {
+        if !index.has_duplicate_names() {
             return Self::default();
         }
         let same_spec = |one: usize, other: usize| items[one].has_the_spec_of(items[other]);
@@ -68,8 +68,8 @@ impl<'a> ProfileAmbiguities<'a> {
         }
         let mut ties = Self::default();
         for (at, (profiles, users)) in by_profiles.into_iter().enumerate() {
-            let of_user = users.iter().map(|item| (item.standing(), at));
-            ties.of_user.extend(of_user);
+            let by_user = users.iter().map(|item| (item.object_id(), at));
+            ties.by_user.extend(by_user);
             let profiles = profiles.into_iter().map(|at| items[at]).collect();
             ties.all.push(Tie { profiles, users });
         }
@@ -78,9 +78,9 @@ impl<'a> ProfileAmbiguities<'a> {
         }
         // An ambiguous parent also affects the Shoots that reference the child.
         for item in items {
-            let child = index.referred_by(item).map(|at| items[at].standing());
-            if let Some(tie) = child.and_then(|child| ties.of_user.get(&child).copied()) {
-                ties.of_user.entry(item.standing()).or_insert(tie);
+            let child = index.referred_by(item).map(|at| items[at].object_id());
+            if let Some(tie) = child.and_then(|child| ties.by_user.get(&child).copied()) {
+                ties.by_user.entry(item.object_id()).or_insert(tie);
             }
         }
         ties
@@ -88,14 +88,14 @@ impl<'a> ProfileAmbiguities<'a> {
 
     /// The ambiguity about an object's profile or that profile's parent, if any.
     #[must_use]
-    pub fn of_user(&self, item: &DecodedObject<'_>) -> Option<&Tie<'a>> {
-        self.all.get(*self.of_user.get(&item.standing())?)
+    pub fn for_user(&self, item: &DecodedObject<'_>) -> Option<&Tie<'a>> {
+        self.all.get(*self.by_user.get(&item.object_id())?)
     }
 
     /// The ambiguity in which `profile` is a candidate, if any.
     #[must_use]
     pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&Tie<'a>> {
-        let is_profile = |item: &&DecodedObject<'_>| item.standing() == profile.standing();
+        let is_profile = |item: &&DecodedObject<'_>| item.object_id() == profile.object_id();
         self.all
             .iter()
             .find(|tie| tie.profiles.iter().any(is_profile))

@@ -170,7 +170,7 @@ impl<'a> EffectiveProfile<'a> {
                 let profile = effective::stored(&apply_mutation(written, provided.as_ref()));
                 let artifacts = provided
                     .as_ref()
-                    .map(|provided| ProfileImageReferences::of_profile(provided, &profile));
+                    .map(|provided| ProfileImageReferences::for_profile(provided, &profile));
                 return Some(Ok(Self {
                     item,
                     parent: None,
@@ -194,9 +194,9 @@ impl<'a> EffectiveProfile<'a> {
             ProfileExtension::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
         merge::apply_defaults(&mut defaulted);
         let MergedChild { merged, .. } = MergedChild::new(&defaulted, parent);
-        let artifacts = parent.provided.as_ref().map(|of_parent| {
+        let artifacts = parent.provided.as_ref().map(|in_parent| {
             ProfileImageReferences::merged(
-                of_parent,
+                in_parent,
                 provided.as_ref(),
                 &merged.profile,
                 &parent.vocabulary,

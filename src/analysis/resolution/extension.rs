@@ -222,7 +222,7 @@ pub struct ProfileImageReferences<'a> {
 impl<'a> ProfileImageReferences<'a> {
     /// The image references of a CloudProfile.
     #[must_use]
-    pub fn of_profile(provided: &ProfileExtension<'a>, profile: &CloudProfile<'a>) -> Self {
+    pub fn for_profile(provided: &ProfileExtension<'a>, profile: &CloudProfile<'a>) -> Self {
         let config = provided.part.as_ref().map_or_else(
             || Arc::new(child::no_config(profile.at)),
             |part| Arc::clone(&part.config),
@@ -244,7 +244,7 @@ impl<'a> ProfileImageReferences<'a> {
         profile: &CloudProfile<'a>,
         vocabulary: &Vocabulary<'a>,
     ) -> Self {
-        let inherited = Self::of_profile(parent, profile);
+        let inherited = Self::for_profile(parent, profile);
         // The parent's `providerConfig` applies unchanged unless both have one.
         let (Some(own), Some(_)) = (own.filter(|own| own.part.is_some()), &parent.part) else {
             return inherited;

@@ -57,8 +57,8 @@ pub(crate) fn find_version_lists<'t>(
     for (path, node, region) in places {
         for (path, known) in elements(tree, &path, node, "machineImages") {
             let versions = tree.get(known, "versions");
-            let is_meant = string_field(tree, known, "name") == Some(image);
-            if let Some(versions) = versions.filter(|_| is_meant) {
+            let is_target = string_field(tree, known, "name") == Some(image);
+            if let Some(versions) = versions.filter(|_| is_target) {
                 found.push(ProviderVersionList {
                     versions: elements(tree, &path, known, "versions")
                         .map(|(path, node)| ProviderVersionNode {

@@ -11,7 +11,6 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::effective;
@@ -103,7 +102,7 @@ impl<'a> ParentIndex<'a> {
         let all = landscape.all().into_iter().chain(&context.items);
         let named: BTreeSet<&str> = all
             .filter_map(|item| Some(*as_namespaced(item)?.parent.name))
-            .collect_ordered();
+            .collect();
         let mut by_name: BTreeMap<&str, Vec<ParentProfile<'_>>> = BTreeMap::new();
         let mut profiles = BTreeMap::new();
         for item in items() {
@@ -258,7 +257,7 @@ impl<'a> DefaultedChild<'a> {
     #[must_use]
     pub fn new(mut profile: CloudProfile<'a>, before: PreviousState<'_, '_>, now: Time) -> Self {
         merge::apply_defaults(&mut profile);
-        let dropped = DroppedVersions::of_namespaced(&profile, before, now);
+        let dropped = DroppedVersions::for_namespaced(&profile, before, now);
         dropped.take_from(&mut profile);
         Self { profile, dropped }
     }

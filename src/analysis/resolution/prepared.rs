@@ -13,7 +13,6 @@ use crate::base::config::Gates;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::lookup::Catalog;
@@ -104,7 +103,7 @@ impl<'v> PreparedProfile<'v> {
         if let Some(path) = first_unreadable_field(item) {
             return Err(UnresolvedShoot::Unread(item, path));
         }
-        if let Some(tie) = ties.of_user(item) {
+        if let Some(tie) = ties.for_user(item) {
             return Err(UnresolvedShoot::Tied(tie));
         }
         match referred.of(item) {
@@ -159,7 +158,7 @@ impl<'v> PreparedProfile<'v> {
         matchers
             .iter()
             .map(|(at, (usable, matcher))| (*at, Self::new(usable, matcher, now)))
-            .collect_ordered()
+            .collect()
     }
 
     /// Applies the defaults that the API server sets when it stores a Shoot.
@@ -179,7 +178,7 @@ impl<'v> PreparedProfile<'v> {
     /// Runs defaulting and admission on a Shoot. Set `create` if it is known to be new. A Shoot
     /// `in_deletion` is validated as an unchanged update.
     #[must_use]
-    pub fn judged(&self, shoot: &Shoot<'v>, create: bool, in_deletion: bool) -> AdmittedShoot<'v> {
+    pub fn admit(&self, shoot: &Shoot<'v>, create: bool, in_deletion: bool) -> AdmittedShoot<'v> {
         let profile = ProfileAvailability::Offer(&self.offer);
         let old = (in_deletion && !create).then_some((shoot, profile));
         admit_shoot(

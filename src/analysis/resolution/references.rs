@@ -48,14 +48,14 @@ impl<'a> ProfileIndex<'a> {
     }
 
     /// The home files of the profiles with this kind, namespace and name.
-    pub(crate) fn homes(&self, key: (ObjectKind, &'a str, &'a str)) -> Vec<FileId> {
+    pub(crate) fn origins(&self, key: (ObjectKind, &'a str, &'a str)) -> Vec<FileId> {
         let candidates = self.by_name.get(&key).into_iter().flatten();
         candidates.map(|candidate| candidate.file).collect()
     }
 
     /// Whether any two profiles share a name.
     #[must_use]
-    pub fn have_namesakes(&self) -> bool {
+    pub fn has_duplicate_names(&self) -> bool {
         self.by_name.values().any(|all| all.len() > 1)
     }
 
@@ -90,7 +90,10 @@ impl<'a> ProfileIndex<'a> {
     }
 
     /// The positions of all matches at any distance. Empty unless there are several.
-    pub fn namesakes(&self, item: &DecodedObject<'a>) -> impl Iterator<Item = usize> {
+    pub fn candidates_with_same_name(
+        &self,
+        item: &DecodedObject<'a>,
+    ) -> impl Iterator<Item = usize> {
         let candidates = self.candidates(item);
         candidates
             .iter()
@@ -146,7 +149,7 @@ pub fn shoots_near<'i, 'a>(
     sources: &'i Sources,
 ) -> impl Iterator<Item = &'a DecodedObject<'a>> + use<'i, 'a> {
     let is_other = |item: &&&DecodedObject<'_>| {
-        item.key() == profile.key() && item.standing() != profile.standing()
+        item.key() == profile.key() && item.object_id() != profile.object_id()
     };
     let others = items.iter().filter(is_other).map(|item| item.home);
     let all: Vec<FileId> = std::iter::once(profile.home).chain(others).collect();

@@ -155,12 +155,12 @@ impl<'a> ShootProfiles<'a> {
 
     /// The names of the profiles of a kind that are visible from `namespace`.
     pub fn names(&self, kind: ObjectKind, namespace: &str) -> impl Iterator<Item = &'a str> {
-        let of_kind = self
+        let by_kind = self
             .named
             .range((kind, "", "")..)
             .map(|(key, _)| *key)
             .take_while(move |key| key.0 == kind);
-        of_kind
+        by_kind
             .filter(move |key| !kind.namespaced() || key.2 == namespace)
             .map(|key| key.1)
     }
@@ -172,12 +172,12 @@ impl<'a> ShootProfiles<'a> {
     }
 
     /// All profiles that match a Shoot's reference. Empty unless there are several.
-    pub fn namesakes(
+    pub fn candidates_with_same_name(
         &self,
         shoot: &DecodedObject<'a>,
     ) -> impl Iterator<Item = &'a DecodedObject<'a>> {
         self.index
-            .namesakes(shoot)
+            .candidates_with_same_name(shoot)
             .filter_map(|at| self.items.get(at).copied())
     }
 }

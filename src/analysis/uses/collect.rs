@@ -51,22 +51,22 @@ use crate::gardener::merge::says_more_than_a_date;
 /// ```
 #[must_use]
 pub fn collect<'a>(
-    asked: &'a Landscape<'a>,
+    selected: &'a Landscape<'a>,
     context: &'a Landscape<'a>,
     sources: &'a Sources,
 ) -> UsageIndex<'a> {
-    Snapshot::new(asked, context, sources, &ProviderRules::default()).uses_as_written()
+    Snapshot::new(selected, context, sources, &ProviderRules::default()).uses_as_written()
 }
 
 /// Like [`collect`], but resolves version prefixes as the API server would at `now`.
 #[must_use]
 pub fn collect_in_full<'a>(
-    asked: &'a Landscape<'a>,
+    selected: &'a Landscape<'a>,
     context: &'a Landscape<'a>,
     sources: &'a Sources,
     now: Time,
 ) -> UsageIndex<'a> {
-    let snapshot = Snapshot::new(asked, context, sources, &ProviderRules::default());
+    let snapshot = Snapshot::new(selected, context, sources, &ProviderRules::default());
     UsageCollector::resolving_prefixes(&snapshot, now).finish()
 }
 
@@ -74,7 +74,7 @@ impl<'a> Snapshot<'a> {
     /// The definite and possible users of all entries. Version prefixes are resolved as of `now`.
     pub fn uses(&self, now: Time) -> UsageIndex<'a> {
         let mut uses = UsageCollector::resolving_prefixes(self, now).finish();
-        uses.mark_strays(self.sources);
+        uses.mark_orphaned_users(self.sources);
         uses
     }
 
@@ -139,7 +139,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
 
     /// `now` is needed only to recognise preview versions.
     fn new(snapshot: &'s Snapshot<'a>, now: Option<Time>) -> Self {
-        let (asked, context, items) = (snapshot.input, snapshot.context, snapshot.objects());
+        let (selected, context, items) = (snapshot.input, snapshot.context, snapshot.objects());
         let (mut profiles, mut profile_at) = (Vec::new(), BTreeMap::new());
         for (at, item) in items.iter().enumerate() {
             let (spec, parent) = match &item.body {
@@ -154,7 +154,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 item,
                 (spec, now),
                 parent,
-                at < asked.items.len(),
+                at < selected.items.len(),
             ));
         }
         let (parents_of, dangling, in_full) =
@@ -168,7 +168,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             child_count: 0,
             shoot_count: 0,
             in_full,
-            hides_users: asked.hides_users() || context.hides_users(),
+            hides_users: selected.hides_users() || context.hides_users(),
         }
     }
 
@@ -337,8 +337,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             };
             let entries = profile.entries.iter().enumerate();
             let entries = entries.filter(|(_, entry)| {
-                let is_offered = entry.presence == EntryPresence::Listed && !entry.is_preview;
-                is_offered && !entry.may_be_used && is_open(entry)
+                let is_available = entry.presence == EntryPresence::Listed && !entry.is_preview;
+                is_available && !entry.may_be_used && is_open(entry)
             });
             open.extend(entries.map(|(entry, _)| (*at, entry)));
         }
@@ -368,8 +368,9 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             if required_fields::unreadable_reference(item).is_some() {
                 let may_be_its = |profile: &&mut ProfileUses<'a>| {
                     !profile.hides_users && (!is_child || profile.parent.is_none()) && {
-                        let homes = snapshot.homes_of_namesakes(profile.item);
-                        nearest_file(item.home, &homes, snapshot.sources) == Some(profile.item.home)
+                        let origins = snapshot.origins_with_same_name(profile.item);
+                        nearest_file(item.home, &origins, snapshot.sources)
+                            == Some(profile.item.home)
                     }
                 };
                 let profiles = self.profiles.iter_mut().filter(may_be_its);
@@ -443,12 +444,12 @@ fn list_entries<'a>(
     item: &'a DecodedObject<'a>,
     (spec, now): (&'a CloudProfile<'a>, Option<Time>),
     parent: Option<&'a str>,
-    asked: bool,
+    selected: bool,
 ) -> ProfileUses<'a> {
     let mut profile = ProfileUses {
         item,
         parent,
-        asked,
+        asked: selected,
         children: Vec::new(),
         shoots: Vec::new(),
         hides_users: false,
@@ -462,16 +463,16 @@ fn list_entries<'a>(
     let is_preview = |version: &ExpirableVersion<'_>| {
         now.is_some_and(|now| version.classification_at(now) == Classification::Preview)
     };
-    let of_images = spec.machine_images.iter().flat_map(|image| {
+    let image_entries = spec.machine_images.iter().flat_map(|image| {
         let versions = image.versions.iter().map(|version| &version.expirable);
         versions.map(|version| (image_version_key(image, *version.version), version))
     });
-    let of_kubernetes = spec
+    let kubernetes_entries = spec
         .kubernetes_versions
         .iter()
         .map(|version| (kubernetes_key(*version.version), version));
-    for (key, _) in of_kubernetes
-        .chain(of_images)
+    for (key, _) in kubernetes_entries
+        .chain(image_entries)
         .filter(|entry| is_preview(entry.1))
     {
         if let Some(at) = profile.by_key.get(&key)

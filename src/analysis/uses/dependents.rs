@@ -39,7 +39,7 @@ impl<'a> ShootsByProfile<'a> {
         {
             if let Some(position) = snapshot.index().referred_by(shoot) {
                 shoots
-                    .entry(objects[position].standing())
+                    .entry(objects[position].object_id())
                     .or_default()
                     .push(shoot);
             }
@@ -51,7 +51,7 @@ impl<'a> ShootsByProfile<'a> {
     #[must_use]
     pub fn shoots_of(&self, profile: &'a DecodedObject<'a>) -> &[&'a DecodedObject<'a>] {
         self.shoots
-            .get(&profile.standing())
+            .get(&profile.object_id())
             .map_or(&[], Vec::as_slice)
     }
 }

@@ -15,7 +15,6 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::release::Behavior;
 use crate::base::source::Span;
 use crate::gardener::capability::ARCHITECTURE;
@@ -301,13 +300,13 @@ impl<'a> EntryChanges<'a> {
             spec.kubernetes_versions
                 .iter()
                 .map(|version| (*version.version, version.version.span))
-                .collect_ordered()
+                .collect()
         };
         let images = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
             spec.machine_images
                 .iter()
                 .map(|image| (*image.name, image.name.span))
-                .collect_ordered()
+                .collect()
         };
         let versions = |spec: &CloudProfile<'a>| -> BTreeMap<(&'a str, &'a str), Span> {
             let versions = spec.machine_images.iter().flat_map(|image| {
@@ -317,13 +316,13 @@ impl<'a> EntryChanges<'a> {
                     .iter()
                     .map(move |version| ((name, *version.version()), version.version().span))
             });
-            versions.collect_ordered()
+            versions.collect()
         };
         let machine_types = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
             spec.machine_types
                 .iter()
                 .map(|entry| (*entry.name, entry.name.span))
-                .collect_ordered()
+                .collect()
         };
         let limit = new.max_nodes_total;
         Self {

@@ -190,7 +190,7 @@ impl<'a> UsageIndex<'a> {
     #[must_use]
     pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&ProfileUses<'a>> {
         let mut all = self.profiles.iter();
-        all.find(|uses| uses.item.standing() == profile.standing())
+        all.find(|uses| uses.item.object_id() == profile.object_id())
     }
 }
 

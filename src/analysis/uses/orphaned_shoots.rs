@@ -70,7 +70,7 @@ pub(super) fn requested_entries<'a>(item: &DecodedObject<'a>) -> Vec<EntryKey<'a
 
 impl<'a> UsageIndex<'a> {
     /// Marks the entries that Shoots with a missing NamespacedCloudProfile may use.
-    pub fn mark_strays(&mut self, sources: &Sources) {
+    pub fn mark_orphaned_users(&mut self, sources: &Sources) {
         let mut groups: BTreeMap<(FileId, &'a str), HashSet<EntryKey<'a>>> = BTreeMap::new();
         let kind = ObjectKind::NamespacedCloudProfile.as_str();
         let orphans = self
@@ -91,12 +91,12 @@ impl<'a> UsageIndex<'a> {
         let all: Vec<&'a DecodedObject<'a>> = parents.iter().map(|uses| uses.item).collect();
         for profile in &mut parents {
             let item = profile.item;
-            let namesakes = all.iter().filter(|other| other.key() == item.key());
-            let homes: Vec<FileId> = namesakes.map(|other| other.home).collect();
-            let is_near = |home| nearest_file(home, &homes, sources) == Some(item.home);
+            let same_name = all.iter().filter(|other| other.key() == item.key());
+            let origins: Vec<FileId> = same_name.map(|other| other.home).collect();
+            let is_near = |origin| nearest_file(origin, &origins, sources) == Some(item.home);
             let mut requested: HashSet<EntryKey<'a>> = HashSet::new();
-            for ((home, provider_type), group) in &groups {
-                if may_have_type(item, provider_type) && is_near(*home) {
+            for ((origin, provider_type), group) in &groups {
+                if may_have_type(item, provider_type) && is_near(*origin) {
                     profile.may_have_child = true;
                     requested.extend(group);
                 }

@@ -67,13 +67,13 @@ impl<'a> Snapshot<'a> {
         if users.is_empty() {
             return Vec::new();
         }
-        let homes = self.homes_of_namesakes(profile);
-        let is_profile = |other: &&DecodedObject<'_>| other.standing() == profile.standing();
+        let origins = self.origins_with_same_name(profile);
+        let is_profile = |other: &&DecodedObject<'_>| other.object_id() == profile.object_id();
         let unreadable_field = |user: &DecodedObject<'_>| {
             if let Some(path) = required_fields::unreadable_reference(user) {
                 let may_refer = user.object.kind == ObjectKind::Shoot
                     || profile.object.kind == ObjectKind::CloudProfile;
-                let is_near = nearest_file(user.home, &homes, self.sources) == Some(profile.home);
+                let is_near = nearest_file(user.home, &origins, self.sources) == Some(profile.home);
                 return (may_refer && is_near).then_some(path);
             }
             let refers = self.candidates(user).iter().any(|candidate| {
@@ -101,10 +101,10 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The home files of all profiles with this one's name. Its own comes first, to win a tie.
-    pub(super) fn homes_of_namesakes(&self, profile: &DecodedObject<'_>) -> Vec<FileId> {
-        let mut homes = vec![profile.home];
-        homes.extend(self.index().homes(profile.key()));
-        homes
+    pub(super) fn origins_with_same_name(&self, profile: &DecodedObject<'_>) -> Vec<FileId> {
+        let mut origins = vec![profile.home];
+        origins.extend(self.index().origins(profile.key()));
+        origins
     }
 
     /// Resolves the version prefixes of a profile's Shoots against this revision, the stored one.
@@ -119,7 +119,7 @@ impl<'a> Snapshot<'a> {
         for shoot in &uses.shoots {
             let profile = shoot.through.unwrap_or(uses.item);
             let (_, shoots) = by_profile
-                .entry(profile.standing())
+                .entry(profile.object_id())
                 .or_insert((profile, Vec::new()));
             shoots.push(shoot.item);
         }

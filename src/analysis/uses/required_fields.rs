@@ -16,7 +16,6 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::shape::ShapeKind;
 use crate::base::model::spelling::differs_by_one_typo;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Place;
 use crate::base::yaml::NodeId;
 
@@ -75,7 +74,7 @@ impl RequiredFields {
 
     /// The fields needed to find the objects that a profile update could break.
     #[must_use]
-    pub fn of_change(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> Self {
+    pub fn for_change(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> Self {
         let [before, after] = [old, new].map(|item| {
             let spec = item.cursor().field("spec").node();
             spec.map_or(Json::Null, |spec| item.document.tree.to_json(spec))
@@ -277,7 +276,7 @@ pub fn unreadable_user_field<'a>(
         return Some(path);
     }
     let own = profile_of(user)?;
-    let is_it = |item: &DecodedObject<'a>| item.standing() == profile.standing();
+    let is_it = |item: &DecodedObject<'a>| item.object_id() == profile.object_id();
     let uses = is_it(own) || profile_of(own).is_some_and(is_it);
     uses.then(|| required.first_of(user)).flatten()
 }
@@ -289,18 +288,15 @@ pub fn changed_unreadable_field(
     item: &DecodedObject<'_>,
     other: Option<&DecodedObject<'_>>,
 ) -> Option<FieldPath> {
-    let unchanged: BTreeSet<(FieldPath, &str)> = other
-        .map(unreadable_values)
-        .into_iter()
-        .flatten()
-        .collect_ordered();
-    let judged = relevant_fields(item);
+    let unchanged: BTreeSet<(FieldPath, &str)> =
+        other.map(unreadable_values).into_iter().flatten().collect();
+    let relevant = relevant_fields(item);
     let decides = |path: &FieldPath| {
         let overlaps = |field: &'static str| {
             let field = FieldPath::from(field);
             path.below(&field).is_some() || field.below(path).is_some()
         };
-        judged
+        relevant
             .iter()
             .copied()
             .chain(["metadata.name", "metadata.namespace", "spec.providerConfig"])
@@ -395,14 +391,14 @@ fn unreadable_values<'t>(item: &DecodedObject<'t>) -> BTreeSet<(FieldPath, &'t s
     let values = item.unread.values();
     values
         .map(|path| (path.pattern(), text_at(item, path)))
-        .collect_ordered()
+        .collect()
 }
 
 fn find_unreadable(
     item: &DecodedObject<'_>,
     fields: impl Iterator<Item = &'static str>,
 ) -> Option<FieldPath> {
-    let slips: Vec<(&[PathStep], &str)> = item
+    let typos: Vec<(&[PathStep], &str)> = item
         .shape
         .iter()
         .filter_map(|problem| match &problem.kind {
@@ -413,10 +409,10 @@ fn find_unreadable(
             _ => None,
         })
         .collect();
-    if item.unread.is_empty() && slips.is_empty() {
+    if item.unread.is_empty() && typos.is_empty() {
         return None;
     }
-    let search = FieldSearch { item, slips };
+    let search = FieldSearch { item, typos: typos };
     let mut fields = fields;
     fields.find_map(|field| {
         let parts: Vec<&str> = field.split('.').collect();
@@ -427,7 +423,7 @@ fn find_unreadable(
 struct FieldSearch<'i, 't> {
     item: &'i DecodedObject<'t>,
     /// The unknown fields, as parent path and key.
-    slips: Vec<(&'i [PathStep], &'i str)>,
+    typos: Vec<(&'i [PathStep], &'i str)>,
 }
 
 impl<'t> FieldSearch<'_, 't> {
@@ -443,7 +439,7 @@ impl<'t> FieldSearch<'_, 't> {
             // The field may be present under a misspelled name.
             *owner == path.steps() && differs_by_one_typo(slipped, name)
         };
-        let is_misspelled = self.slips.iter().any(is_typo);
+        let is_misspelled = self.typos.iter().any(is_typo);
         let path = path.field(name);
         if !value.is_set() && (is_misspelled || self.item.unread.is_incomplete()) {
             return Some(path);
@@ -512,7 +508,7 @@ fn images(spec: &Json) -> EntrySummaries {
         "cri",
         "kubeletVersionConstraint",
     ];
-    let of_image = |image| {
+    let per_image = |image| {
         let name = summarize_fields(image, &["name"]);
         let entry = move |entry| {
             let version = summarize_fields(entry, &["version"]);
@@ -525,7 +521,7 @@ fn images(spec: &Json) -> EntrySummaries {
     };
     list(spec, "machineImages")
         .iter()
-        .flat_map(of_image)
+        .flat_map(per_image)
         .collect()
 }
 

@@ -41,11 +41,11 @@ impl<'a> ResolvedPrefixes<'a> {
             return;
         }
         let matcher = Matcher::new(&profile.profile);
-        let offer =
+        let catalog =
             ProfileCatalog::for_release(profile.item.release(), &matcher, profile.identity(), now);
         for (item, written) in partial {
             self.0
-                .insert(item.standing(), resolve_versions(&written, &offer));
+                .insert(item.object_id(), resolve_versions(&written, &catalog));
         }
     }
 
@@ -78,12 +78,12 @@ impl<'a> ResolvedPrefixes<'a> {
     /// The resolved versions of a Shoot, if it uses a prefix.
     #[must_use]
     pub fn of(&self, shoot: &'a DecodedObject<'a>) -> Option<&FullVersions> {
-        self.0.get(&shoot.standing())
+        self.0.get(&shoot.object_id())
     }
 }
 
-fn resolve_versions<'o>(written: &Shoot<'o>, offer: &ProfileCatalog<'o>) -> FullVersions {
-    let stored = shoot::default_shoot(written, ProfileAvailability::Offer(offer)).shoot;
+fn resolve_versions<'o>(written: &Shoot<'o>, catalog: &ProfileCatalog<'o>) -> FullVersions {
+    let stored = shoot::default_shoot(written, ProfileAvailability::Offer(catalog)).shoot;
     let kubernetes = is_version_prefix(EntryKind::KubernetesVersion, *written.kubernetes_version)
         .then(|| (*stored.kubernetes_version).to_owned());
     let images = written

@@ -29,7 +29,7 @@ impl RuleSelection {
     /// Whether findings of a rule are shown in a file.
     #[must_use]
     pub fn shows(&self, rule: &str, file: FileId) -> bool {
-        self.of_file(file)
+        self.for_file(file)
             .find_map(|layer| layer.decides(rule))
             .unwrap_or(true)
     }
@@ -38,7 +38,7 @@ impl RuleSelection {
     #[must_use]
     pub fn selects(&self, rule: &str, file: FileId) -> bool {
         let deciding = self
-            .of_file(file)
+            .for_file(file)
             .find(|layer| layer.decides(rule).is_some());
         deciding.is_some_and(|layer| {
             layer
@@ -51,10 +51,10 @@ impl RuleSelection {
     /// The severity that a rule's findings get in a file, where the user changed it.
     #[must_use]
     pub fn severity(&self, rule: &str, file: FileId) -> Option<Severity> {
-        self.of_file(file).find_map(|layer| layer.severity(rule))
+        self.for_file(file).find_map(|layer| layer.severity(rule))
     }
 
-    fn of_file(&self, file: FileId) -> impl Iterator<Item = &SelectionLayer> {
+    fn for_file(&self, file: FileId) -> impl Iterator<Item = &SelectionLayer> {
         self.layers.iter().rev().filter(move |layer| {
             layer
                 .files

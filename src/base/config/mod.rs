@@ -156,7 +156,7 @@ impl Gate {
 impl Gates {
     /// The defaults of Gardener 1.`minor`.
     #[must_use]
-    pub fn of_version(minor: u64) -> Self {
+    pub fn for_version(minor: u64) -> Self {
         let mut gates = Self {
             capabilities: false,
             lifecycle: false,
@@ -176,7 +176,7 @@ impl Gates {
         minor: Option<u64>,
         set: impl Iterator<Item = (&'n str, bool)>,
     ) -> Result<Self, String> {
-        let mut gates = minor.map_or_else(Self::default, Self::of_version);
+        let mut gates = minor.map_or_else(Self::default, Self::for_version);
         for (name, on) in set {
             if let (Some(minor), Some(gate)) = (minor, GATES.iter().find(|gate| gate.name == name))
                 && minor < gate.exists_from
@@ -248,7 +248,7 @@ pub(crate) fn gate_names() -> impl Iterator<Item = &'static str> + Clone {
 
 impl Default for Gates {
     fn default() -> Self {
-        Self::of_version(NEWEST_MINOR)
+        Self::for_version(NEWEST_MINOR)
     }
 }
 
@@ -266,8 +266,8 @@ mod tests {
     #[test]
     fn gates_follow_the_version() {
         assert!(Gates::default().capabilities);
-        assert!(!Gates::of_version(145).capabilities);
-        assert!(Gates::of_version(146).capabilities);
-        assert!(!Gates::of_version(150).lifecycle);
+        assert!(!Gates::for_version(145).capabilities);
+        assert!(Gates::for_version(146).capabilities);
+        assert!(!Gates::for_version(150).lifecycle);
     }
 }

@@ -293,7 +293,7 @@ impl<'t> ExpirableVersion<'t> {
         lifecycle::classification_at(
             self.classification.value,
             self.expiration_date.time(),
-            &self.life(),
+            &self.lifecycle_stages(),
             now,
         )
     }
@@ -317,11 +317,11 @@ impl<'t> ExpirableVersion<'t> {
         lifecycle::transitions(
             self.classification.value,
             self.expiration_date.time(),
-            &self.life(),
+            &self.lifecycle_stages(),
         )
     }
 
-    fn life(&self) -> Vec<Stage<'t>> {
+    fn lifecycle_stages(&self) -> Vec<Stage<'t>> {
         let stage = |stage: &LifecycleStage<'t>| Stage {
             classification: *stage.classification,
             start: stage.start_time.time(),

@@ -7,7 +7,6 @@ use super::cloudprofile::{ExpirableVersion, LifecycleStage};
 use super::lifecycle::{Classification, classification_rank};
 use super::time::Time;
 use super::version::Version;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::release::{Behavior, GardenerRelease};
 
 /// A version and the versions that it overlaps with, as list indices.
@@ -104,7 +103,7 @@ pub(crate) fn supported_overlaps_in(
         let peers = if count > most {
             others.take(1).filter_map(reason).collect()
         } else {
-            let others: BTreeSet<usize> = others.collect_ordered();
+            let others: BTreeSet<usize> = others.collect();
             others.into_iter().filter_map(reason).collect()
         };
         overlaps.push(Overlaps {
@@ -155,8 +154,8 @@ impl<'t> MinorVersionPeers<'t> {
 
     fn sort(&mut self) {
         self.endless
-            .order_by_key(|(begin, (index, _))| (*begin, *index));
-        self.ended.order_by_key(|(end, (index, _))| (*end, *index));
+            .sort_by_key(|(begin, (index, _))| (*begin, *index));
+        self.ended.sort_by_key(|(end, (index, _))| (*end, *index));
     }
 
     /// The peers that overlap with a version, itself among them.

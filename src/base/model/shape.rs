@@ -209,14 +209,14 @@ impl ShapeChecker<'_> {
         for entry in tree.entries(node) {
             let name = tree.key(entry.key);
             let path = path.field(name);
-            let of_preview = || {
+            let preview_field = || {
                 if self.preview {
                     schema.preview_field(name)
                 } else {
                     None
                 }
             };
-            if let Some(field) = schema.field(name).or_else(of_preview) {
+            if let Some(field) = schema.field(name).or_else(preview_field) {
                 self.value(entry.value, Some(entry.key), &field.shape, &path);
             } else if name == "sops"
                 && tree.root() == Some(node)

@@ -162,12 +162,12 @@ impl<'a> DerReader<'a> {
         let id = self.long_oid()?;
         let mut number = 0_u32;
         let short = id.iter().all(|byte| {
-            let fits = number < 1 << 24;
+            let compatible = number < 1 << 24;
             number = match byte & 0x80 {
                 0 => 0,
                 _ => number << 7 | u32::from(byte & 0x7F),
             };
-            fits
+            compatible
         });
         short.then_some(id)
     }
@@ -435,8 +435,8 @@ fn is_basic_constraints(mut value: DerReader<'_>) -> bool {
     if parts.has(BOOLEAN) && !parts.any().is_some_and(is_flag) {
         return false;
     }
-    let fits = |number: &[u8]| !is_negative(number) && number.len() <= 8;
-    !parts.has(INTEGER) || parts.integer().is_some_and(fits)
+    let compatible = |number: &[u8]| !is_negative(number) && number.len() <= 8;
+    !parts.has(INTEGER) || parts.integer().is_some_and(compatible)
 }
 
 fn is_flag((_, value): (u8, &[u8])) -> bool {

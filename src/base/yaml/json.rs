@@ -7,7 +7,6 @@ use super::build::MAX_DEPTH;
 use super::resolve::{ResolvedScalar, json_literal};
 use super::tree::{NodeId, Style, Tree};
 use super::{ProblemKind, SyntaxProblem, YamlDocument, merge};
-use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 
 /// Whether kubectl tries to parse `text` as JSON first.
@@ -70,7 +69,7 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> 
         if incomplete || !empty {
             reader
                 .problems
-                .order_by_key(|problem| (problem.span.start, problem.span.end));
+                .sort_by_key(|problem| (problem.span.start, problem.span.end));
             let (mut tree, problems) = (reader.tree, reader.problems);
             tree.trim();
             documents.push(YamlDocument {

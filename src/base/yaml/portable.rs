@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::tree::{NodeId, NodeKind, Style, Tree};
 use super::{ProblemKind, SyntaxProblem, tokens};
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 
 /// The maximum number of these problems per document. One is enough for kubectl to reject it.
@@ -129,8 +128,8 @@ pub(super) fn check_characters(
     tree: &Tree<'_>,
     problems: &mut Vec<SyntaxProblem>,
 ) {
-    let (breaks, refused) = find_unusual_characters(text, chunk);
-    if let Some((span, character)) = refused {
+    let (breaks, rejected) = find_unusual_characters(text, chunk);
+    if let Some((span, character)) = rejected {
         // The parser may have stopped at the same character with a vaguer reason.
         problems.retain(|problem| {
             !(matches!(problem.kind, ProblemKind::Syntax(_)) && problem.span.start == span.start)
@@ -337,7 +336,7 @@ fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[LeadingTab]) -> BTreeMa
         .iter()
         .filter(|tab| !tab.harmless)
         .filter_map(|tab| tab.behind)
-        .collect_ordered();
+        .collect();
     let mut columns = BTreeMap::new();
     if wanted.is_empty() {
         return columns;

@@ -336,11 +336,11 @@ impl<'s> Tree<'s> {
     pub(super) fn push_scalar(&mut self, text: Cow<'_, str>, style: Style, span: Span) -> NodeId {
         let quote = style.quote();
         let (start, end) = (span.start + quote, span.end.saturating_sub(quote));
-        let stands = self
+        let appears = self
             .text
             .get(Span { start, end }.range())
             .is_some_and(|found| std::ptr::eq(found, &*text) || found == text);
-        if stands {
+        if appears {
             return self.push_written(style, span);
         }
         self.push_own(style, Some(text.into()), span)

@@ -4,7 +4,6 @@ use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::Value as Json;
 
 use super::{NodeId, Tree, read};
-use crate::base::ordering::Order as _;
 use crate::base::source::is_invisible_or_control;
 
 /// A step from a collection to one of its values.
@@ -108,7 +107,7 @@ pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> Str
             }
         }
     }
-    places.order_by_key(|(at, _)| *at);
+    places.sort_by_key(|(at, _)| *at);
     let mut annotated = String::with_capacity(text.len() + places.len() * 16);
     let mut done = 0;
     for (at, comment) in places {

@@ -55,7 +55,7 @@ pub(super) fn admit(
     known.stored.extend(
         updated
             .zip(&stored.items)
-            .map(|((new, _), old)| (new.standing(), old.standing())),
+            .map(|((new, _), old)| (new.object_id(), old.object_id())),
     );
     let pairs = StoredObjects::known(&input, &stored, &known);
     let snapshot = Snapshot::new(&input, context, sources, &settings.provider_rules)

@@ -44,7 +44,7 @@ pub(super) fn assume_stored_shoots<'a>(
             .iter()
             .filter(|field| field.version.is_empty());
         stored.assumed_versions = omitted.map(VersionField::managed_path).collect();
-        if old.is_decoded() && new.is_decoded() && !old.says_the_same(new) {
+        if old.is_decoded() && new.is_decoded() && !old.is_equivalent(new) {
             let provider_type = *field_at(new.cursor(), "spec.provider.type").string();
             let provider = store.settings.provider_rules.of(provider_type);
             let mut overlay = stored.overlay_copy();

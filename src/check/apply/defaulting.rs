@@ -30,7 +30,7 @@ pub(super) fn default_objects<'a>(
     let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
     let snapshot = Snapshot::new(&input, profiles, sources, &settings.provider_rules);
     let matchers = snapshot.referred().matchers(settings.preview);
-    let offers = crate::check::lint::offers(&matchers, settings.now);
+    let catalogs = crate::check::lint::offers(&matchers, settings.now);
     let mut overlays: HashSet<Arc<FieldOverlay>> = HashSet::new();
     let mut defaulted = Vec::with_capacity(requests.len());
     for (request, item) in requests.iter().zip(&input.items) {
@@ -44,20 +44,20 @@ pub(super) fn default_objects<'a>(
                 already_exist,
                 settings,
             );
-        } else if let Some(offer) =
-            readable_profile(&snapshot, item).and_then(|index| offers.get(&index))
+        } else if let Some(catalog) =
+            readable_profile(&snapshot, item).and_then(|index| catalogs.get(&index))
         {
             let (sent, profile) = (
                 Shoot::read(item.cursor()),
-                ProfileAvailability::Offer(offer),
+                ProfileAvailability::Offer(catalog),
             );
             let stored = match &request.previous {
                 Some(previous) if needs_previous(&sent) => {
-                    default_update(&sent, &Shoot::read(previous.cursor()), offer, settings)
+                    default_update(&sent, &Shoot::read(previous.cursor()), catalog, settings)
                 }
                 _ => shoot::default_shoot(&sent, profile).shoot,
             };
-            add_shoot_defaults(&mut overlay, &sent, &stored, offer);
+            add_shoot_defaults(&mut overlay, &sent, &stored, catalog);
         }
         let overlay = overlays.get(&overlay).cloned().unwrap_or_else(|| {
             let overlay = Arc::new(overlay);
@@ -96,10 +96,10 @@ fn needs_previous(shoot: &Shoot<'_>) -> bool {
 fn default_update<'a>(
     sent: &Shoot<'a>,
     previous: &Shoot<'a>,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     settings: &Settings,
 ) -> Shoot<'a> {
-    let profile = ProfileAvailability::Offer(offer);
+    let profile = ProfileAvailability::Offer(catalog);
     let request = ShootRequest {
         profile,
         old: Some((previous, profile)),
@@ -139,7 +139,7 @@ fn default_profile<'a>(
             let before = previous.map_or(PreviousState::Nothing, PreviousState::Stored);
             remove_dropped_versions(
                 overlay,
-                &DroppedVersions::of_namespaced(&child.spec, before, settings.now),
+                &DroppedVersions::for_namespaced(&child.spec, before, settings.now),
             );
         }
         ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => {}

@@ -72,11 +72,11 @@ impl<'a> Simulation<'a> {
         MaterializedObjects(
             stored
                 .map(|object| {
-                    let home = object
+                    let origin = object
                         .last_applied
                         .map_or(object.home, |manifest| manifest.home);
                     StoredObject {
-                        home,
+                        home: origin,
                         ..object.clone()
                     }
                     .base_content()

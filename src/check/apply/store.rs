@@ -289,7 +289,7 @@ impl<'a> Store<'a> {
         };
         if !stored
             .last_applied
-            .is_some_and(|manifest| manifest.says_the_same(defaulted.base))
+            .is_some_and(|manifest| manifest.is_equivalent(defaulted.base))
         {
             return false;
         }

@@ -13,7 +13,7 @@ use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::object_name;
 use crate::check::apply::simulation::{ObjectChange, simulate};
 use crate::check::apply::store::{ApplyStatus, Store};
-use crate::check::lint::{self, LintOutcome, LintedUpdate};
+use crate::check::lint::{self, LintOutcome, LintRequest, LintedUpdate};
 use crate::check::rules::size::client_side_apply;
 use crate::check::rules::{self, RuleCheck};
 
@@ -29,26 +29,26 @@ pub fn lint_applied(
 ) -> LintOutcome {
     let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
-    lint_parsed(sources, [&input, &context, &old], settings, progress)
+    let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
+    lint_through_store(request, progress)
 }
 
-fn lint_parsed<'a>(
-    sources: &'a Sources,
-    files: [&'a [&'a ParsedFile<'a>]; 3],
-    settings: &'a Settings,
+fn lint_through_store(
+    request: LintRequest<'_>,
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
+    let (sources, settings) = (request.sources, request.settings);
     let deployment = sources.deployment();
     // The lint pipeline validates an update as a replacement by itself.
     let needs_store = settings.operation == Operation::Update
         && (!deployment.stored_files.is_empty()
-            || !files[2].is_empty() && deployment.apply_mode != ApplyMode::Replace);
+            || !request.old.is_empty() && deployment.apply_mode != ApplyMode::Replace);
     let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Finding>| {
         if needs_store {
             replace_rejections(update, sources, settings, findings);
         }
     };
-    lint::lint_revised(sources, files, None, settings, progress, &revise)
+    request.run_with(progress, &revise)
 }
 
 /// Returns the errors that applying `edited` newly causes, in any object.
@@ -70,8 +70,8 @@ pub fn rejections_caused_by(
     let (old, context): (Vec<&ParsedFile<'_>>, Vec<_>) =
         files.iter().partition(|file| is_replaced(file.file));
     let errors = |input: &[&ParsedFile<'_>]| {
-        let mut findings =
-            lint_parsed(sources, [input, &context, &old], &settings, &mut |_, _| {}).findings;
+        let request = LintRequest::new(sources, input, &context, &settings).updating(&old);
+        let mut findings = lint_through_store(request, &mut |_, _| {}).findings;
         findings.retain(|finding| finding.severity == Severity::Error);
         findings
     };
@@ -158,7 +158,7 @@ fn object_changes<'a>(update: &LintedUpdate<'a>) -> Vec<ObjectChange<'a>> {
     let mut changes = Vec::new();
     for new in &update.input.items {
         let old = update.pairs.of(new);
-        paired.extend(old.map(DecodedObject::standing));
+        paired.extend(old.map(DecodedObject::object_id));
         let is_known = old.is_some()
             || old_kinds.contains(&new.object.kind)
             || exported.contains(&object_name(new));
@@ -166,7 +166,7 @@ fn object_changes<'a>(update: &LintedUpdate<'a>) -> Vec<ObjectChange<'a>> {
             ObjectChange {
                 old,
                 new: Some(new),
-                is_changed: old.is_none_or(|old| !old.says_the_same(new)),
+                is_changed: old.is_none_or(|old| !old.is_equivalent(new)),
                 is_selected: true,
             }
         } else {
@@ -178,7 +178,7 @@ fn object_changes<'a>(update: &LintedUpdate<'a>) -> Vec<ObjectChange<'a>> {
         .old
         .items
         .iter()
-        .filter(|old| old.body.profile().is_some() && !paired.contains(&old.standing()));
+        .filter(|old| old.body.profile().is_some() && !paired.contains(&old.object_id()));
     changes.extend(unpaired.map(|old| ObjectChange {
         new: None,
         ..ObjectChange::context(old)

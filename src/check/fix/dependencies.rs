@@ -56,12 +56,12 @@ impl FileDependencies {
             current.snapshot(sources, rules),
             stored.snapshot(sources, rules),
         );
-        let judged = now.input;
+        let targets = now.input;
         let mut links = Self {
             whole: job.judged.len() == 1 && !job.old.is_empty(),
             ..Self::default()
         };
-        for item in judged
+        for item in targets
             .all()
             .iter()
             .chain(now.objects())
@@ -76,8 +76,8 @@ impl FileDependencies {
                 links.add(item.file, profile.file);
             }
         }
-        let pairs = StoredObjects::new(judged, before.input);
-        for item in &judged.items {
+        let pairs = StoredObjects::new(targets, before.input);
+        for item in &targets.items {
             if let Some(stored) = pairs.of(item) {
                 links
                     .replaces
@@ -132,14 +132,14 @@ impl FileDependencies {
                 .copied()
                 .collect()
         };
-        let judged: Vec<InputFile> = select(job.judged, &affected);
+        let targets: Vec<InputFile> = select(job.judged, &affected);
         let mut context: Vec<InputFile> = select(
             job.judged,
             &required.difference(&affected).copied().collect(),
         );
         context.append(&mut select(job.context, &required));
         JobScope {
-            judged,
+            judged: targets,
             context,
             old: select(job.old, &old),
         }

@@ -128,13 +128,13 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
         .filter(|input| input.fault.is_none() && job.files.contains(&input.file))
         .map(|input| input.file)
         .collect();
-    let offers = fixed.outcome.findings.iter().filter(|finding| {
+    let fixable = fixed.outcome.findings.iter().filter(|finding| {
         finding
             .fix
             .as_ref()
             .is_some_and(|fix| fix.safe || job.with_unsafe)
     });
-    let mut open: BTreeSet<FileId> = offers
+    let mut open: BTreeSet<FileId> = fixable
         .map(|finding| finding.place.file)
         .filter(|file| changeable.contains(file))
         .collect();
@@ -281,8 +281,8 @@ impl<'a> FixRound<'a> {
                 candidates,
                 MAX_PARSES,
                 kept,
-                |gone| {
-                    self.reject(gone, rejected);
+                |removed| {
+                    self.reject(removed, rejected);
                 },
             ));
         }
@@ -293,14 +293,14 @@ impl<'a> FixRound<'a> {
     /// if it covers all of them.
     fn fixes(self, links: &FileDependencies) -> (Vec<FixedFile>, Option<LintOutcome>) {
         let mut rejected = BTreeSet::new();
-        let offered = select_fixes(
+        let selected = select_fixes(
             &self.before.findings,
             self.sources,
             self.job.files,
             self.job.with_unsafe,
             &rejected,
         );
-        let texts: BTreeSet<FileId> = offered.iter().map(|candidate| candidate.file).collect();
+        let texts: BTreeSet<FileId> = selected.iter().map(|candidate| candidate.file).collect();
         if let (Some(only), 1) = (texts.first(), texts.len()) {
             return FixRound {
                 job: FixJob {
@@ -312,7 +312,7 @@ impl<'a> FixRound<'a> {
             .search(*only)
             .map_or_else(Default::default, |(done, after)| (vec![done], Some(after)));
         }
-        let mut together = self.without_side_effects(offered, &mut rejected);
+        let mut together = self.without_side_effects(selected, &mut rejected);
         let mut alone: BTreeSet<FileId> = rejected.iter().map(|(file, ..)| *file).collect();
         together.retain(|candidate| !alone.contains(&candidate.file));
         let mut after = None;
@@ -366,12 +366,13 @@ impl<'a> FixRound<'a> {
             let without_side_effects = self.without_side_effects(candidates, &mut rejected);
             let mut after = None;
             let attempt = |fixes: &[FixCandidate<'_>], new| {
-                let judged = self.attempt(fixes, new).map_err(|blame| blame.fixes);
-                judged.map(|outcome| after = Some(outcome))
+                let targets = self.attempt(fixes, new).map_err(|blame| blame.fixes);
+                targets.map(|outcome| after = Some(outcome))
             };
-            let kept = find_passing_subset(without_side_effects, MAX_LINT_RUNS, attempt, |gone| {
-                self.reject(gone, &mut rejected);
-            });
+            let kept =
+                find_passing_subset(without_side_effects, MAX_LINT_RUNS, attempt, |removed| {
+                    self.reject(removed, &mut rejected);
+                });
             if !kept.is_empty() {
                 return self.done(file, &kept).zip(after);
             }
@@ -497,7 +498,7 @@ impl<'a> FixRound<'a> {
                 .entry((finding.place.file, finding.rule, start))
                 .or_default() += 1;
         }
-        let gone: BTreeSet<(FileId, &str)> = fixed
+        let removed: BTreeSet<(FileId, &str)> = fixed
             .iter()
             .map(|index| &self.before.findings[*index])
             .map(|finding| (finding.place.file, finding.rule))
@@ -511,7 +512,7 @@ impl<'a> FixRound<'a> {
                 .is_some();
             !known
                 && (finding.severity == Severity::Error
-                    || gone.contains(&(finding.place.file, finding.rule)))
+                    || removed.contains(&(finding.place.file, finding.rule)))
         };
         rest.into_iter().filter(is_new).collect()
     }

@@ -42,7 +42,7 @@ pub(super) fn select_fixes<'f>(
     let mut by_edits: BTreeMap<(FileId, EditSignature<'_>), usize> = BTreeMap::new();
     let mut taken: BTreeMap<FileId, BTreeSet<Span>> = BTreeMap::new();
     let mut shared: BTreeMap<FileId, Vec<Vec<AliasedValue>>> = BTreeMap::new();
-    let offers = group_by_rule(findings);
+    let by_rule = group_by_rule(findings);
     let levels: &[bool] = if with_unsafe { &[true, false] } else { &[true] };
     for safe in levels {
         for (index, finding) in findings.iter().enumerate() {
@@ -73,7 +73,7 @@ pub(super) fn select_fixes<'f>(
             let shared = shared
                 .get(finding.subject.document)
                 .map_or(&[][..], Vec::as_slice);
-            if !all_aliases_need_fix(finding, &fix.edits, shared, &offers) {
+            if !all_aliases_need_fix(finding, &fix.edits, shared, &by_rule) {
                 continue;
             }
             taken.extend(fix.edits.iter().map(|edit| edit.span));
@@ -151,14 +151,14 @@ fn shared_values(text: &str) -> Vec<Vec<AliasedValue>> {
 type FindingsByRule<'f> = BTreeMap<(&'static str, FileId, usize), Vec<&'f Finding>>;
 
 fn group_by_rule(findings: &[Finding]) -> FindingsByRule<'_> {
-    let mut offers: FindingsByRule<'_> = BTreeMap::new();
+    let mut by_rule: FindingsByRule<'_> = BTreeMap::new();
     for finding in findings {
-        offers
+        by_rule
             .entry((finding.rule, finding.place.file, finding.subject.document))
             .or_default()
             .push(finding);
     }
-    offers
+    by_rule
 }
 
 /// Whether every place that an edit would change has the same finding.
@@ -166,7 +166,7 @@ fn all_aliases_need_fix(
     finding: &Finding,
     edits: &[Edit],
     shared: &[AliasedValue],
-    offers: &FindingsByRule<'_>,
+    by_rule: &FindingsByRule<'_>,
 ) -> bool {
     let around: Vec<&AliasedValue> = shared
         .iter()
@@ -186,7 +186,7 @@ fn all_aliases_need_fix(
             .is_some_and(|fix| edit_signature(&fix.edits) == edit_signature(edits));
         edits_too || only.aliases.contains(&other.place.span)
     };
-    let same_rule = offers
+    let same_rule = by_rule
         .get(&(finding.rule, finding.place.file, finding.subject.document))
         .map_or(&[][..], Vec::as_slice);
     let places: BTreeSet<(usize, &FieldPath)> = same_rule

@@ -68,14 +68,14 @@ impl<'a> UpdateConflicts<'a> {
                     settings.now,
                 );
                 if !pools.is_empty() {
-                    pinned_pools.insert(uses.item.standing(), (old, pools));
+                    pinned_pools.insert(uses.item.object_id(), (old, pools));
                 }
                 possible_users.extend(find_possible_users(
                     snapshot, specs, uses, &conflicts, settings,
                 ));
             }
             if !conflicts.is_empty() {
-                by_place.insert(uses.item.standing(), (old, conflicts));
+                by_place.insert(uses.item.object_id(), (old, conflicts));
             }
         }
         // Every candidate of an ambiguous reference yields the same entry.
@@ -95,7 +95,7 @@ impl<'a> UpdateConflicts<'a> {
 
     pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
         let [conflicts, pools] =
-            [&self.by_place, &self.pinned_pools].map(|all| all.get(&item.standing()));
+            [&self.by_place, &self.pinned_pools].map(|all| all.get(&item.object_id()));
         let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {
             return;
         };
@@ -120,14 +120,14 @@ type ConflictsByProfile<'a> =
 /// Keeps a conflict with an ambiguous reference only if it occurs with every candidate profile.
 fn keep_certain<'a>(by_place: &mut ConflictsByProfile<'a>, ties: &ProfileAmbiguities<'a>) {
     let loses = |profile: &'a DecodedObject<'a>, conflict: &UsageConflict<'a>| {
-        let found = by_place.get(&profile.standing()).map(|(_, found)| found);
+        let found = by_place.get(&profile.object_id()).map(|(_, found)| found);
         let is_it = |other: &UsageConflict<'a>| {
             other.what == conflict.what && std::ptr::eq(other.user, conflict.user)
         };
         found.is_some_and(|found| found.iter().any(is_it))
     };
     let is_open = |conflict: &UsageConflict<'a>| {
-        let tie = ties.of_user(conflict.user);
+        let tie = ties.for_user(conflict.user);
         tie.is_some_and(|tie| !tie.profiles.iter().all(|profile| loses(profile, conflict)))
     };
     let open: Vec<Vec<bool>> = by_place

@@ -64,8 +64,8 @@ pub(super) fn find_unreadable_users<'a>(
     let landscape = snapshot.input;
     let changes = |item: &&'a DecodedObject<'a>| {
         item.body.profile()?;
-        let asked = RequiredFields::of_change(pairs.of(item)?, item);
-        (!asked.is_empty()).then_some((*item, asked))
+        let required = RequiredFields::for_change(pairs.of(item)?, item);
+        (!required.is_empty()).then_some((*item, required))
     };
     let shrinking: Vec<(&DecodedObject<'_>, RequiredFields)> = landscape
         .items
@@ -76,8 +76,8 @@ pub(super) fn find_unreadable_users<'a>(
         return Vec::new();
     };
     let mut found = Vec::new();
-    for (profile, asked) in &shrinking {
-        for (user, path) in snapshot.unreadable_users(profile, asked) {
+    for (profile, required) in &shrinking {
+        for (user, path) in snapshot.unreadable_users(profile, required) {
             found.push(UnreadableUser {
                 place: required_fields::field_location(user, &path),
                 what: format!(

@@ -8,7 +8,6 @@ use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::config::{Preview, Settings};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::YamlDocument;
 use crate::check::rules::{self, DocumentView, ObjectView, Rule, RuleCheck};
@@ -32,11 +31,8 @@ pub fn check_syntax<'f>(
 pub fn check_unknown_kinds<'f>(files: impl Iterator<Item = &'f ParsedFile<'f>>) -> Vec<Finding> {
     let mut found = Vec::new();
     let files: Vec<&ParsedFile<'_>> = files.collect();
-    let templates: BTreeSet<(FileId, usize)> = files
-        .iter()
-        .copied()
-        .flat_map(broken_templates)
-        .collect_ordered();
+    let templates: BTreeSet<(FileId, usize)> =
+        files.iter().copied().flat_map(broken_templates).collect();
     let landscape = Landscape::with_preview(files, Preview::default());
     for other in &landscape.others {
         if !templates.contains(&(other.file, other.document.index)) {
@@ -65,8 +61,7 @@ impl<'a> DecodingCheck<'_, 'a> {
     pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
         let mut found = check_syntax(sources, files());
-        let templates: BTreeSet<(FileId, usize)> =
-            files().flat_map(broken_templates).collect_ordered();
+        let templates: BTreeSet<(FileId, usize)> = files().flat_map(broken_templates).collect();
         let is_checked = |file: FileId, document: &YamlDocument<'_>| {
             only(file) && !templates.contains(&(file, document.index))
         };
@@ -120,9 +115,9 @@ impl<'a> DecodingCheck<'_, 'a> {
                 check(&view, &mut rule.reporter_of(item, out));
             }
         }
-        let of_object = out.split_off(before);
+        let object_findings = out.split_off(before);
         out.extend(
-            of_object
+            object_findings
                 .into_iter()
                 .filter(|finding| !is_in_provider_config(finding, item)),
         );

@@ -8,6 +8,8 @@ mod outcome;
 mod patched_fields;
 mod postprocess;
 mod provider;
+mod public;
+mod request;
 mod shoot;
 mod shoot_forecast;
 mod shoot_validation;
@@ -23,25 +25,22 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::duplicate_keys;
-use crate::analysis::landscape::pairing::{AmbiguousPairing, KnownPairing, StoredObjects};
+use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::unreadable_fields as hidden;
-use crate::analysis::landscape::{
-    DecodedObject, InputFile, Landscape, ObjectSpec, ParsedFile, parse_files,
-};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::uses::dependents::ShootsByProfile;
-use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::threads;
 use crate::base::yaml::YamlDocument;
@@ -63,6 +62,8 @@ pub use outcome::{
     UnreadableUser,
 };
 pub(crate) use postprocess::sort_findings;
+pub use public::{lint, lint_paired, lint_parsed, lint_with_context, lint_with_progress};
+pub(crate) use request::{LintRequest, LintedUpdate};
 pub(crate) use shoot::{maintenance, offers};
 pub use uncertainty::describe_uncertainty;
 pub(crate) use update::{introduced_errors, lint_as_update};
@@ -76,148 +77,6 @@ static OBJECT_RULES: LazyLock<Vec<&'static Rule>> = LazyLock::new(|| {
 
 /// The number of objects that a thread validates per batch.
 const BATCH: usize = 64;
-
-/// Lints files. Objects that also appear in `old` are validated as updates.
-///
-/// ```
-/// use cpcap::config::Settings;
-/// use cpcap::landscape::Input;
-/// use cpcap::lint::lint;
-/// use cpcap::model::time::Time;
-/// use cpcap::source::{Source, Sources};
-///
-/// let text = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: gcp}\nspec: {typ: gcp}\n";
-/// let mut sources = Sources::default();
-/// let file = sources.add(Source::new("gcp.yaml", text));
-/// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
-/// let outcome = lint(&sources, &[Input { file, fault: None }], &[], &settings);
-/// let unknown = outcome.findings.iter().find(|finding| finding.field == "spec.typ").unwrap();
-/// assert_eq!(sources.get(file).position(unknown.place.span.start).line, 4);
-/// ```
-#[must_use]
-pub fn lint(
-    sources: &Sources,
-    judged: &[InputFile],
-    old: &[InputFile],
-    settings: &Settings,
-) -> LintOutcome {
-    lint_with_context(sources, judged, &[], old, settings)
-}
-
-/// Like [`lint`], with `context` files that resolve references but are not linted.
-#[must_use]
-pub fn lint_with_context(
-    sources: &Sources,
-    judged: &[InputFile],
-    context: &[InputFile],
-    old: &[InputFile],
-    settings: &Settings,
-) -> LintOutcome {
-    lint_with_progress(sources, judged, context, old, settings, &mut |_, _| {})
-}
-
-/// Like [`lint_with_context`], and periodically calls `watch(done, total)` with object counts.
-#[must_use]
-pub fn lint_with_progress(
-    sources: &Sources,
-    judged: &[InputFile],
-    context: &[InputFile],
-    old: &[InputFile],
-    settings: &Settings,
-    watch: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
-    let texts = [judged, context, old].map(|inputs| parse_files(sources, inputs));
-    let [judged, context, old] = texts
-        .each_ref()
-        .map(|files| files.iter().collect::<Vec<_>>());
-    lint_parsed(sources, [&judged, &context, &old], settings, watch)
-}
-
-/// Lints parsed files, given as `[input, context, stored]`.
-#[must_use]
-pub fn lint_parsed<'a>(
-    sources: &'a Sources,
-    files: [&'a [&'a ParsedFile<'a>]; 3],
-    settings: &'a Settings,
-    watch: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
-    lint_paired(sources, files, None, settings, watch)
-}
-
-/// Lints parsed files, optionally with a precomputed pairing of new and stored objects.
-#[must_use]
-pub fn lint_paired<'a>(
-    sources: &'a Sources,
-    files: [&'a [&'a ParsedFile<'a>]; 3],
-    known: Option<&KnownPairing<'_>>,
-    settings: &'a Settings,
-    watch: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
-    lint_revised(sources, files, known, settings, watch, &|_, _| {})
-}
-
-/// The objects of a lint run, paired with their old revisions.
-pub(crate) struct LintedUpdate<'a> {
-    pub input: &'a Landscape<'a>,
-    pub context: &'a Landscape<'a>,
-    pub old: &'a Landscape<'a>,
-    pub pairs: &'a StoredObjects<'a>,
-    /// The objects from `--stored` that also have a manifest.
-    pub exports: &'a [DecodedObject<'a>],
-}
-
-/// Like [`lint_paired`], but lets `revise` change the findings before they are filtered and counted.
-pub(crate) fn lint_revised<'a>(
-    sources: &'a Sources,
-    [files, context_files, old_files]: [&'a [&'a ParsedFile<'a>]; 3],
-    known: Option<&KnownPairing<'_>>,
-    settings: &'a Settings,
-    watch: &mut dyn FnMut(usize, usize),
-    revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
-) -> LintOutcome {
-    // A file that is given both ways counts as input.
-    let paths: BTreeSet<&str> = files
-        .iter()
-        .map(|file| file.source.path())
-        .collect_ordered();
-    let context_files: Vec<_> = context_files
-        .iter()
-        .filter(|file| !paths.contains(file.source.path()))
-        .copied()
-        .collect();
-    let preview = settings.preview;
-    let mut manifests = Manifests::with_preview(files.iter().copied(), context_files, preview);
-    let mut stored = Manifests::with_preview(old_files.iter().copied(), [], preview).input;
-    let exports = manifests
-        .context
-        .take_exports([&manifests.input; 2], sources);
-    match known {
-        Some(known) => manifests.context.keep_only(&known.context),
-        // An update replaces any copy of the same object in the context.
-        None if !old_files.is_empty() => {
-            let homes = manifests.context.give_way(&stored, &manifests.input);
-            manifests.input.settle(&homes);
-            stored.settle(&homes);
-        }
-        None => {}
-    }
-    let pairs = match known {
-        Some(known) => StoredObjects::known(&manifests.input, &stored, known),
-        None => StoredObjects::new(&manifests.input, &stored),
-    };
-    let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
-    let mut checked = check_snapshot(&snapshot, &stored, &pairs, &projects, settings, watch);
-    let update = LintedUpdate {
-        input: &manifests.input,
-        context: &manifests.context,
-        old: &stored,
-        pairs: &pairs,
-        exports: &exports,
-    };
-    revise(&update, &mut checked.findings);
-    summarize(checked, &snapshot, &stored, &pairs, settings)
-}
 
 /// Lints the input of a snapshot. `pairs` maps its objects to the `stored` objects they replace.
 pub(crate) fn lint_snapshot<'a>(
@@ -255,11 +114,8 @@ fn check_snapshot<'a>(
 ) -> BatchResult {
     let (landscape, context, sources) = (snapshot.input, snapshot.context, snapshot.sources);
     let files = landscape.files();
-    let templates: BTreeSet<(FileId, usize)> = files
-        .iter()
-        .copied()
-        .flat_map(broken_templates)
-        .collect_ordered();
+    let templates: BTreeSet<(FileId, usize)> =
+        files.iter().copied().flat_map(broken_templates).collect();
     let is_rendered =
         |file: FileId, document: &YamlDocument<'_>| !templates.contains(&(file, document.index));
     let mut findings = lint_documents(landscape, is_rendered, settings);
@@ -469,7 +325,7 @@ fn lint_object<'a>(
         apply_mode: run.sources.deployment().apply_mode,
         settings,
     };
-    let refused = run_object_rules(item, &view, run, &mut found);
+    let rejected = run_object_rules(item, &view, run, &mut found);
     let unread = extension::unreadable_profile_fields(item, provided.as_ref());
     let unread_parent = parent.map(|found| found.parent.unread());
     let stored = old.map(|old| &old.unread);
@@ -477,14 +333,14 @@ fn lint_object<'a>(
         own: &unread,
         parent: unread_parent.as_ref(),
         stored,
-        refused: &refused,
+        refused: &rejected,
         item,
     };
     if old.is_none() && run.hides.stored {
         gaps.stored = Some(&hidden::ALL_UNREADABLE);
     }
     // The parent is unknown if it is ambiguous or may be in an unreadable document.
-    let is_open = parent.is_none() && run.hides.others || run.shoots.ties.of_user(item).is_some();
+    let is_open = parent.is_none() && run.hides.others || run.shoots.ties.for_user(item).is_some();
     if is_open && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
         gaps.parent = Some(&hidden::ALL_UNREADABLE);
     }
@@ -499,7 +355,7 @@ fn lint_object<'a>(
                 lint_cloud_profile(item, written, provided.as_ref(), old, gaps, settings);
         }
         ObjectSpec::NamespacedCloudProfile(child) => {
-            let judged = namespaced::validate_child(
+            let validated = namespaced::validate_child(
                 item,
                 child,
                 provided.as_ref(),
@@ -507,19 +363,19 @@ fn lint_object<'a>(
                 (parent, run.parents),
                 settings,
             );
-            is_complete = parent.is_some() && judged.stage.is_none();
+            is_complete = parent.is_some() && validated.stage.is_none();
             let texts = [Some(item), parent.map(|found| found.parent.item)];
-            found.append(&mut judged.said_once(texts));
+            found.append(&mut validated.deduplicated(texts));
         }
         ObjectSpec::Shoot(_) => {
             if let Some(written) = item.shoot() {
                 is_complete = run.shoots.knows(item, &written);
-                let input = (run.sources.deployment(), &refused);
+                let input = (run.sources.deployment(), &rejected);
                 shoot::lint_shoot(item, &written, old, run.shoots, settings, input, &mut found);
             }
         }
     }
-    drop_follow_up_errors(&mut found, item, &refused);
+    drop_follow_up_errors(&mut found, item, &rejected);
     gaps.retain_certain(&mut found);
     // Computed once, because it scans all decoding problems.
     let decoding_stage = provided
@@ -599,12 +455,12 @@ fn lint_cloud_profile<'a>(
     let mutated = overwrites.then(|| profile.clone());
     let lacking_flavors =
         Vocabulary::new(&profile.machine_capabilities).lacking(&profile.machine_images);
-    let (mut refused, mut unread) = (Cow::Borrowed(gaps.refused), Cow::Borrowed(gaps.own));
+    let (mut rejected, mut unread) = (Cow::Borrowed(gaps.refused), Cow::Borrowed(gaps.own));
     effective::default(&mut profile);
     if settings.operation == Operation::Create {
         let dropped = DroppedVersions::on_create(&profile, settings.now);
         dropped.take_from(&mut profile);
-        refused = Cow::Owned(refused.without(&dropped));
+        rejected = Cow::Owned(rejected.without(&dropped));
         unread = Cow::Owned(unread.without(&dropped));
     } else if let Some(old) = old {
         effective::canonicalise(&mut profile, !old.profile.machine_capabilities.is_empty());
@@ -617,13 +473,13 @@ fn lint_cloud_profile<'a>(
     }
     let matcher = Matcher::new(&stored);
     let (part, matcher) = (ValidatedPart::CloudProfile, Some(&matcher));
-    let (vocabulary, refused) = (&vocabulary, &*refused);
+    let (vocabulary, rejected) = (&vocabulary, &*rejected);
     let view = ProfileView {
         item,
         profile: &profile,
         written,
         lacking_flavors,
-        refused,
+        refused: rejected,
         vocabulary,
         matcher,
         old,
@@ -676,7 +532,7 @@ fn lint_cloud_profile<'a>(
             ));
         }
     }
-    drop_follow_up_errors(&mut found, item, refused);
+    drop_follow_up_errors(&mut found, item, rejected);
     UnreadableParts {
         own: &unread,
         ..gaps
@@ -691,7 +547,7 @@ fn lint_cloud_profile<'a>(
 fn drop_follow_up_errors(
     found: &mut Vec<Finding>,
     item: &DecodedObject<'_>,
-    refused: &RejectedFields,
+    rejected: &RejectedFields,
 ) {
     let is_unreadable = |problem: &&ShapeProblem| {
         matches!(
@@ -707,8 +563,8 @@ fn drop_follow_up_errors(
         .iter()
         .filter(is_unreadable)
         .map(|problem| problem.span)
-        .collect_ordered();
-    let covers = |path: &FieldPath| refused.covers(relative_path(path, item).steps());
+        .collect();
+    let covers = |path: &FieldPath| rejected.covers(relative_path(path, item).steps());
     let follows = |finding: &Finding| {
         spans.contains(&finding.place.span)
             || covers(&finding.field)

@@ -13,7 +13,6 @@ use crate::base::config::{Operation, Settings};
 use crate::base::finding::{self, Finding, Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Span};
 use crate::check::rules::namespaced::overrides;
 use crate::check::rules::namespaced::view::{MergeResults, StoredNamespaced};
@@ -54,33 +53,33 @@ impl ChildFindings {
     /// Combines the stages and drops findings that recur after merging. If the object alone is
     /// invalid, admission errors are marked as deferred. `texts` is `[object, parent]`.
     #[must_use]
-    pub fn said_once(self, texts: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
-        let reported: BTreeSet<_> = self.own.iter().map(finding_identity).collect_ordered();
+    pub fn deduplicated(self, texts: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
+        let reported: BTreeSet<_> = self.own.iter().map(finding_identity).collect();
         let new = self
             .admission
             .into_iter()
             .filter(|finding| !reported.contains(&finding_identity(finding)));
-        let is_refused = self
+        let is_rejected = self
             .own
             .iter()
             .any(|finding| finding.error_type.is_some() && finding.severity == Severity::Error);
         let is_late = |finding: &Finding| {
-            is_refused
+            is_rejected
                 && finding.severity == Severity::Error
                 && finding.stage == Some(finding::Stage::Admission)
         };
         let (late, new): (Vec<Finding>, Vec<Finding>) = new.partition(is_late);
         let mut all = self.own;
         all.extend(new);
-        let refused = RejectedValues::new(&all, texts);
+        let rejected = RejectedValues::new(&all, texts);
         let mut later = BTreeSet::new();
         for finding in late
             .into_iter()
             .chain(self.afterwards)
-            .filter(|finding| !refused.covers(finding))
+            .filter(|finding| !rejected.covers(finding))
         {
             if later.insert((finding.rule, finding.place, finding.field.clone())) {
-                all.push(finding.put_off());
+                all.push(finding.deferred());
             }
         }
         all
@@ -88,14 +87,14 @@ impl ChildFindings {
 
     /// Keeps only the errors that would also occur on create.
     fn keep_certain(&mut self, created: Self) {
-        let refusal = |finding: &Finding| {
+        let rejection = |finding: &Finding| {
             finding.severity == Severity::Error
                 && matches!(finding.origin, Origin::Static | Origin::Admission)
         };
         let keep = |found: &mut Vec<Finding>, certain: &[Finding]| {
-            let certain: BTreeSet<_> = certain.iter().map(finding_identity).collect_ordered();
+            let certain: BTreeSet<_> = certain.iter().map(finding_identity).collect();
             found.retain(|finding| {
-                !refusal(finding) || certain.contains(&finding_identity(finding))
+                !rejection(finding) || certain.contains(&finding_identity(finding))
             });
         };
         keep(&mut self.own, &created.own);
@@ -126,7 +125,7 @@ struct RejectedValues {
 
 impl RejectedValues {
     fn new(found: &[Finding], texts: [Option<&DecodedObject<'_>>; 2]) -> Self {
-        let refused = || found.iter().filter(|finding| finding.error_type.is_some());
+        let rejected = || found.iter().filter(|finding| finding.error_type.is_some());
         // A missing field is reported at the entry's first key, which is not itself invalid.
         let is_entry = |place: Place| {
             let text = texts.into_iter().flatten().find(|item| {
@@ -137,15 +136,15 @@ impl RejectedValues {
             });
             text.is_some_and(|item| item.document.tree.is_entry(place.span))
         };
-        let places = refused().map(|finding| finding.place);
+        let places = rejected().map(|finding| finding.place);
         let places: Vec<Place> = places.filter(|place| !is_entry(*place)).collect();
-        let files: BTreeSet<FileId> = places.iter().map(|place| place.file).collect_ordered();
+        let files: BTreeSet<FileId> = places.iter().map(|place| place.file).collect();
         let inside = files.into_iter().map(|file| {
             let own = places.iter().filter(|place| place.file == file);
             SpanSet::new(file, own.map(|place| place.span))
         });
         Self {
-            values: refused()
+            values: rejected()
                 .map(|finding| (finding.place, finding.field.last_name().to_owned()))
                 .collect(),
             inside: inside.collect(),
@@ -179,7 +178,7 @@ pub fn validate_child<'a>(
     let mut result = validate_operation(item, child, provided, old, parents, settings);
     let unknown = settings.operation == Operation::Update && old.is_none();
     if unknown
-        && DroppedVersions::of_namespaced(&child.spec, PreviousState::Nothing, settings.now)
+        && DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, settings.now)
             .has_versions()
     {
         let create = Settings {
@@ -337,8 +336,8 @@ fn validate_with_parent<'a>(
         Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
     }
     added.append(&mut merged);
-    for refused in [&mut added, &mut later] {
-        refused.retain(|finding| !broken.iter().any(|broken| broken.contains(finding.place)));
+    for rejected in [&mut added, &mut later] {
+        rejected.retain(|finding| !broken.iter().any(|broken| broken.contains(finding.place)));
     }
     found.append(&mut added);
     (result.admission, result.afterwards, result.stage) = (found, later, stage);

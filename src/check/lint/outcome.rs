@@ -8,7 +8,6 @@ use serde::Serialize;
 use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
-use crate::base::ordering::Order as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::check::lint::LintVerdicts;
 
@@ -77,10 +76,10 @@ impl LintOutcome {
                 finding.rule,
                 finding.place,
                 finding.subject.qualified(),
-                finding.told(),
+                finding.field_and_message(),
             ))
         });
-        self.findings.order_by_key(|finding| finding.place.file);
+        self.findings.sort_by_key(|finding| finding.place.file);
         self.recount();
     }
 

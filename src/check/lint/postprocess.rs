@@ -11,7 +11,6 @@ use crate::base::config::baseline::Baseline;
 use crate::base::config::{ProviderRules, RuleSelection, Settings, selector_specificity};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Sources};
 use crate::check::rules::{self, BaselineView, Rule, RuleCheck, RuleRole, SuppressionView};
 use crate::check::suppress::{
@@ -150,13 +149,13 @@ fn drop_rejected_shadows(findings: &mut Vec<Finding>) {
         finding.origin == Origin::Admission && finding.error_type == Some(ErrorType::Forbidden)
     };
     if findings.iter().any(shadows) {
-        let refused: BTreeSet<(FileId, FieldPath)> = findings
+        let rejected: BTreeSet<(FileId, FieldPath)> = findings
             .iter()
             .filter(forbidden)
             .filter_map(entry)
-            .collect_ordered();
+            .collect();
         findings.retain(|finding| {
-            !shadows(finding) || !refused.contains(&(finding.place.file, finding.field.clone()))
+            !shadows(finding) || !rejected.contains(&(finding.place.file, finding.field.clone()))
         });
     }
 }
@@ -181,7 +180,7 @@ fn hide_below_level(findings: &mut Vec<Finding>, settings: &Settings) -> NotShow
 
 /// Sorts by file name, document, position and rule. Consequences come after their cause.
 pub(crate) fn sort_findings(findings: &mut [Finding], sources: &Sources) {
-    findings.order_by(|a, b| {
+    findings.sort_by(|a, b| {
         let key = |finding: &Finding| {
             (
                 finding.subject.document,
@@ -191,7 +190,12 @@ pub(crate) fn sort_findings(findings: &mut [Finding], sources: &Sources) {
             )
         };
         let file = |finding: &Finding| sources.get(finding.place.file).name();
-        (file(a), key(a), &a.field, a.says()).cmp(&(file(b), key(b), &b.field, b.says()))
+        (file(a), key(a), &a.field, a.display_message()).cmp(&(
+            file(b),
+            key(b),
+            &b.field,
+            b.display_message(),
+        ))
     });
 }
 
@@ -302,13 +306,16 @@ impl SuppressionAuditor<'_> {
                 .filter(|rule| selector_specificity(&selector.text, rule.name).is_some())
                 .peekable();
             let known = named.peek().is_some();
-            let asked: Vec<&Rule> = named.filter(|rule| self.is_conclusive(rule)).collect();
+            let requested: Vec<&Rule> = named.filter(|rule| self.is_conclusive(rule)).collect();
             selector.state = match known {
                 false => SelectorState::Unknown,
-                true if asked.is_empty() || self.is_partial(file, document) => {
+                true if requested.is_empty() || self.is_partial(file, document) => {
                     SelectorState::NotJudged
                 }
-                true if asked.iter().all(|rule| self.choice.shows(rule.name, file)) => {
+                true if requested
+                    .iter()
+                    .all(|rule| self.choice.shows(rule.name, file)) =>
+                {
                     SelectorState::Unused
                 }
                 true => SelectorState::NotJudged,
@@ -319,15 +326,15 @@ impl SuppressionAuditor<'_> {
     /// Reports the entries of a baseline that match no finding.
     fn report_stale_entries(&self, baseline: &Baseline, out: &mut Vec<Finding>) {
         let subject = Arc::new(Subject::default());
-        let judged = baseline
+        let is_checked = baseline
             .names
             .iter()
             .filter(|(file, _)| self.judged.contains(file));
-        let named: BTreeMap<&str, FileId> = judged
+        let named: BTreeMap<&str, FileId> = is_checked
             .map(|(file, name)| (name.as_str(), *file))
-            .collect_ordered();
+            .collect();
         for (entry, (count, span)) in &baseline.accepted {
-            let judged = |file: FileId| match rules::find(&entry.rule) {
+            let is_checked = |file: FileId| match rules::find(&entry.rule) {
                 Some(rule) => {
                     self.is_conclusive(rule)
                         && self.choice.shows(rule.name, file)
@@ -335,7 +342,11 @@ impl SuppressionAuditor<'_> {
                 }
                 None => true,
             };
-            if !named.get(entry.file.as_str()).copied().is_some_and(judged) {
+            if !named
+                .get(entry.file.as_str())
+                .copied()
+                .is_some_and(is_checked)
+            {
                 continue;
             }
             let view = BaselineView {

@@ -76,7 +76,7 @@ pub(super) fn validate_profile_config<'a>(
     let (item, Some(matcher)) = (view.item, view.matcher) else {
         return Vec::new();
     };
-    let artifacts = ProfileImageReferences::of_profile(provided, view.profile);
+    let artifacts = ProfileImageReferences::for_profile(provided, view.profile);
     let faults = match provided.is_foreign() {
         true => Vec::new(),
         false => {
@@ -209,10 +209,10 @@ fn run_provider_rules(
     let item = view.item;
     let mut found = Vec::new();
     let applies = |rule: &Rule| rule.applies(item.document.incomplete);
-    for (rule, refusal) in errors::report_errors(view) {
+    for (rule, rejection) in errors::report_errors(view) {
         if applies(rule) {
             let mut reporter = rule.reporter_of(item, &mut found).among(among);
-            reporter.report(refusal);
+            reporter.report(rejection);
         }
     }
     for rule in rules::all().filter(|rule| applies(rule)) {

@@ -19,7 +19,6 @@ use crate::base::config::{Deployment, Operation, Settings};
 use crate::base::finding::{Finding, Stage};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::shoot::view::{PlannedMaintenance, ProfileLookup, ShootView};
 use crate::check::rules::{self, Rule, RuleCheck, shoot_errors};
 use crate::gardener::maintenance::{Cluster, Maintenance, PlanCache};
@@ -57,7 +56,7 @@ pub(crate) fn offers<'a>(
                 ProfileCatalog::for_release(usable.item.release(), matcher, usable.identity(), now),
             )
         })
-        .collect_ordered()
+        .collect()
 }
 
 /// Builds the maintenance planner of each referenced profile.
@@ -69,7 +68,7 @@ pub(crate) fn maintenance<'a>(
     matchers
         .iter()
         .map(|(at, (_, matcher))| (*at, planner(matcher)))
-        .collect_ordered()
+        .collect()
 }
 
 /// Builds the image lookup of each profile with a supported provider.
@@ -78,7 +77,7 @@ pub(super) fn artifacts<'a>(
 ) -> BTreeMap<usize, ImageLookupCache<'a, 'a>> {
     let lookup =
         |(at, usable): (usize, &'a EffectiveProfile<'a>)| Some((at, build_image_lookup(usable)?));
-    referred.profiles().filter_map(lookup).collect_ordered()
+    referred.profiles().filter_map(lookup).collect()
 }
 
 impl<'a> ShootLintContext<'a> {
@@ -98,7 +97,7 @@ impl<'a> ShootLintContext<'a> {
             family: None,
             rest: None,
         };
-        if self.ties.of_user(item).is_some() {
+        if self.ties.for_user(item).is_some() {
             return unknown;
         }
         match self.referred.of(item) {
@@ -116,7 +115,7 @@ impl<'a> ShootLintContext<'a> {
                         .offers
                         .get(&at)
                         .filter(|_| usable.unread(IDENTITY_FIELDS).is_none())
-                        .map(|offer| (usable, offer)),
+                        .map(|catalog| (usable, catalog)),
                 }
             }
             None => ProfileLookup::Absent(reference),
@@ -124,8 +123,8 @@ impl<'a> ShootLintContext<'a> {
             Some((at, Ok(usable))) => self
                 .offers
                 .get(&at)
-                .map_or(ProfileLookup::Absent(reference), |offer| {
-                    ProfileLookup::Known(usable, offer)
+                .map_or(ProfileLookup::Absent(reference), |catalog| {
+                    ProfileLookup::Known(usable, catalog)
                 }),
         }
     }
@@ -139,7 +138,7 @@ fn known<'a>(profile: ProfileLookup<'a>) -> ProfileAvailability<'a, 'a> {
         ProfileLookup::NoParent(_, child) => ProfileAvailability::Absent {
             family: Some(child.parent).filter(|parent| !parent.is_empty()),
         },
-        ProfileLookup::Known(_, offer) => ProfileAvailability::Offer(offer),
+        ProfileLookup::Known(_, catalog) => ProfileAvailability::Offer(catalog),
     }
 }
 
@@ -210,24 +209,25 @@ pub(super) fn lint_shoot<'a>(
     });
     let is_blocked =
         matches!(previous, PreviousShoot::Identical) && !decision.rejections().is_empty();
-    let judged = &decision.admitted;
+    let admitted = &decision.admitted;
     let maintained = number.and_then(|at| profiles.maintenance.get(&at));
     let planned = maintained
-        .filter(|_| judged.mutation.is_empty())
+        .filter(|_| admitted.mutation.is_empty())
         .map(|plans| {
-            let cluster = Cluster::new(&judged.shoot);
+            let cluster = Cluster::new(&admitted.shoot);
             let plan = plans.of(&cluster);
             PlannedMaintenance { cluster, plan }
         });
-    let namesakes: Vec<&DecodedObject<'_>> = profiles.referred.namesakes(item).collect();
+    let same_name: Vec<&DecodedObject<'_>> =
+        profiles.referred.candidates_with_same_name(item).collect();
     let view = ShootView {
         item,
         written,
-        judged,
+        judged: admitted,
         of_extension: &decision.extension_errors,
         profile,
         referred: profiles.referred,
-        namesakes: &namesakes,
+        namesakes: &same_name,
         old: stored.map(|(item, _)| item),
         settings,
         maintenance: maintained.map(PlanCache::maintenance),
@@ -255,7 +255,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
     found: &mut Vec<Finding>,
 ) {
     let ProfileLookup::Unread {
-        rest: Some((usable, offer)),
+        rest: Some((usable, catalog)),
         ..
     } = view.profile
     else {
@@ -263,17 +263,17 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
     };
     // Default the stored Shoot the same way, so that unchanged pools still compare equal.
     let request = ShootRequest {
-        profile: ProfileAvailability::Offer(offer),
+        profile: ProfileAvailability::Offer(catalog),
         old: stored.map(|(item, shoot)| (shoot, readable_part(profiles.of(item, shoot)))),
         create: view.settings.operation == Operation::Create,
         gates: view.settings.gates,
     };
-    let mut judged = shoot::admit_shoot(view.written, request);
-    judged.keep_parts(|parts| usable.unread(parts).is_none());
+    let mut admitted = shoot::admit_shoot(view.written, request);
+    admitted.keep_parts(|parts| usable.unread(parts).is_none());
     let view = ShootView {
-        judged: &judged,
+        judged: &admitted,
         of_extension: &[],
-        profile: ProfileLookup::Known(usable, offer),
+        profile: ProfileLookup::Known(usable, catalog),
         maintenance: None,
         planned: None,
         ..view
@@ -284,7 +284,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
 /// Converts a Shoot's validation errors into findings, stage by stage.
 fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
     let item = view.item;
-    let judged = view.judged;
+    let admitted = view.judged;
     let mut found = Vec::new();
     let convert = |faults: &mut dyn Iterator<Item = &'a ShootError<'a>>| {
         let mut found = Vec::new();
@@ -293,21 +293,21 @@ fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
         }
         found
     };
-    let mutation = convert(&mut judged.mutation.iter());
+    let mutation = convert(&mut admitted.mutation.iter());
     found.extend(
         mutation
             .into_iter()
             .map(|finding| finding.at_stage(Stage::Mutation)),
     );
     found.append(&mut convert(
-        &mut judged
+        &mut admitted
             .statics
             .iter()
-            .chain(&judged.admission)
+            .chain(&admitted.admission)
             .chain(view.of_extension),
     ));
-    let late = convert(&mut judged.afterwards.iter());
-    found.extend(late.into_iter().map(Finding::put_off));
+    let late = convert(&mut admitted.afterwards.iter());
+    found.extend(late.into_iter().map(Finding::deferred));
     found
 }
 
@@ -315,9 +315,9 @@ fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
 fn readable_part(profile: ProfileLookup<'_>) -> ProfileAvailability<'_, '_> {
     match profile {
         ProfileLookup::Unread {
-            rest: Some((_, offer)),
+            rest: Some((_, catalog)),
             ..
-        } => ProfileAvailability::Offer(offer),
+        } => ProfileAvailability::Offer(catalog),
         _ => known(profile),
     }
 }
@@ -326,7 +326,7 @@ fn add_new_errors(found: &mut Vec<Finding>, more: Vec<Finding>) {
     let reported: BTreeSet<_> = found
         .iter()
         .map(|finding| (finding.field.clone(), finding.error_type))
-        .collect_ordered();
+        .collect();
     found.extend(
         more.into_iter()
             .filter(|finding| !reported.contains(&(finding.field.clone(), finding.error_type))),

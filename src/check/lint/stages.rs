@@ -18,7 +18,7 @@ pub(super) fn defer_later_stages(found: Vec<Finding>, out: &mut Vec<Finding>) {
     let first = found.iter().filter(defers).filter_map(failing_stage).min();
     out.extend(found.into_iter().map(|finding| {
         if first.is_some() && failing_stage(&finding) > first {
-            finding.put_off()
+            finding.deferred()
         } else {
             finding
         }

@@ -8,7 +8,7 @@ use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::check::suppress::set_anchors;
 
-use super::{LintOutcome, lint_parsed};
+use super::{LintOutcome, LintRequest};
 
 /// Lints `new` as an update of the `files` that `is_replaced` selects, with the others as context.
 /// Sets the findings' anchors.
@@ -26,7 +26,9 @@ pub(crate) fn lint_as_update(
     };
     let (old, others): (Vec<&ParsedFile<'_>>, Vec<&ParsedFile<'_>>) =
         files.iter().partition(|file| is_replaced(file.file));
-    let mut outcome = lint_parsed(sources, [new, &others, &old], &settings, &mut |_, _| {});
+    let mut outcome = LintRequest::new(sources, new, &others, &settings)
+        .updating(&old)
+        .run();
     let files = new.iter().chain(&others).chain(&old);
     set_anchors(&mut outcome.findings, files.copied());
     outcome

@@ -58,8 +58,9 @@ impl LintVerdicts {
     /// The verdict for an object, which may come from a separate decoding of the same files.
     #[must_use]
     pub fn of(&self, item: &DecodedObject<'_>) -> Option<&LintVerdict> {
-        let is_same =
-            |answer: &&LintVerdict| (answer.file, answer.document, &answer.path) == item.standing();
+        let is_same = |answer: &&LintVerdict| {
+            (answer.file, answer.document, &answer.path) == item.object_id()
+        };
         self.of_objects.iter().find(is_same)
     }
 }
@@ -132,15 +133,15 @@ impl FindingTracker {
     }
 
     fn count(&self, findings: &[Finding]) -> (Vec<usize>, usize) {
-        let mut of_objects = vec![0; self.answers.of_objects.len()];
+        let mut counts = vec![0; self.answers.of_objects.len()];
         let mut others = 0;
         for finding in findings {
             match self.object_of(finding) {
-                Some(at) => of_objects[at] += 1,
+                Some(at) => counts[at] += 1,
                 None => others += 1,
             }
         }
-        (of_objects, others)
+        (counts, others)
     }
 
     /// Records the findings that a filter removed.
@@ -154,8 +155,8 @@ impl FindingTracker {
         };
         let left = self.count(findings);
         let (before, others) = &self.left;
-        let of_objects = self.answers.of_objects.iter_mut();
-        for ((answer, before), left) in of_objects.zip(before).zip(&left.0) {
+        let counts = self.answers.of_objects.iter_mut();
+        for ((answer, before), left) in counts.zip(before).zip(&left.0) {
             let removed = before.saturating_sub(*left);
             count(&mut answer.hidden, removed);
             count(&mut self.answers.hidden, removed);

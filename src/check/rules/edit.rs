@@ -13,9 +13,9 @@ pub(super) fn write_instead(
     report: FindingBuilder,
     text: &str,
     old: Spanned<&str>,
-    meant: Option<&str>,
+    intended: Option<&str>,
 ) -> FindingBuilder {
-    offer(report, "write", text, old, meant)
+    offer(report, "write", text, old, intended)
 }
 
 /// Adds an unsafe fix that replaces a value with the suggested one.
@@ -23,9 +23,9 @@ pub(super) fn replace_by(
     report: FindingBuilder,
     text: &str,
     old: Spanned<&str>,
-    meant: Option<&str>,
+    intended: Option<&str>,
 ) -> FindingBuilder {
-    offer(report, "replace it by", text, old, meant)
+    offer(report, "replace it by", text, old, intended)
 }
 
 fn offer(
@@ -33,12 +33,12 @@ fn offer(
     verb: &str,
     text: &str,
     old: Spanned<&str>,
-    meant: Option<&str>,
+    intended: Option<&str>,
 ) -> FindingBuilder {
-    let edit =
-        meant.and_then(|meant| Some((meant, replace_name(text, old.span, old.value, meant)?)));
+    let edit = intended
+        .and_then(|intended| Some((intended, replace_name(text, old.span, old.value, intended)?)));
     match edit {
-        Some((meant, edit)) => report.unsafe_fix(format!("{verb} `{meant}`"), vec![edit]),
+        Some((intended, edit)) => report.unsafe_fix(format!("{verb} `{intended}`"), vec![edit]),
         None => report,
     }
 }

@@ -375,7 +375,7 @@ impl ValidatedPart<'_> {
 
     /// Whether the image entry itself is validated.
     #[must_use]
-    pub fn judges_image(self, index: usize) -> bool {
+    pub fn validates_image(self, index: usize) -> bool {
         match self {
             Self::Additions(additions) => additions.get(index) == Some(&ImageAddition::Image),
             _ => true,
@@ -384,7 +384,7 @@ impl ValidatedPart<'_> {
 
     /// Whether the image version rules apply to this version.
     #[must_use]
-    pub fn judges_version(self, image: usize, version: usize) -> bool {
+    pub fn validates_version(self, image: usize, version: usize) -> bool {
         match self {
             Self::Additions(additions) => match additions.get(image) {
                 Some(ImageAddition::Image) => true,
@@ -397,8 +397,8 @@ impl ValidatedPart<'_> {
 
     /// Whether the image must have versions, and the additional image version rules apply to them.
     #[must_use]
-    pub fn judges_additional(self, image: usize) -> bool {
-        self.is_whole() || matches!(self, Self::Additions(_)) && self.judges_image(image)
+    pub fn validates_additional(self, image: usize) -> bool {
+        self.is_whole() || matches!(self, Self::Additions(_)) && self.validates_image(image)
     }
 }
 

@@ -184,7 +184,9 @@ fn pool_index(path: &FieldPath) -> Option<usize> {
 }
 
 fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) {
-    let Some(offer) = view.offer() else { return };
+    let Some(catalog) = view.catalog() else {
+        return;
+    };
     for finding in findings
         .iter_mut()
         .filter(|finding| finding.origin == Origin::Admission)
@@ -202,8 +204,8 @@ fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) 
                 .get(index)
                 .zip(view.judged.shoot.workers.get(index))
             && written.architecture.is_none()
-            && let Some(machine) = offer.machine(*written.machine_type)
-            && let Some(architecture) = offer.machine_at(machine).architecture
+            && let Some(machine) = catalog.machine(*written.machine_type)
+            && let Some(architecture) = catalog.machine_at(machine).architecture
             && *defaulted.architecture != Some(architecture)
         {
             finding.message = format!(
@@ -221,8 +223,8 @@ fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) 
 
 fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
     let Some(limit) = view
-        .offer()
-        .and_then(|offer| *offer.profile().max_nodes_total)
+        .catalog()
+        .and_then(|catalog| *catalog.profile().max_nodes_total)
     else {
         return;
     };

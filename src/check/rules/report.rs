@@ -85,7 +85,7 @@ impl FindingBuilder {
 
     /// The path that the author most likely meant.
     #[must_use]
-    pub fn meant(mut self, path: impl Into<FieldPath>) -> Self {
+    pub fn intended_field(mut self, path: impl Into<FieldPath>) -> Self {
         self.meant = Some(path.into());
         self
     }

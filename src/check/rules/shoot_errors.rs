@@ -224,9 +224,9 @@ pub fn report_error<'a>(
             &node_limit_exceeded::RULE,
             node_limit_exceeded::report(view, fault, *minimum, *limit, *at),
         ),
-        ShootErrorReason::UnknownMachineType(fit) => (
+        ShootErrorReason::UnknownMachineType(compatible) => (
             &unknown_machine_type::RULE,
-            unknown_machine_type::report(view, fault, fit)?,
+            unknown_machine_type::report(view, fault, compatible)?,
         ),
         ShootErrorReason::LostMachineType => (
             &unknown_machine_type::RULE,

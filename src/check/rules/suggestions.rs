@@ -38,21 +38,21 @@ mod tests {
 
     #[test]
     fn suggests_rules_from_any_group() {
-        let meant = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
+        let intended = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
         for rule in crate::check::rules::all() {
             let wrong = rule.name.replacen('-', "", 1) + "x";
             assert_eq!(
-                meant(&wrong),
+                intended(&wrong),
                 format!("did you mean `{}`?", rule.name),
                 "{wrong}"
             );
         }
-        assert_eq!(meant("lifecyle"), "did you mean `lifecycle`?");
-        assert_eq!(meant("al"), "did you mean `all`?");
+        assert_eq!(intended("lifecyle"), "did you mean `lifecycle`?");
+        assert_eq!(intended("al"), "did you mean `all`?");
         assert_eq!(
-            meant("no-artifact"),
+            intended("no-artifact"),
             "did you mean `shoot/no-artifact` or `provider/no-artifact`?"
         );
-        assert_eq!(meant("something"), "");
+        assert_eq!(intended("something"), "");
     }
 }

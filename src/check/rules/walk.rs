@@ -78,7 +78,7 @@ pub(super) fn version_lists<'a, 't: 'a>(
         .machine_images
         .iter()
         .enumerate()
-        .filter(|(i, _)| part.judges_additional(*i))
+        .filter(|(i, _)| part.validates_additional(*i))
     {
         let versions: Vec<_> = image
             .versions
@@ -136,7 +136,7 @@ pub(super) fn images<'a, 't: 'a>(
         .machine_images
         .iter()
         .enumerate()
-        .filter(|(i, _)| part.judges_image(*i))
+        .filter(|(i, _)| part.validates_image(*i))
     {
         visit(&images.index(i), image);
     }
@@ -148,7 +148,7 @@ pub(super) fn image_versions<'a, 't: 'a>(
     visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
     let VisitScope { profile, part } = scope.into();
-    visit_versions(profile, part, |i, j| part.judges_version(i, j), visit);
+    visit_versions(profile, part, |i, j| part.validates_version(i, j), visit);
 }
 
 /// Visits each version covered by the additional image version rules, which apply to complete
@@ -158,7 +158,7 @@ pub(super) fn additional_image_versions<'a, 't: 'a>(
     visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
     let VisitScope { profile, part } = scope.into();
-    visit_versions(profile, part, |i, _| part.judges_additional(i), visit);
+    visit_versions(profile, part, |i, _| part.validates_additional(i), visit);
 }
 
 fn visit_versions<'a, 't: 'a>(

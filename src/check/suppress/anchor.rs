@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::Finding;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Span};
 use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
 
@@ -21,8 +20,7 @@ pub fn set_anchors<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
 ) {
-    let files: BTreeMap<FileId, &ParsedFile<'_>> =
-        files.map(|file| (file.file, file)).collect_ordered();
+    let files: BTreeMap<FileId, &ParsedFile<'_>> = files.map(|file| (file.file, file)).collect();
     for finding in findings {
         if let Some(file) = files.get(&finding.place.file) {
             finding.anchor = anchor(file, finding.place.span);

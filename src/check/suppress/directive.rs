@@ -79,12 +79,12 @@ pub(super) fn parse_directive(text: &str, start: usize) -> Option<Directive> {
         ..Directive::default()
     };
     if word != LINE && word != FILE {
-        let meant = near(word, [LINE, FILE]).or_else(|| {
+        let intended = near(word, [LINE, FILE]).or_else(|| {
             FOREIGN_DIRECTIVES
                 .contains(&word)
                 .then_some(if word.ends_with("file") { FILE } else { LINE })
         });
-        directive.fault = Some(DirectiveError::Word(word.to_owned(), meant?));
+        directive.fault = Some(DirectiveError::Word(word.to_owned(), intended?));
         return Some(directive);
     }
     let inner = rest.trim_start();

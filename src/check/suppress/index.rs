@@ -45,12 +45,12 @@ pub enum SuppressionScope {
 pub struct SuppressionIndex {
     /// In file order.
     pub all: Vec<Suppression>,
-    of_line: BTreeMap<(FileId, usize), Vec<usize>>,
-    of_file: BTreeMap<FileId, Vec<usize>>,
+    by_line: BTreeMap<(FileId, usize), Vec<usize>>,
+    by_file: BTreeMap<FileId, Vec<usize>>,
     /// By the identity of the subject, which all findings about an object share.
-    of_object: BTreeMap<usize, usize>,
+    by_object: BTreeMap<usize, usize>,
     /// By where an object begins; objects do not overlap.
-    of_bytes: BTreeMap<(FileId, u32), usize>,
+    by_byte: BTreeMap<(FileId, u32), usize>,
 }
 
 impl SuppressionIndex {
@@ -78,12 +78,12 @@ impl SuppressionIndex {
         match &silence.reach {
             _ if silence.fault.is_some() => {}
             SuppressionScope::Line(line) => {
-                self.of_line.entry((file, *line)).or_default().push(index);
+                self.by_line.entry((file, *line)).or_default().push(index);
             }
-            SuppressionScope::File => self.of_file.entry(file).or_default().push(index),
+            SuppressionScope::File => self.by_file.entry(file).or_default().push(index),
             SuppressionScope::Object { subject, span } => {
-                self.of_object.insert(identity(subject), index);
-                self.of_bytes.insert((file, span.start), index);
+                self.by_object.insert(identity(subject), index);
+                self.by_byte.insert((file, span.start), index);
             }
         }
         self.all.push(silence);
@@ -103,7 +103,7 @@ impl SuppressionIndex {
         let Place { file, span } = finding.place;
         let line = sources.get(file).line_index(span.start);
         let around = self
-            .of_bytes
+            .by_byte
             .range(..=(file, span.start))
             .next_back()
             .map(|(_, index)| *index);
@@ -116,13 +116,13 @@ impl SuppressionIndex {
             })
         };
         let listed = self
-            .of_line
+            .by_line
             .get(&(file, line))
             .into_iter()
-            .chain(self.of_file.get(&file))
+            .chain(self.by_file.get(&file))
             .flatten()
             .copied();
-        let object = self.of_object.get(&identity(&finding.subject)).copied();
+        let object = self.by_object.get(&identity(&finding.subject)).copied();
         let found: Vec<usize> = listed.chain(object).chain(around.filter(inside)).collect();
         let mut suppressed = false;
         for index in found {

@@ -133,9 +133,9 @@ impl ManifestLoader<'_> {
                 .filter(|known| known.file == deployer.file || !other_tree.contains(&deployer.file))
                 .collect();
             let only_points = !modifies && !is_chart && deployer.settings["postBuild"].is_null();
-            let is_gone = |target: &String| !other_tree.has_files_in(target);
+            let is_removed = |target: &String| !other_tree.has_files_in(target);
             match counterparts.is_empty() && only_points {
-                true => !self.is_head(tree) && !deployer.targets.iter().all(is_gone),
+                true => !self.is_head(tree) && !deployer.targets.iter().all(is_removed),
                 false => !counterparts.iter().any(|known| {
                     known.overrides == deployer.overrides && known.settings == deployer.settings
                 }),

@@ -49,13 +49,13 @@ impl ClientSupport {
     /// `raw` is the same data as JSON, for a field that `lsp-types` names differently from the
     /// protocol.
     pub fn new(client: &ClientCapabilities, raw: &Json) -> Self {
-        let offered = client.general.as_ref();
-        let offered = offered.and_then(|general| general.position_encodings.as_deref());
+        let available = client.general.as_ref();
+        let available = available.and_then(|general| general.position_encodings.as_deref());
         let text = client.text_document.as_ref();
         let workspace = client.workspace.as_ref();
         let files = workspace.and_then(|workspace| workspace.did_change_watched_files);
         Self {
-            encoding: PositionEncoding::of(offered.unwrap_or_default()),
+            encoding: PositionEncoding::of(available.unwrap_or_default()),
             pulls: text.is_some_and(|text| text.diagnostic.is_some()),
             refreshes: raw
                 .pointer("/workspace/diagnostics/refreshSupport")

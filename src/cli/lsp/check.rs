@@ -13,7 +13,6 @@ use super::server::LanguageServer;
 use super::uris;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile, parse_files};
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::FileId;
 use crate::check::lint::describe_uncertainty;
 use crate::cli::io::system_time;
@@ -157,7 +156,7 @@ fn summarize_folder(
         .chain(&context_files)
         .filter(is_template)
         .map(|file| file.file)
-        .collect_ordered();
+        .collect();
     let mut unreadable = BTreeSet::new();
     for problem in snapshot.input_problems() {
         if let Some(place) = problem
@@ -209,7 +208,7 @@ fn summarize_folder(
         .into_values()
         .filter_map(text_of)
         .map(|(uri, text)| (uri.as_str().to_owned(), (uri, text)))
-        .collect_ordered();
+        .collect();
     let checked = FolderReport {
         folder: folder.root.display().to_string(),
         configuration: folder.config_file().map(|found| found.name().to_owned()),

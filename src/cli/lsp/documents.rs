@@ -308,7 +308,7 @@ impl LanguageServer<'_> {
             .filter(|finding| finding.place.file == open.file);
         let findings: Vec<_> = findings.zip(self.diagnostics(open)).collect();
         let texts = self.texts(folder);
-        let asked = ActionRequest {
+        let request = ActionRequest {
             range: params.range,
             only: params.context.only.as_deref(),
             shown: &params.context.diagnostics,
@@ -322,7 +322,7 @@ impl LanguageServer<'_> {
             migrated: &|| here.migrated(open.file, now),
         };
         self.view(uri, false, |view| {
-            features::actions(&asked, &findings, view, &ask)
+            features::actions(&request, &findings, view, &ask)
         })
         .unwrap_or_default()
         .into_iter()

@@ -278,9 +278,9 @@ impl LoadedFolder {
 
     /// Lints the open files, with the rest of the folder as context.
     pub fn lint_open_files(&self, open: &[FileId], now: Time) -> LintOutcome {
-        let (judged, context) = self.split_inputs(open);
+        let (admitted, context) = self.split_inputs(open);
         let settings = self.settings_at(now);
-        lint_with_context(&self.sources, &judged, &context, &[], &settings)
+        lint_with_context(&self.sources, &admitted, &context, &[], &settings)
     }
 
     /// Lints all files.
@@ -302,10 +302,10 @@ impl LoadedFolder {
 
     /// A file with all safe fixes applied, or `None` if there are none.
     pub fn fixed(&self, file: FileId, outcome: LintOutcome, now: Time) -> Option<String> {
-        let (judged, context) = self.split_inputs(&[file]);
+        let (admitted, context) = self.split_inputs(&[file]);
         let files = [file].into();
         let job = FixJob {
-            judged: &judged,
+            judged: &admitted,
             context: &context,
             old: &[],
             files: &files,
@@ -352,12 +352,12 @@ impl LoadedFolder {
     }
 
     fn split_inputs(&self, open: &[FileId]) -> (Vec<InputFile>, Vec<InputFile>) {
-        let (judged, mut context): (Vec<InputFile>, Vec<InputFile>) = self
+        let (admitted, mut context): (Vec<InputFile>, Vec<InputFile>) = self
             .inputs
             .iter()
             .partition(|input| open.contains(&input.file));
         context.extend(&self.context_inputs);
-        (judged, context)
+        (admitted, context)
     }
 
     fn settings_at(&self, now: Time) -> Settings {

@@ -425,11 +425,11 @@ impl<'a> LanguageServer<'a> {
                 if let Ok(params) =
                     parse_params::<DidChangeWorkspaceFoldersParams>(notification.params)
                 {
-                    let gone: Vec<PathBuf> = paths(&params.event.removed);
+                    let removed: Vec<PathBuf> = paths(&params.event.removed);
                     let kept = self.folders.iter().filter(|folder| folder.searched);
                     let kept = kept.map(|folder| folder.root.clone());
                     let mut roots: Vec<PathBuf> =
-                        kept.filter(|root| !gone.contains(root)).collect();
+                        kept.filter(|root| !removed.contains(root)).collect();
                     roots.extend(paths(&params.event.added));
                     self.set_folders(&roots);
                 }
@@ -475,8 +475,8 @@ impl<'a> LanguageServer<'a> {
                 scope_uri: None,
                 section: Some(features::SECTION.to_owned()),
             };
-            let asked = ConfigurationParams { items: vec![item] };
-            self.settings_request = Some(self.request::<ask::WorkspaceConfiguration>(&asked));
+            let params = ConfigurationParams { items: vec![item] };
+            self.settings_request = Some(self.request::<ask::WorkspaceConfiguration>(&params));
         }
     }
 

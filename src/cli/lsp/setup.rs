@@ -14,7 +14,6 @@ use serde_json::{Value as Json, json};
 
 use super::server::{LanguageServer, OpenDocument};
 use crate::analysis::garden::may_contain_garden;
-use crate::base::ordering::CollectOrdered as _;
 use crate::cli::lsp::capabilities::ClientSupport;
 use crate::cli::lsp::folder::LoadedFolder;
 use crate::cli::lsp::{config, uris};
@@ -118,19 +117,18 @@ impl LanguageServer<'_> {
             return;
         }
         let folders = self.folders.iter();
-        let context_inputs: BTreeSet<PathBuf> = folders
-            .flat_map(LoadedFolder::external_paths)
-            .collect_ordered();
+        let context_inputs: BTreeSet<PathBuf> =
+            folders.flat_map(LoadedFolder::external_paths).collect();
         if context_inputs == self.watched {
             return;
         }
         if !self.watched.is_empty() {
-            let gone = Unregistration {
+            let unregistration = Unregistration {
                 id: EXTERNAL_WATCHER_ID.to_owned(),
                 method: notifications::DidChangeWatchedFiles::METHOD.to_owned(),
             };
             self.request::<ask::UnregisterCapability>(&UnregistrationParams {
-                unregisterations: vec![gone],
+                unregisterations: vec![unregistration],
             });
         }
         let pattern = |path: &PathBuf| {

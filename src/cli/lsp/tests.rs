@@ -443,7 +443,7 @@ fn a_panic_fails_only_one_request() {
     let uri = "untitled:a";
     let document = json!({"textDocument": {"uri": uri}});
     let place = json!({"textDocument": {"uri": uri}, "position": {"line": 3, "character": 4}});
-    let asked = [
+    let requested = [
         ("textDocument/diagnostic", &document),
         ("textDocument/documentSymbol", &document),
         ("textDocument/hover", &place),
@@ -454,7 +454,7 @@ fn a_panic_fails_only_one_request() {
         broken.set(true);
         // Invalidate the cache, which would not need the clock.
         editor.edit(uri);
-        for (method, params) in asked {
+        for (method, params) in requested {
             let error = editor.request(method, params.clone()).error;
             let code = error.map(|error| error.code);
             assert_eq!(code, Some(ErrorCode::InternalError as i32), "{method}");
@@ -472,7 +472,7 @@ fn a_panic_fails_only_one_request() {
         broken.set(false);
         editor.open(uri, PROFILE);
         editor.open("untitled:b", PROFILE);
-        for (method, params) in asked {
+        for (method, params) in requested {
             editor.ask(method, params.clone());
         }
     }

@@ -10,7 +10,6 @@ use lsp_types::{
 };
 
 use super::server::{LanguageServer, OpenDocument};
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::FileId;
 use crate::cli::lsp::features::{self, DocumentUris};
 
@@ -23,7 +22,7 @@ impl LanguageServer<'_> {
         let known = params.previous_result_ids.iter();
         let mut known: BTreeMap<&str, &str> = known
             .map(|previous| (previous.uri.as_str(), previous.value.as_str()))
-            .collect_ordered();
+            .collect();
         let mut items = Vec::new();
         for (uri, version, found) in self.all_diagnostics() {
             let before = known.remove(uri.as_str());
@@ -58,11 +57,11 @@ impl LanguageServer<'_> {
             let Some(known) = self.known.get_mut(&folder) else {
                 continue;
             };
-            let judged = || folders[folder].lint_all_files(known.at);
-            let whole = known.whole.get_or_insert_with(judged);
-            let mut of_file: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
+            let lint_folder = || folders[folder].lint_all_files(known.at);
+            let whole = known.whole.get_or_insert_with(lint_folder);
+            let mut by_file: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
             for finding in &whole.findings {
-                let found = of_file.entry(finding.place.file).or_default();
+                let found = by_file.entry(finding.place.file).or_default();
                 found.push(finding.clone());
             }
             let (here, texts) = (&self.folders[folder], self.texts(folder));
@@ -71,17 +70,17 @@ impl LanguageServer<'_> {
                 let Some(uri) = texts.uri(file) else {
                     continue;
                 };
-                let findings = of_file.remove(&file).unwrap_or_default();
+                let findings = by_file.remove(&file).unwrap_or_default();
                 let found = features::diagnostics(&findings, file, &here.sources, &texts, encoding);
                 all.insert(uri.as_str().to_owned(), (uri, None, found));
             }
         }
-        let of_open = |open: &OpenDocument| {
+        let open_report = |open: &OpenDocument| {
             let version = Some(i64::from(open.version));
             (open.uri.clone(), version, self.diagnostics(open))
         };
         for (name, open) in &self.open {
-            all.insert(name.clone(), of_open(open));
+            all.insert(name.clone(), open_report(open));
         }
         all.into_values().collect()
     }

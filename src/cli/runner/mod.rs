@@ -275,7 +275,7 @@ pub(super) fn run_all(
     // Report these last, so that long output does not scroll them out of view. If the flush fails,
     // the final flush fails too and reports it.
     drop(io.stdout.flush());
-    input_errors::of_failures(&inputs.failures, io);
+    input_errors::print_failures(&inputs.failures, io);
     match result {
         // If nothing could be read, a complaint about the input's contents would only distract.
         Err(CliError::Input(_) | CliError::Operation(_)) if inputs.primary.is_empty() => {

@@ -166,7 +166,7 @@ fn parse_or_report(
     sources: &Sources,
     io: &mut Io<'_>,
 ) -> CliResult<Configuration> {
-    let look = FindingDisplayOptions {
+    let options = FindingDisplayOptions {
         color: io.color(io.stderr_terminal, None),
         width: io.columns(),
         ..FindingDisplayOptions::default()
@@ -188,7 +188,7 @@ fn parse_or_report(
             error.help.as_deref(),
             place,
             sources,
-            look,
+            options,
             io.stderr,
         ));
     }

@@ -82,7 +82,7 @@ fn garden_value(
 ) -> Option<bool> {
     let mut gates = gates.iter().filter(|gate| gate.name == name);
     let first = gates.clone().find(|gate| gate.is_set)?;
-    let default = Gates::of_version(release.minor()).is_on(name);
+    let default = Gates::for_version(release.minor()).is_on(name);
     let reason = if first.enabled.is_none() {
         "its value is not a boolean".to_owned()
     } else if GATES

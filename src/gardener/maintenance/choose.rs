@@ -5,7 +5,6 @@ use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::version::Version;
-use crate::base::ordering::Order as _;
 use crate::gardener::maintenance::{CandidateSkipReason, ForcedUpdateScope, UpdateScope};
 
 /// A possible update target.
@@ -135,7 +134,7 @@ pub(super) fn forced_target<'c, 't>(
     };
     let skips = |taken: &UpdateCandidate<'_>| {
         let mut ascending: Vec<&UpdateCandidate<'_>> = candidates.iter().collect();
-        ascending.order_by(|a, b| a.number.cmp_precedence(&b.number));
+        ascending.sort_by(|a, b| a.number.cmp_precedence(&b.number));
         let below = ascending
             .into_iter()
             .take_while(|met| !(counts(met, false) && group(&met.number) > group(&taken.number)));
@@ -157,12 +156,12 @@ pub(super) fn next_minor<'c, 't>(
 ) -> Option<&'c UpdateCandidate<'t>> {
     let next = (current.number.major, current.number.minor.checked_add(1)?);
     let highest = |expired: bool| {
-        let of_next = candidates.iter().filter(|candidate| {
+        let next_minor = candidates.iter().filter(|candidate| {
             candidate.qualifies()
                 && candidate.is(Classification::Expired) == expired
                 && (candidate.number.major, candidate.number.minor) == next
         });
-        of_next.max_by(|a, b| a.number.cmp_precedence(&b.number))
+        next_minor.max_by(|a, b| a.number.cmp_precedence(&b.number))
     };
     highest(false).or_else(|| highest(true))
 }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::constraint::Operator;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::sweep::{ExpirationOutcome, VersionTimeline};
 use crate::gardener::maintenance::{
@@ -103,19 +102,19 @@ impl<'t> Maintenance<'_, '_, 't> {
                 add(Some(*image.name), &version.expirable);
             }
         }
-        all.order_by_key(|transition| transition.date);
+        all.sort_by_key(|transition| transition.date);
         all
     }
 
     /// Returns the expired or expiring versions that leave some pools without an upgrade path,
     /// sorted by date and then in profile order.
     #[must_use]
-    pub fn stuck(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
-        let mut stuck = Vec::new();
+    pub fn dead_ends(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
+        let mut dead_end = Vec::new();
         let line = self.kubernetes_line(now, until);
         for (expiring, end) in self.kubernetes_ends(&line) {
             if let ExpirationOutcome::Fails(fault) = end {
-                stuck.push(DeadEndVersion {
+                dead_end.push(DeadEndVersion {
                     on: StuckOn::Kubernetes(expiring.entry),
                     date: expiring.date,
                     fault,
@@ -123,18 +122,18 @@ impl<'t> Maintenance<'_, '_, 't> {
             }
         }
         for image in 0..self.matcher.profile().machine_images.len() {
-            self.stuck_on_image(image, now, until, &mut stuck);
+            self.image_dead_ends(image, now, until, &mut dead_end);
         }
-        stuck.order_by_key(|stuck| stuck.date);
-        stuck
+        dead_end.sort_by_key(|dead_end| dead_end.date);
+        dead_end
     }
 
-    fn stuck_on_image(
+    fn image_dead_ends(
         &self,
         image: usize,
         now: Time,
         until: Time,
-        stuck: &mut Vec<DeadEndVersion<'t>>,
+        dead_end: &mut Vec<DeadEndVersion<'t>>,
     ) {
         let line = self.image_line(image, now, until);
         if line.expiring.is_empty() {
@@ -164,7 +163,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         for (expiring, found) in line.expiring.iter().zip(found) {
             for ((in_place, fault, kubernetes), mut machines) in found {
                 machines.sort_unstable();
-                stuck.push(DeadEndVersion {
+                dead_end.push(DeadEndVersion {
                     on: StuckOn::Image {
                         version: first + expiring.entry,
                         machines,
@@ -269,7 +268,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
         for (index, machine) in self.matcher.machines().iter().enumerate() {
             if machine.machine_type.usable.value != Some(false) {
-                let fits = |version| {
+                let compatible = |version| {
                     self.matcher
                         .answer(machine, &self.matcher.versions()[version])
                         .compatible
@@ -277,7 +276,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                 kinds
                     .entry((
                         machine.architecture,
-                        self.matcher.range_of(image).map(fits).collect(),
+                        self.matcher.range_of(image).map(compatible).collect(),
                     ))
                     .or_default()
                     .push(index);
@@ -348,16 +347,16 @@ pub(super) fn by_kubernetes<'t, K: Ord>(
     what: impl Fn(ExpirationOutcome) -> Option<K>,
 ) -> BTreeMap<K, Vec<&'t str>> {
     let mut found: BTreeMap<K, Vec<&KubeletGroup<'t>>> = BTreeMap::new();
-    let mut asked = 0;
+    let mut count = 0;
     for (kubelets, ends) in kubelets.iter().zip(ends) {
         let Some(end) = ends[number] else { continue };
-        asked += 1;
+        count += 1;
         if let Some(what) = what(end) {
             found.entry(what).or_default().push(kubelets);
         }
     }
     let versions = |groups: Vec<&KubeletGroup<'t>>| {
-        let all = groups.len() == asked;
+        let all = groups.len() == count;
         let groups = groups.into_iter().filter(|_| !all);
         groups
             .flat_map(|kubelets| kubelets.all.iter().copied())
@@ -366,5 +365,5 @@ pub(super) fn by_kubernetes<'t, K: Ord>(
     found
         .into_iter()
         .map(|(what, groups)| (what, versions(groups)))
-        .collect_ordered()
+        .collect()
 }

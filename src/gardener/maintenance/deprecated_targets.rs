@@ -52,7 +52,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     fn withdrawn_kubernetes(&self, now: Time) -> Vec<DeprecatedTarget<'t>> {
         let mut moves: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         let line = self.kubernetes_line(now, now);
-        let crowd = self.kubernetes_crowd(&line);
+        let candidates = self.kubernetes_candidate_index(&line);
         for (from, version) in self
             .matcher
             .profile()
@@ -63,8 +63,8 @@ impl<'t> Maintenance<'_, '_, 't> {
             if version.classification_at(now) != Classification::Supported {
                 continue;
             }
-            if let ExpirationOutcome::Moves(to) = self.kubernetes_end(&crowd, from)
-                && crowd.is(to, Classification::Deprecated)
+            if let ExpirationOutcome::Moves(to) = self.kubernetes_end(&candidates, from)
+                && candidates.is(to, Classification::Deprecated)
             {
                 moves.entry(to).or_default().push(from);
             }
@@ -99,7 +99,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             return;
         }
         let line = self.image_line(image, now, now);
-        let asked: Vec<ExpiringVersion> = supported
+        let requested: Vec<ExpiringVersion> = supported
             .iter()
             .map(|from| ExpiringVersion {
                 entry: from - range.start,
@@ -108,7 +108,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             })
             .collect();
         let mut counts: Vec<(PoolCount<'t>, BTreeMap<usize, PoolCount<'t>>)> = Vec::new();
-        counts.resize_with(asked.len(), Default::default);
+        counts.resize_with(requested.len(), Default::default);
         let kubelets = self.kubelets(image);
         let in_places = self.in_places(&supported);
         for kind in self.machine_kinds(image) {
@@ -116,7 +116,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                 .iter()
                 .flat_map(|group| in_places.iter().map(move |in_place| (group, *in_place)))
             {
-                let all = (&line, asked.as_slice());
+                let all = (&line, requested.as_slice());
                 let ends = self.image_ends(image, all, kind[0], kubelet.one, in_place);
                 for ((from, end), (all, moving)) in supported.iter().zip(ends).zip(&mut counts) {
                     let Some(end) = end else { continue };

@@ -471,7 +471,7 @@ impl<'t> MaintenancePlan<'t> {
 
     /// Whether every version has the same outcome.
     #[must_use]
-    pub fn says_the_same(&self, other: &Self) -> bool {
+    pub fn is_equivalent(&self, other: &Self) -> bool {
         self.images.as_ref().err() == other.images.as_ref().err()
             && self.outcomes().eq(other.outcomes())
     }

@@ -11,7 +11,6 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::ordering::Order as _;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::choose::InUse;
 use crate::gardener::maintenance::timeline::{expiry, just_after};
@@ -86,12 +85,12 @@ impl<'t> VersionTimeline<'t> {
             }
         }
         line.order
-            .order_by_key(|(number, entry)| (*number, Reverse(*entry)));
+            .sort_by_key(|(number, entry)| (*number, Reverse(*entry)));
         for (place, (_, entry)) in line.order.iter().enumerate() {
             line.places[*entry] = Some(place);
         }
-        line.changes.order_by_key(|(at, entry, _)| (*at, *entry));
-        line.expiring.order_by_key(|expiring| expiring.at);
+        line.changes.sort_by_key(|(at, entry, _)| (*at, *entry));
+        line.expiring.sort_by_key(|expiring| expiring.at);
         line
     }
 
@@ -140,11 +139,11 @@ impl UpgradeGroup {
 }
 
 impl<'l, 't> CandidateIndex<'l, 't> {
-    /// `fits` indicates for each entry whether it passes the filters.
-    pub fn new(line: &'l VersionTimeline<'t>, fits: Vec<bool>) -> Self {
-        let mut crowd = Self {
+    /// `compatible` indicates for each entry whether it passes the filters.
+    pub fn new(line: &'l VersionTimeline<'t>, compatible: Vec<bool>) -> Self {
+        let mut candidates = Self {
             line,
-            fits,
+            fits: compatible,
             states: line.start.clone(),
             changed: 0,
             fresh: BTreeSet::new(),
@@ -154,15 +153,21 @@ impl<'l, 't> CandidateIndex<'l, 't> {
             lowest_of_major: BTreeMap::new(),
         };
         for (place, (number, entry)) in line.order.iter().enumerate() {
-            if crowd.fits[*entry] {
-                crowd.lowest_of_minor.entry(number.minor).or_insert(place);
-                crowd.lowest_of_major.entry(number.major).or_insert(place);
+            if candidates.fits[*entry] {
+                candidates
+                    .lowest_of_minor
+                    .entry(number.minor)
+                    .or_insert(place);
+                candidates
+                    .lowest_of_major
+                    .entry(number.major)
+                    .or_insert(place);
             }
         }
         for (entry, state) in line.start.iter().enumerate() {
-            crowd.put(entry, *state);
+            candidates.put(entry, *state);
         }
-        crowd
+        candidates
     }
 
     /// Applies the classification changes up to the given time.
@@ -309,10 +314,10 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     /// Equivalent to `choose::next_minor`.
     pub fn next_minor(&self, in_use: &InUse<'_>) -> Option<usize> {
         let next = (in_use.number.major, in_use.number.minor.checked_add(1)?);
-        let of_minor = |number: &Version<'t>| (number.major, number.minor);
+        let minor_key = |number: &Version<'t>| (number.major, number.minor);
         let places = self.line.places(
-            |number| of_minor(number) < next,
-            |number| of_minor(number) == next,
+            |number| minor_key(number) < next,
+            |number| minor_key(number) == next,
         );
         let place = self
             .highest(&[&self.fresh, &self.deprecated], places.clone())
@@ -335,15 +340,15 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         &self,
         line: &VersionTimeline<'t>,
     ) -> Vec<(ExpiringVersion, ExpirationOutcome)> {
-        let mut crowd = self.kubernetes_crowd(line);
+        let mut candidates = self.kubernetes_candidate_index(line);
         let end = |expiring: &ExpiringVersion| {
-            crowd.advance(expiring.at);
-            (*expiring, self.kubernetes_end(&crowd, expiring.entry))
+            candidates.advance(expiring.at);
+            (*expiring, self.kubernetes_end(&candidates, expiring.entry))
         };
         line.expiring.iter().map(end).collect()
     }
 
-    pub(super) fn kubernetes_crowd<'l>(
+    pub(super) fn kubernetes_candidate_index<'l>(
         &self,
         line: &'l VersionTimeline<'t>,
     ) -> CandidateIndex<'l, 't> {
@@ -354,7 +359,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// updates enabled.
     pub(super) fn kubernetes_end(
         &self,
-        crowd: &CandidateIndex<'_, 't>,
+        candidates: &CandidateIndex<'_, 't>,
         entry: usize,
     ) -> ExpirationOutcome {
         let listed = self.matcher.profile().kubernetes_versions.get(entry);
@@ -363,12 +368,12 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             return ExpirationOutcome::Fails(UpdateFailure::NotAVersion);
         };
         let current = self.listed_kubernetes(version);
-        if let Some(to) = crowd.automatic(&in_use, UpdateScope::Minor, |_| true) {
+        if let Some(to) = candidates.automatic(&in_use, UpdateScope::Minor, |_| true) {
             ExpirationOutcome::Moves(to)
-        } else if current.is_some_and(|current| !crowd.is_expired(current)) {
+        } else if current.is_some_and(|current| !candidates.is_expired(current)) {
             ExpirationOutcome::Stays
         } else {
-            crowd.next_minor(&in_use).map_or(
+            candidates.next_minor(&in_use).map_or(
                 ExpirationOutcome::Fails(UpdateFailure::NoNextMinor),
                 ExpirationOutcome::Moves,
             )
@@ -385,12 +390,12 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     }
 
     /// Returns the outcomes for pools of a machine type with automatic updates enabled, or `None`
-    /// where such a pool cannot exist. `asked` lists the image versions and times in chronological
+    /// where such a pool cannot exist. `requested` lists the image versions and times in chronological
     /// order.
     pub(super) fn image_ends(
         &self,
         image: usize,
-        (line, asked): (&VersionTimeline<'t>, &[ExpiringVersion]),
+        (line, requested): (&VersionTimeline<'t>, &[ExpiringVersion]),
         machine: usize,
         kubelet: Option<&'t str>,
         in_place: bool,
@@ -417,7 +422,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 .position(|other| super::image::same_name(*other.name, name))
                 == Some(image);
         let Some(architecture) = machine_type.architecture.filter(|_| is_first) else {
-            return asked.iter().map(one_by_one).collect();
+            return requested.iter().map(one_by_one).collect();
         };
         let number = Version::parse(kubelet.unwrap_or_default());
         let text = |entry: usize| self.text(range.start + entry);
@@ -431,7 +436,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             (updates.supported.value == Some(true)).then_some(updates)
         };
         let supports = |entry: usize| !in_place || updates(entry).is_some();
-        let crowd = |cri: &'t str| {
+        let candidates = |cri: &'t str| {
             let pool = MaintainedPool {
                 name: "",
                 machine_type: *machine_type.machine_type.name,
@@ -449,12 +454,12 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             };
             let any = PoolImage { name, version: "" };
             let at_most = NormalisedComparison::new(Operator::LessEqual, "");
-            let fits = range.clone().map(|index| {
+            let compatible = range.clone().map(|index| {
                 let filter =
                     self.filter(index, machine_type, &pool, (any, &at_most), number.as_ref());
                 filter.is_none()
             });
-            CandidateIndex::new(line, fits.collect())
+            CandidateIndex::new(line, compatible.collect())
         };
         let mut crowds: BTreeMap<&str, CandidateIndex<'_, 't>> = BTreeMap::new();
         let strategy = Strategy::of(*images[image].update_strategy);
@@ -462,9 +467,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             let entry = expiring.entry;
             let listed = self.matcher.versions()[range.start + entry].version;
             let cri = listed.cri.first().map_or(DEFAULT_CRI, |cri| *cri.name);
-            let crowd = crowds.entry(cri).or_insert_with(|| crowd(cri));
-            crowd.advance(expiring.at);
-            if !crowd.fits(entry) || !supports(entry) {
+            let candidates = crowds.entry(cri).or_insert_with(|| candidates(cri));
+            candidates.advance(expiring.at);
+            if !candidates.fits(entry) || !supports(entry) {
                 return None;
             }
             let Some(in_use) = InUse::parse(text(entry)) else {
@@ -479,17 +484,18 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 })
             };
             let current = firsts.get(text(entry)).copied().unwrap_or(entry);
-            let forces = !crowd.fits(current) || !supports(current) || crowd.is_expired(current);
+            let forces =
+                !candidates.fits(current) || !supports(current) || candidates.is_expired(current);
             let end = strategy
                 .reaches()
-                .find_map(|reach| crowd.automatic(&in_use, reach, takes));
+                .find_map(|reach| candidates.automatic(&in_use, reach, takes));
             Some(match (end, strategy.forces()) {
                 (Some(to), _) => ExpirationOutcome::Moves(range.start + to),
                 (None, _) if !forces => ExpirationOutcome::Stays,
-                (None, Ok((next, _))) if in_place && crowd.can_force(&in_use, next, takes) => {
+                (None, Ok((next, _))) if in_place && candidates.can_force(&in_use, next, takes) => {
                     ExpirationOutcome::Forced
                 }
-                (None, Ok((next, fault))) if !in_place => crowd
+                (None, Ok((next, fault))) if !in_place => candidates
                     .forced(&in_use, next)
                     .map_or(ExpirationOutcome::Fails(fault), |to| {
                         ExpirationOutcome::Moves(range.start + to)
@@ -497,6 +503,6 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 (None, Ok((_, fault)) | Err(fault)) => ExpirationOutcome::Fails(fault),
             })
         };
-        asked.iter().map(end).collect()
+        requested.iter().map(end).collect()
     }
 }

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
 
 /// A simulated maintenance window.
@@ -28,7 +27,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .pools
             .iter()
             .filter_map(|pool| Some(pool.image?.name.to_lowercase()))
-            .collect_ordered();
+            .collect();
         let images = profile
             .machine_images
             .iter()
@@ -42,7 +41,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .flat_map(ExpirableVersion::transitions);
         all.map(|(date, _)| date)
             .filter(|date| (from..until).contains(date))
-            .collect_ordered()
+            .collect()
     }
 
     /// Plans a window for the unmodified Shoot at the start of the range and at every date that
@@ -65,7 +64,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             let next = window(Some(date), just_after(date));
             if windows
                 .last()
-                .is_none_or(|last| !last.plan.says_the_same(&next.plan))
+                .is_none_or(|last| !last.plan.is_equivalent(&next.plan))
             {
                 windows.push(next);
             }
@@ -115,14 +114,14 @@ impl<'t> Maintenance<'_, '_, 't> {
         {
             for window in self.settle(&cluster, at) {
                 cluster = window.cluster.after(&window.plan);
-                let news = match windows.last() {
+                let has_changes = match windows.last() {
                     None => true,
                     Some(last) => {
                         window.plan.moves()
-                            || (window.plan.fails() && !window.plan.says_the_same(&last.plan))
+                            || (window.plan.fails() && !window.plan.is_equivalent(&last.plan))
                     }
                 };
-                if news {
+                if has_changes {
                     windows.push(SimulatedWindow { date, ..window });
                 }
             }
@@ -132,7 +131,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Returns the next date at which maintenance would update the Shoot or fail.
     #[must_use]
-    pub fn next_news(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
+    pub fn next_event(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
         self.dates(cluster, after, Time::MAX)
             .into_iter()
             .find(|date| {

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::model::version;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
@@ -200,12 +199,7 @@ pub fn ask<'m, 'a, 't>(
 ) -> MatchResults<'m, 'a, 't> {
     let versions = version_groups(matcher, origins, &question.images, &question.versions);
     let active = |version: &usize| matcher.current(*version, question.now).is_active();
-    let active: BTreeSet<usize> = question
-        .versions
-        .iter()
-        .copied()
-        .filter(active)
-        .collect_ordered();
+    let active: BTreeSet<usize> = question.versions.iter().copied().filter(active).collect();
     let machines = machine_groups(matcher, origins, question);
     let machines = machines
         .into_iter()
@@ -246,19 +240,19 @@ fn machine_group<'m, 'a, 't>(
             }
         };
         let groups: Vec<VersionGroup> = versions.groups.iter().map(group).collect();
-        let fits = |version: &(&usize, usize)| {
+        let compatible = |version: &(&usize, usize)| {
             usable && groups[version.1].verdict == PairVerdict::Fits && active.contains(version.0)
         };
-        let fitting = versions
+        let compatible_indices = versions
             .all
             .iter()
             .zip(versions.group_of.iter().copied())
-            .filter(fits)
+            .filter(compatible)
             .map(|(version, _)| *version);
         let name = *matcher.profile().machine_images[*image].name;
         ImageAnswer {
             image: *image,
-            fitting: fitting.collect(),
+            fitting: compatible_indices.collect(),
             groups,
             default: default(Some(name)),
         }
@@ -311,10 +305,8 @@ fn version_groups<'a, 't>(
     images: &[usize],
     versions: &[usize],
 ) -> BTreeMap<usize, ImageVersions> {
-    let mut by_image: BTreeMap<usize, Vec<usize>> = images
-        .iter()
-        .map(|image| (*image, Vec::new()))
-        .collect_ordered();
+    let mut by_image: BTreeMap<usize, Vec<usize>> =
+        images.iter().map(|image| (*image, Vec::new())).collect();
     for index in versions {
         by_image
             .entry(matcher.versions()[*index].image_index)
@@ -336,7 +328,7 @@ fn version_groups<'a, 't>(
             .iter()
             .enumerate()
             .flat_map(|(group, members)| members.iter().map(move |version| (*version, group)))
-            .collect_ordered();
+            .collect();
         let group_of = all
             .iter()
             .filter_map(|version| group_of.get(version).copied())
@@ -350,7 +342,7 @@ fn version_groups<'a, 't>(
             },
         )
     });
-    sorted.collect_ordered()
+    sorted.collect()
 }
 
 fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
@@ -371,7 +363,7 @@ fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize
 fn newest_first(matcher: &Matcher<'_, '_>, versions: &mut [usize]) {
     let number =
         |index: &usize| version::Version::parse(matcher.versions()[*index].version.version().value);
-    versions.order_by(|a, b| match (number(a), number(b)) {
+    versions.sort_by(|a, b| match (number(a), number(b)) {
         (Some(a), Some(b)) => b.cmp(&a),
         (Some(_), None) => Ordering::Less,
         (None, Some(_)) => Ordering::Greater,

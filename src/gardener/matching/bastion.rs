@@ -10,7 +10,6 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::quantity::Quantity;
 use crate::base::model::time::Time;
 use crate::base::model::version;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
 
 /// The result of bastion selection, which may be partial. Entries are identified by index.
@@ -149,7 +148,7 @@ fn fill<'t>(
         return Err(NoBastion::NoArchitecture);
     }
 
-    let fits = |index: usize| version_exclusion(matcher, machine, index, now).is_none();
+    let compatible = |index: usize| version_exclusion(matcher, machine, index, now).is_none();
     let image = match named_image {
         Some((name, _)) => {
             let index = profile
@@ -162,8 +161,8 @@ fn fill<'t>(
             }
         }
         None => {
-            let index =
-                (0..profile.machine_images.len()).find(|image| matcher.range_of(*image).any(fits));
+            let index = (0..profile.machine_images.len())
+                .find(|image| matcher.range_of(*image).any(compatible));
             BastionChoice {
                 index: index.ok_or(NoBastion::NoImage)?,
                 by: BastionChoiceReason::FirstFitting,
@@ -191,7 +190,7 @@ fn fill<'t>(
             }
         }
         None => BastionChoice {
-            index: highest(matcher, versions, fits).ok_or(NoBastion::NoVersion)?,
+            index: highest(matcher, versions, compatible).ok_or(NoBastion::NoVersion)?,
             by: BastionChoiceReason::Highest,
         },
     };
@@ -296,7 +295,7 @@ fn wanted<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
         .filter(|version| is_classified(version.version, now));
     versions
         .flat_map(|version| version.architectures.iter().copied())
-        .collect_ordered()
+        .collect()
 }
 
 fn is_classified(version: &MachineImageVersion<'_>, now: Time) -> bool {
@@ -308,14 +307,14 @@ fn is_classified(version: &MachineImageVersion<'_>, now: Time) -> bool {
 fn highest(
     matcher: &Matcher<'_, '_>,
     versions: Range<usize>,
-    fits: impl Fn(usize) -> bool,
+    compatible: impl Fn(usize) -> bool,
 ) -> Option<usize> {
     let number =
         |index: usize| version::Version::parse(*matcher.versions()[index].version.version());
-    versions.filter(|index| fits(*index)).reduce(|best, next| {
-        match number(next).cmp(&number(best)) {
+    versions
+        .filter(|index| compatible(*index))
+        .reduce(|best, next| match number(next).cmp(&number(best)) {
             Ordering::Greater => next,
             Ordering::Less | Ordering::Equal => best,
-        }
-    })
+        })
 }

@@ -160,11 +160,11 @@ impl<'a, 't> Matcher<'a, 't> {
         } else {
             self.vocabulary().names().collect()
         };
-        let (machine_type, of_version): (
+        let (machine_type, per_version): (
             &IndexedMachineType<'a, 't>,
             &IndexedImageVersion<'a, 't>,
         ) = (&self.machines()[machine], &self.versions()[version]);
-        let reasons = self.reasons(machine_type, of_version);
+        let reasons = self.reasons(machine_type, per_version);
         let flavor =
             |(values, clashes): (Vec<ComparedValues<'t>>, &Vec<super::CapabilityConflict<'t>>)| {
                 let clashes = capabilities
@@ -179,15 +179,15 @@ impl<'a, 't> Matcher<'a, 't> {
             .zip(&reasons.flavors)
             .map(flavor)
             .collect();
-        let answer = self.answer(machine_type, of_version);
+        let answer = self.answer(machine_type, per_version);
         let documented = (answer.documented != answer.selected)
-            .then(|| documented_steps(self.layout(), &machine_type.row, &of_version.flavors));
-        let asked = |demand: WorkerRequirements| {
+            .then(|| documented_steps(self.layout(), &machine_type.row, &per_version.flavors));
+        let requested = |demand: WorkerRequirements| {
             capabilities.iter().map(|name| demand.value(name)).collect()
         };
         CapabilityComparison {
             machine: origins.machine(self, machine),
-            worker: self.demand().filter(|_| !legacy).map(asked),
+            worker: self.demand().filter(|_| !legacy).map(requested),
             flavors,
             selection: reasons.selection,
             documented,

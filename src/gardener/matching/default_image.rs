@@ -145,7 +145,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
                 answer.compatible
             })
     };
-    let of_image = |index: usize| matcher.versions()[matcher.range_of(index)].iter();
+    let image_versions = |index: usize| matcher.versions()[matcher.range_of(index)].iter();
     let image = match wanted.image.filter(|name| !name.is_empty()) {
         Some(name) => {
             let index = images
@@ -154,17 +154,17 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
                 .ok_or(DefaultFault::NoSuchImage)?;
             if let Some(written) = wanted.version
                 && release.has(Behavior::ExactShortImageVersion)
-                && of_image(index).any(|version| *version.version.version() == written)
+                && image_versions(index).any(|version| *version.version.version() == written)
             {
                 return Ok(DefaultImageVersion::Kept);
             }
             index
         }
         None => {
-            let fits = |version: &IndexedImageVersion<'a, 't>| {
+            let is_compatible = |version: &IndexedImageVersion<'a, 't>| {
                 supports(version) || (machine.is_some() && compatible(version))
             };
-            let index = (0..images.len()).find(|index| of_image(*index).any(fits));
+            let index = (0..images.len()).find(|index| image_versions(*index).any(is_compatible));
             index.ok_or(DefaultFault::NoImageFits)?
         }
     };
@@ -182,16 +182,17 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
                 .as_ref()
                 .is_some_and(|updates| updates.supported.value == Some(true))
     };
-    let candidates: Vec<(version::Version<'_>, &IndexedImageVersion<'a, 't>)> = of_image(image)
-        .filter(|version| supports(version) && compatible(version) && in_place(version))
-        .filter_map(|version| {
-            Some((
-                version::Version::parse(version.version.version().value)?,
-                version,
-            ))
-        })
-        .filter(|(number, _)| prefix.matches(number))
-        .collect();
+    let candidates: Vec<(version::Version<'_>, &IndexedImageVersion<'a, 't>)> =
+        image_versions(image)
+            .filter(|version| supports(version) && compatible(version) && in_place(version))
+            .filter_map(|version| {
+                Some((
+                    version::Version::parse(version.version.version().value)?,
+                    version,
+                ))
+            })
+            .filter(|(number, _)| prefix.matches(number))
+            .collect();
     let highest = |deprecated: bool| {
         let mut best: Option<&(version::Version<'_>, &'m IndexedImageVersion<'a, 't>)> = None;
         for candidate in &candidates {

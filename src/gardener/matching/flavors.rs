@@ -40,8 +40,8 @@ impl<'a, 't> Matcher<'a, 't> {
         };
         for (at, machine) in self.machines().iter().enumerate() {
             let is_usable = *machine.machine_type.usable != Some(false);
-            let fits = || self.layout().compatible(&machine.row, own);
-            if !is_usable || self.verdict(machine, version) != PairVerdict::Fits || !fits() {
+            let compatible = || self.layout().compatible(&machine.row, own);
+            if !is_usable || self.verdict(machine, version) != PairVerdict::Fits || !compatible() {
                 continue;
             }
             match &self.answer(machine, version).selected {

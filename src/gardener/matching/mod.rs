@@ -248,7 +248,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Applies a worker pool's requirements to all subsequent queries.
     #[must_use]
-    pub fn asked_by(mut self, demand: Option<WorkerRequirements>) -> Self {
+    pub fn with_requirements(mut self, demand: Option<WorkerRequirements>) -> Self {
         if let Some(demand) = demand {
             let wanted = self.layout.machine_row(&demand.capabilities());
             for machine in &mut self.machines {
@@ -351,10 +351,10 @@ impl<'a, 't> Matcher<'a, 't> {
         version: &IndexedImageVersion<'_, '_>,
         demand: WorkerRequirements,
     ) -> &PairCompatibility {
-        let Some(of_demand) = self.for_workers.get(demand.number()) else {
+        let Some(cached) = self.for_workers.get(demand.number()) else {
             return self.answer(machine, version);
         };
-        let answers = of_demand[version.class].get_or_init(|| {
+        let answers = cached[version.class].get_or_init(|| {
             let wanted = self.layout.machine_row(&demand.capabilities());
             let version = &self.versions[self.version_classes[version.class]];
             let narrowed = |machine: &usize| {
@@ -439,8 +439,8 @@ impl<'a, 't> Matcher<'a, 't> {
             .flavors
             .iter()
             .zip(version.version.capability_flavors.iter())
-            .map(|(of_flavor, flavor)| {
-                let clashes = self.layout.clashes(&[row, of_flavor]);
+            .map(|(flavor_index, flavor)| {
+                let clashes = self.layout.clashes(&[row, flavor_index]);
                 clashes
                     .into_iter()
                     .map(|index| clash(index, &flavor.capabilities))

@@ -52,7 +52,7 @@ pub enum QueriedKind {
 impl Query {
     /// Returns whether the query specifies machine types, images or both.
     #[must_use]
-    pub fn asked(&self) -> QueriedSide {
+    pub fn queried_side(&self) -> QueriedSide {
         match (self.machine_types.is_empty(), self.images.is_empty()) {
             (_, true) => QueriedSide::MachineType,
             (true, false) => QueriedSide::Image,
@@ -103,7 +103,7 @@ impl Query {
     }
 
     fn look_up_versions(&self, matcher: &Matcher<'_, '_>, named: &mut ResolvedQuery) {
-        let of_image = |image: usize| {
+        let image_versions = |image: usize| {
             (0..matcher.versions().len())
                 .filter(move |index| matcher.versions()[*index].image_index == image)
         };
@@ -111,14 +111,14 @@ impl Query {
             named.versions = named
                 .images
                 .iter()
-                .flat_map(|image| of_image(*image))
+                .flat_map(|image| image_versions(*image))
                 .collect();
             return;
         }
         let mut found = vec![false; self.versions.len()];
         let mut versions = BTreeSet::new();
         for image in &named.images {
-            let positions: Vec<usize> = of_image(*image).collect();
+            let positions: Vec<usize> = image_versions(*image).collect();
             let texts: Vec<&str> = positions
                 .iter()
                 .map(|index| *matcher.versions()[*index].version.version())

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
 
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::merge::{EntryProvenance, MergeProvenance};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -160,7 +159,7 @@ fn key<'j>(entry: &'j Json, key: &str) -> &'j str {
 fn by_key<'j>(list: &'j [Json], key: &str) -> BTreeMap<&'j str, &'j Json> {
     list.iter()
         .map(|entry| (self::key(entry, key), entry))
-        .collect_ordered()
+        .collect()
 }
 
 fn how(source: EntryProvenance) -> Option<OverrideKind> {
@@ -224,13 +223,13 @@ fn images(before: &[Json], after: &[Json], sources: &MergeProvenance) -> Vec<Ent
                     &mut fields,
                 );
             }
-            let of_versions: Vec<EntryProvenance> = entry
+            let version_entries: Vec<EntryProvenance> = entry
                 .versions
                 .iter()
                 .map(|version| version.source)
                 .collect();
             let before = before.map(|image| versions(image)).unwrap_or_default();
-            let versions = compare(&before, &versions(image), &of_versions, "version");
+            let versions = compare(&before, &versions(image), &version_entries, "version");
             Some(EntryOverride {
                 name: key(image, "name").to_owned(),
                 how,

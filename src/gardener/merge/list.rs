@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::{
     ExpirableVersion, MachineImage, MachineImageVersion, MachineType, VolumeType,
 };
-use crate::base::ordering::CollectOrdered as _;
 
 /// The origin of a merged entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,7 +90,7 @@ fn merge<'c, 't: 'c, T: Clone + 'c, S>(
         .iter()
         .enumerate()
         .map(|(at, entry)| (key(entry), at))
-        .collect_ordered();
+        .collect();
     for entry in child {
         let known = places
             .get(key(entry))
@@ -111,7 +110,7 @@ fn merge<'c, 't: 'c, T: Clone + 'c, S>(
 }
 
 fn last_of_each<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {
-    let keys: BTreeSet<&str> = list.iter().map(&key).collect_ordered();
+    let keys: BTreeSet<&str> = list.iter().map(&key).collect();
     if keys.len() == list.len() {
         return;
     }

@@ -134,14 +134,14 @@ fn filled<'t>(
     version: &MachineImageVersion<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Vec<Spanned<&'t str>> {
-    let of_flavors = architecture::of_flavors(version, vocabulary);
-    if of_flavors.is_empty() {
+    let flavor_values = architecture::of_flavors(version, vocabulary);
+    if flavor_values.is_empty() {
         vec![Spanned::new(
             DEFAULT_ARCHITECTURE,
             version.architectures.span,
         )]
     } else {
-        of_flavors
+        flavor_values
     }
 }
 

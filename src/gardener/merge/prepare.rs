@@ -6,7 +6,6 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 
 #[derive(Clone, Copy, Debug)]
 pub enum PreviousState<'a, 't> {
@@ -46,7 +45,7 @@ impl DroppedVersions {
     /// Finds the entries dropped from a NamespacedCloudProfile: newly added inactive versions and
     /// empty images.
     #[must_use]
-    pub fn of_namespaced(
+    pub fn for_namespaced(
         profile: &CloudProfile<'_>,
         before: PreviousState<'_, '_>,
         now: Time,
@@ -96,10 +95,10 @@ impl DroppedVersions {
             &mut profile.kubernetes_versions.value,
             self.kubernetes.iter().copied(),
         );
-        for of_image in self.versions.chunk_by(|a, b| a.0 == b.0) {
-            if let Some(image) = profile.machine_images.value.get_mut(of_image[0].0) {
-                let gone = of_image.iter().map(|(_, index)| *index);
-                remove(&mut image.versions.value, gone);
+        for image_versions in self.versions.chunk_by(|a, b| a.0 == b.0) {
+            if let Some(image) = profile.machine_images.value.get_mut(image_versions[0].0) {
+                let removed = image_versions.iter().map(|(_, index)| *index);
+                remove(&mut image.versions.value, removed);
             }
         }
         remove(
@@ -145,9 +144,9 @@ impl DroppedVersions {
 
 /// Removes the elements at the given indices.
 pub(super) fn remove<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize>) {
-    let gone: BTreeSet<usize> = positions.collect_ordered();
+    let removed: BTreeSet<usize> = positions.collect();
     let mut at = 0..;
-    list.retain(|_| at.next().is_none_or(|at| !gone.contains(&at)));
+    list.retain(|_| at.next().is_none_or(|at| !removed.contains(&at)));
 }
 
 /// A version that preparation drops.

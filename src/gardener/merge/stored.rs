@@ -55,9 +55,9 @@ fn prepare(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
     let Some(images) = list_of(spec, "machineImages") else {
         return;
     };
-    let mut gone: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
+    let mut removed: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
     for (image, version) in &dropped.versions {
-        gone.entry(*image).or_default().insert(*version);
+        removed.entry(*image).or_default().insert(*version);
     }
     for (index, image) in images
         .iter_mut()
@@ -67,7 +67,7 @@ fn prepare(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
         let Some(versions) = list_of(image, "versions") else {
             continue;
         };
-        remove(versions, gone.get(&index).into_iter().flatten().copied());
+        remove(versions, removed.get(&index).into_iter().flatten().copied());
         if versions.is_empty() {
             // This field is serialized even when unset.
             image.insert("versions".to_owned(), Json::Null);

@@ -11,7 +11,6 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary, declared_values};
 use crate::gardener::merge::architecture_only;
@@ -361,9 +360,9 @@ fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut Webho
         types
             .iter()
             .map(|entry| *entry.name)
-            .collect_ordered::<BTreeSet<_>>()
+            .collect::<BTreeSet<_>>()
     };
-    let (of_parent, own) = (
+    let (in_parent, own) = (
         names(&child.parent.machine_types),
         names(&child.mapping.core.machine_types),
     );
@@ -377,7 +376,7 @@ fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut Webho
         .enumerate()
     {
         let path = path.index(index);
-        if of_parent.contains(*name) {
+        if in_parent.contains(*name) {
             faults.add(
                 &path,
                 name.span,

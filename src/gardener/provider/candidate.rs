@@ -4,7 +4,6 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::Capabilities;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::short_strings::strings_equal;
 use crate::base::source::Span;
 use crate::gardener::capability::RowCache;
@@ -86,7 +85,7 @@ pub fn by_architecture<'a, 't>(
         .iter()
         .filter(|mapping| *mapping.name == region)
         .map(|mapping| (mapping.architecture(), mapping))
-        .collect_ordered()
+        .collect()
 }
 
 /// The last mapping of a region.

@@ -5,7 +5,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImages};
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind, WebhookErrors};
 use crate::gardener::provider::mapping::{self, CoreVersion, ImageMapping, ListedFlavor};
@@ -191,7 +190,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
         provider: &[ProviderFlavor<'t>],
         faults: &mut WebhookErrors<'t>,
     ) {
-        let rows: BTreeSet<_> = core.iter().map(|flavor| &flavor.row).collect_ordered();
+        let rows: BTreeSet<_> = core.iter().map(|flavor| &flavor.row).collect();
         for flavor in provider {
             if !rows.contains(&self.mapping.row(flavor)) {
                 let what = WebhookErrorKind::ExcessFlavor {

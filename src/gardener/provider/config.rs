@@ -198,12 +198,12 @@ impl<'t> ProviderVersion<'t> {
 impl<'t> ProviderVersion<'t> {
     /// Returns the legacy region list, followed by each flavor's list with the flavor index.
     pub fn region_lists(&self) -> impl Iterator<Item = (Option<usize>, &[RegionMapping<'t>])> {
-        let of_flavors = self
+        let flavor_values = self
             .flavors
             .iter()
             .enumerate()
             .map(|(flavor, listed)| (Some(flavor), listed.regions.as_slice()));
-        std::iter::once((None, self.regions.as_slice())).chain(of_flavors)
+        std::iter::once((None, self.regions.as_slice())).chain(flavor_values)
     }
 
     /// All region mappings, in both formats.

@@ -5,7 +5,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cursor::Spanned;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::provider::child::{ChildVersion, NamespacedProfileConfig};
 use crate::gardener::provider::config::ProviderVersion;
@@ -138,7 +137,7 @@ pub fn missing<'t>(
             .flavors
             .iter()
             .map(|flavor| child.mapping.row(flavor))
-            .collect_ordered::<BTreeSet<CapabilityRow<'t>>>()
+            .collect::<BTreeSet<CapabilityRow<'t>>>()
     });
     for flavor in child.mapping.core_flavors(version.core.version) {
         let Some(rows) = &rows else {
@@ -256,7 +255,7 @@ pub fn in_flavors<'t>(child: &NamespacedProfileConfig<'_, 't>) -> BTreeSet<(&'t 
         });
     versions
         .map(|version_id| (version_id.image, version_id.version))
-        .collect_ordered()
+        .collect()
 }
 
 /// Returns an entry's (image, version) key.

@@ -160,16 +160,16 @@ fn text<'t>(part: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Sp
         .filter(|key| value_formats::same_in_any_case(key, name))
         .collect();
     keys.sort_unstable();
-    let mut said = Spanned::new(None, part.field(name).span());
+    let mut declared = Spanned::new(None, part.field(name).span());
     for value in keys
         .into_iter()
         .map(|key| part.field(key))
         .filter(|value| value.is_set())
     {
         match value.value() {
-            NodeValue::String(text) => said = Spanned::new(Some(text), value.span()),
+            NodeValue::String(text) => declared = Spanned::new(Some(text), value.span()),
             _ => return Err(value.span()),
         }
     }
-    Ok(said)
+    Ok(declared)
 }

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::Spanned;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::architecture_only;
@@ -60,10 +59,7 @@ impl<'t> Catalog<'_, 't> {
             }
         };
         if self.is_regional() {
-            let named: BTreeSet<&str> = self
-                .named_regions(image, version)
-                .into_iter()
-                .collect_ordered();
+            let named: BTreeSet<&str> = self.named_regions(image, version).into_iter().collect();
             // All unlisted regions share the same result.
             let mut unnamed = None;
             for (at, region) in regions.iter().enumerate() {
@@ -79,8 +75,8 @@ impl<'t> Catalog<'_, 't> {
                 }
             }
             // Include rows that exist only in other regions.
-            let asked: BTreeSet<&str> = regions.iter().copied().collect_ordered();
-            for region in named.difference(&asked) {
+            let requested: BTreeSet<&str> = regions.iter().copied().collect();
+            for region in named.difference(&requested) {
                 add(None, &self.lines(image, version, region, architectures));
             }
         } else {
@@ -93,7 +89,7 @@ impl<'t> Catalog<'_, 't> {
                     .and_then(|all| declared_values(all, ARCHITECTURE).first())
                     .map(|value| value.value)
             };
-            lines.order_by_key(|line| {
+            lines.sort_by_key(|line| {
                 (
                     line.flavor,
                     line.flavor.is_none().then(|| architecture(line)),
@@ -145,13 +141,15 @@ impl<'t> Catalog<'_, 't> {
         region: &str,
         architectures: &[&'t str],
     ) -> Vec<RegionListing<'t>> {
-        let unchosen = |architecture: &str| {
-            let found = self.unchosen(image, version, region, architecture)?.ok()?;
-            Some(self.unchosen_artifact(&found))
+        let without_flavors = |architecture: &str| {
+            let found = self
+                .lookup_without_flavors(image, version, region, architecture)?
+                .ok()?;
+            Some(self.artifact_without_flavors(&found))
         };
         if matches!(self.provider().lookup.way, LookupStrategy::Entries(_)) {
             let line = |architecture: &&'t str| {
-                let artifact = unchosen(architecture)?;
+                let artifact = without_flavors(architecture)?;
                 let capabilities =
                     vec![architecture_only(Spanned::new(*architecture, artifact.at))];
                 Some(((None, text(&capabilities), 0), Some(capabilities), artifact))
@@ -160,7 +158,7 @@ impl<'t> Catalog<'_, 't> {
         }
         if self.is_direct() {
             let line = |artifact| ((None, Vec::new(), 0), None, artifact);
-            return unchosen("").map(line).into_iter().collect();
+            return without_flavors("").map(line).into_iter().collect();
         }
         let mut alike: BTreeMap<Vec<(&'t str, Vec<&'t str>)>, usize> = BTreeMap::new();
         let mut lines = Vec::new();
@@ -168,10 +166,10 @@ impl<'t> Catalog<'_, 't> {
             let key = match candidate.flavor {
                 Some(flavor) => (Some((flavor, candidate.at)), Vec::new(), 0),
                 None => {
-                    let says = text(&candidate.capabilities);
-                    let number = alike.entry(says.clone()).or_default();
+                    let description = text(&candidate.capabilities);
+                    let number = alike.entry(description.clone()).or_default();
                     *number += 1;
-                    (None, says, *number)
+                    (None, description, *number)
                 }
             };
             lines.push((

@@ -9,7 +9,6 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::capability::{
     ARCHITECTURE, ARCHITECTURES, BitLayout, CapabilityRow, Vocabulary, declared_values,
 };
@@ -449,10 +448,8 @@ impl<'t> CoreVersion<'_, 't> {
         path: &Path<'_>,
         faults: &mut WebhookErrors<'t>,
     ) {
-        let rows: BTreeSet<CapabilityRow<'t>> = provider
-            .iter()
-            .map(|flavor| mapping.row(flavor))
-            .collect_ordered();
+        let rows: BTreeSet<CapabilityRow<'t>> =
+            provider.iter().map(|flavor| mapping.row(flavor)).collect();
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {
             if !rows.contains(&flavor.row) {

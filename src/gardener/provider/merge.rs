@@ -9,7 +9,6 @@ use serde_json::{Map, Value as Json};
 use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::schema::Type;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::config::{
@@ -46,7 +45,7 @@ pub fn merge_images<'t>(
         .iter()
         .enumerate()
         .map(|(at, image)| (*image.name, at))
-        .collect_ordered();
+        .collect();
     for image in last_of_each(&child.images, name) {
         match positions
             .get(*image.name)
@@ -63,7 +62,7 @@ pub fn merge_images<'t>(
     }
     let name = |machine_type: &MachineType<'t>| *machine_type.name;
     let mut machine_types = last_of_each(&parent.machine_types, name);
-    let names: BTreeSet<&str> = machine_types.iter().map(name).collect_ordered();
+    let names: BTreeSet<&str> = machine_types.iter().map(name).collect();
     machine_types.extend(
         last_of_each(&child.machine_types, name)
             .into_iter()
@@ -133,14 +132,14 @@ pub fn lost_entries<'c, 't>(
     };
     let stay: BTreeSet<(&str, Span)> = entries()
         .map(|(image, version)| (image, version.at))
-        .collect_ordered();
+        .collect();
     let kept: BTreeMap<(&str, &str), &ProviderVersion<'t>> = entries()
         .map(|(image, version)| ((image, *version.version), version))
-        .collect_ordered();
+        .collect();
     let schema_type = provider
         .config
         .and_then(|config| config.at(&["machineImages", "versions"]));
-    let says = |version: &ProviderVersion<'t>| {
+    let content = |version: &ProviderVersion<'t>| {
         Some(canonical::object_to_json(
             part.cursor.tree(),
             version.node?,
@@ -153,7 +152,8 @@ pub fn lost_entries<'c, 't>(
         for (index, version) in image.versions.iter().enumerate() {
             let kept = kept.get(&(*image.name, *version.version)).copied();
             let replaced = |kept: &ProviderVersion<'t>| {
-                kept.at.is_elsewhere() != version.at.is_elsewhere() || says(kept) == says(version)
+                kept.at.is_elsewhere() != version.at.is_elsewhere()
+                    || content(kept) == content(version)
             };
             if !stay.contains(&(*image.name, version.at)) && !kept.is_some_and(replaced) {
                 lost.push(LostEntry {

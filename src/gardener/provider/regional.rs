@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::merge::architecture_only;
@@ -275,7 +274,7 @@ fn flavors_by_region<'t>(
             .or_default()
             .extend(flavor.regions.iter().map(|region| *region.name));
     }
-    let regions: BTreeSet<&'t str> = rows.values().flatten().copied().collect_ordered();
+    let regions: BTreeSet<&'t str> = rows.values().flatten().copied().collect();
     for flavor in &core {
         match rows.get(&flavor.row) {
             None => child.missing_flavor(version_id, flavor, faults),
@@ -326,11 +325,7 @@ fn legacy_architectures<'t>(
 ) {
     let version_id = version.core.of();
     let listed = &version.core.version.architectures;
-    let regions: BTreeSet<&'t str> = entry
-        .regions
-        .iter()
-        .map(|region| *region.name)
-        .collect_ordered();
+    let regions: BTreeSet<&'t str> = entry.regions.iter().map(|region| *region.name).collect();
     let mut has: BTreeMap<&'t str, BTreeSet<&'t str>> = BTreeMap::new();
     for region in entry.regions.iter() {
         let architecture = region.architecture();

@@ -108,7 +108,7 @@ impl<'t> ShootWebhookErrors<'t> {
     }
 
     /// Records a rejection for which the webhook's exact error is unknown.
-    pub(super) fn refuse(
+    pub(super) fn reject_untyped(
         &mut self,
         worker: Option<usize>,
         path: &Path<'_>,

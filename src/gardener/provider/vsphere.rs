@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
 use crate::gardener::provider::config::{
@@ -110,7 +109,7 @@ fn choose<'a, 't>(
     region: &str,
     _: &str,
 ) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
-    let of_region = entries.iter().find_map(|entry| {
+    let by_region = entries.iter().find_map(|entry| {
         Some((
             *entry,
             entry
@@ -119,11 +118,11 @@ fn choose<'a, 't>(
                 .find(|mapping| *mapping.name == region)?,
         ))
     });
-    if let Some((entry, mapping)) = of_region {
+    if let Some((entry, mapping)) = by_region {
         return Some(Ok(lookup::legacy_format(entry, Vec::new(), Some(mapping))));
     }
-    let of_all = entries.iter().find(|entry| entry.regions.is_empty())?;
-    Some(Ok(lookup::legacy_format(of_all, Vec::new(), None)))
+    let global = entries.iter().find(|entry| entry.regions.is_empty())?;
+    Some(Ok(lookup::legacy_format(global, Vec::new(), None)))
 }
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
@@ -204,7 +203,7 @@ fn machine_types<'t>(
         .machine_types
         .iter()
         .map(|machine_type| *machine_type.name)
-        .collect_ordered();
+        .collect();
     let (path, mut seen) = (Path::new("machineTypeOptions"), BTreeMap::new());
     for (index, name) in part
         .field("machineTypeOptions")
@@ -284,14 +283,14 @@ fn region<'t>(
 /// Checks that a zone sets each field, unless its region does.
 fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     required(zone, "name", path, faults);
-    let says = |parent: Cursor<'t>, field: &&str| !parent.field(field).string().is_empty();
-    if !says(region, &"datacenter") {
+    let is_set = |parent: Cursor<'t>, field: &&str| !parent.field(field).string().is_empty();
+    if !is_set(region, &"datacenter") {
         required(zone, "datacenter", path, faults);
     }
     let stores: &[&str] = &["datastore", "datastoreCluster"];
     if !stores
         .iter()
-        .any(|field| says(zone, field) || says(region, field))
+        .any(|field| is_set(zone, field) || is_set(region, field))
     {
         faults.add(
             &path.field("datastore"),
@@ -300,7 +299,7 @@ fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, faults: &mut 
         );
     }
     let hosts: &[&str] = &["computeCluster", "resourcePool", "hostSystem"];
-    if !hosts.iter().any(|field| says(zone, field)) {
+    if !hosts.iter().any(|field| is_set(zone, field)) {
         faults.add(
             path,
             zone.at(),

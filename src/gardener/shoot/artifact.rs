@@ -57,19 +57,19 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
 /// Shoot if its profile, region or provider type is wrong.
 #[must_use]
 pub fn check_image_references<'a>(
-    judged: &AdmittedShoot<'a>,
+    admitted: &AdmittedShoot<'a>,
     artifacts: &ImageLookupCache<'_, 'a>,
 ) -> Vec<ShootError<'a>> {
     let mut faults = ShootErrors::default();
-    let Some(rejected_pools) = webhook::find_rejected_pools(judged) else {
+    let Some(rejected_pools) = webhook::find_rejected_pools(admitted) else {
         return Vec::new();
     };
-    let region = *judged.shoot.region;
+    let region = *admitted.shoot.region;
     let lookup = &artifacts.catalog.provider().lookup;
     let spec = Path::new("spec");
     let provider = spec.field("provider");
     let workers = provider.field("workers");
-    for (index, worker) in judged
+    for (index, worker) in admitted
         .shoot
         .workers
         .iter()
@@ -89,9 +89,9 @@ pub fn check_image_references<'a>(
         else {
             continue;
         };
-        let refused = lookup.refuses(&why);
+        let rejected = lookup.rejects(&why);
         if matches!(why, NoArtifact::Elsewhere)
-            || !refused && is_image_unchanged(worker, image, judged.old.as_ref())
+            || !rejected && is_image_unchanged(worker, image, admitted.old.as_ref())
         {
             continue;
         }
@@ -105,9 +105,12 @@ pub fn check_image_references<'a>(
         };
         let (path, reason) = (
             machine.field(field),
-            ShootErrorReason::NoArtifact { why, refused },
+            ShootErrorReason::NoArtifact {
+                why,
+                refused: rejected,
+            },
         );
-        if refused {
+        if rejected {
             faults.add(ErrorType::Invalid, &path, value, reason);
         } else {
             faults.warn(&path, value, reason);

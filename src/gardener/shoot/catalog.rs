@@ -8,7 +8,6 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::model::version;
-use crate::base::ordering::Order as _;
 use crate::base::release::{Behavior, GardenerRelease};
 use crate::base::source::Span;
 use crate::gardener::capability::WorkerRequirements;
@@ -67,7 +66,7 @@ impl<'a> ProfileCatalog<'a> {
         let key = |version: &IndexedImageVersion<'a, 'a>| {
             (*version.image.name, *version.version.version())
         };
-        let mut offer = Self {
+        let mut catalog = Self {
             matcher,
             identity,
             now,
@@ -102,12 +101,12 @@ impl<'a> ProfileCatalog<'a> {
         };
         for (index, version) in versions.iter().enumerate() {
             if let Some(constraint) = version.version.kubelet_version_constraint.value {
-                offer
+                catalog
                     .constraints
                     .insert(index, Constraint::parse(constraint).ok());
             }
         }
-        offer
+        catalog
     }
 
     #[must_use]
@@ -194,7 +193,12 @@ impl<'a> ProfileCatalog<'a> {
 
     /// The versions of an image that a defaulted pool could use now, newest first.
     #[must_use]
-    pub fn fitting(&self, shoot: &Shoot<'_>, worker: &Worker<'_>, image: usize) -> Vec<&'a str> {
+    pub fn compatible_versions(
+        &self,
+        shoot: &Shoot<'_>,
+        worker: &Worker<'_>,
+        image: usize,
+    ) -> Vec<&'a str> {
         let machine = self
             .machine(*worker.machine_type)
             .map(|index| self.machine_at(index));
@@ -227,7 +231,7 @@ impl<'a> ProfileCatalog<'a> {
                 usable.push((version::Version::parse(name), name));
             }
         }
-        usable.order_by(|a, b| b.0.cmp(&a.0));
+        usable.sort_by(|a, b| b.0.cmp(&a.0));
         usable.into_iter().map(|(_, name)| name).collect()
     }
 

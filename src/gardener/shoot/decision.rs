@@ -8,7 +8,6 @@ use crate::base::config::{Deployment, Gates};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::artifact::{ImageLookupCache, check_image_references};
 use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
@@ -161,6 +160,6 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
 fn drop_repeated_errors(admitted: &mut AdmittedShoot<'_>) {
     let reported: BTreeSet<_> = (admitted.statics.iter())
         .map(|error| (error.path.clone(), error.error))
-        .collect_ordered();
+        .collect();
     (admitted.admission).retain(|error| !reported.contains(&(error.path.clone(), error.error)));
 }

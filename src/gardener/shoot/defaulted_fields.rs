@@ -50,7 +50,7 @@ pub enum DefaultSource {
 pub fn list_defaulted_fields<'a>(
     written: &Shoot<'a>,
     stored: &Shoot<'a>,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
 ) -> Vec<DefaultedField<'a>> {
     let mut all = Vec::new();
     let mut add = |worker: Option<usize>, names: &[&str], value: DefaultedValue<'a>, rule| {
@@ -106,7 +106,7 @@ pub fn list_defaulted_fields<'a>(
         .zip(stored.workers.iter())
         .enumerate()
     {
-        list_pool_defaults(before, after, offer, |names, value, rule| {
+        list_pool_defaults(before, after, catalog, |names, value, rule| {
             add(Some(index), names, value, rule);
         });
     }
@@ -116,13 +116,13 @@ pub fn list_defaulted_fields<'a>(
 fn list_pool_defaults<'a>(
     before: &Worker<'a>,
     after: &Worker<'a>,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     mut add: impl FnMut(&[&str], DefaultedValue<'a>, DefaultSource),
 ) {
     if let (None, Some(value)) = (*before.architecture, *after.architecture) {
-        let machine = offer
+        let machine = catalog
             .machine(*after.machine_type)
-            .map(|at| offer.machine_at(at));
+            .map(|at| catalog.machine_at(at));
         let known = machine.is_some_and(|machine| machine.architecture.is_some());
         let rule = if known {
             DefaultSource::OfMachineType
@@ -148,9 +148,9 @@ fn list_pool_defaults<'a>(
             );
         }
         if written.1 != version {
-            let at = offer.version(*image.name, version);
+            let at = catalog.version(*image.name, version);
             let only_deprecated = at.is_some_and(|at| {
-                offer.matcher.current(at, offer.now) == Classification::Deprecated
+                catalog.matcher.current(at, catalog.now) == Classification::Deprecated
             });
             add(
                 &["machine", "image", "version"],

@@ -477,12 +477,12 @@ impl<'a> ShootErrors<'a> {
     }
 
     /// Runs checks that the API server does not reach, and defers their errors.
-    pub(super) fn defer(&mut self, judge: impl FnOnce(&mut Self)) {
+    pub(super) fn defer(&mut self, validate: impl FnOnce(&mut Self)) {
         let mut behind = Self {
             worker: self.worker,
             ..Self::default()
         };
-        judge(&mut behind);
+        validate(&mut behind);
         self.later.append(&mut behind.list);
     }
 

@@ -23,19 +23,19 @@ const DEFAULT_ARCHITECTURE: &str = "amd64";
 pub(super) fn mutate<'a>(
     shoot: &mut Shoot<'a>,
     old: Option<&StoredShoot<'a>>,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     faults: &mut ShootErrors<'a>,
 ) -> Vec<ShootError<'a>> {
-    let later = default_kubernetes_versions(shoot, offer, faults);
+    let later = default_kubernetes_versions(shoot, catalog, faults);
     for worker in &mut shoot.workers.value {
         if worker.architecture.is_none() {
-            let machine = offer
+            let machine = catalog
                 .machine(*worker.machine_type)
-                .map(|at| offer.machine_at(at));
+                .map(|at| catalog.machine_at(at));
             worker.architecture.value = Some(
                 machine
                     .and_then(|machine| machine.architecture)
-                    .filter(|_| offer.release.has(Behavior::InferredArchitecture))
+                    .filter(|_| catalog.release.has(Behavior::InferredArchitecture))
                     .unwrap_or(DEFAULT_ARCHITECTURE),
             );
         }
@@ -47,7 +47,7 @@ pub(super) fn mutate<'a>(
     for (index, worker) in shoot.workers.value.iter_mut().enumerate() {
         faults.worker = Some(index);
         let demand = WorkerRequirements::of(worker, provider_type);
-        default_pool_image(worker, demand, old, offer, &list.index(index), faults);
+        default_pool_image(worker, demand, old, catalog, &list.index(index), faults);
     }
     faults.worker = None;
     later
@@ -56,14 +56,14 @@ pub(super) fn mutate<'a>(
 /// Completes Kubernetes versions. The API server reports only the first pool that fails.
 fn default_kubernetes_versions<'a>(
     shoot: &mut Shoot<'a>,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     faults: &mut ShootErrors<'a>,
 ) -> Vec<ShootError<'a>> {
     let spec = Path::new("spec");
     let path = spec.field("kubernetes");
     complete_in_place(
         &mut shoot.kubernetes_version,
-        offer,
+        catalog,
         &path.field("version"),
         faults,
     );
@@ -86,7 +86,7 @@ fn default_kubernetes_versions<'a>(
         let path = path.field("kubernetes");
         complete_in_place(
             &mut version,
-            offer,
+            catalog,
             &path.field("version"),
             &mut pool_errors,
         );
@@ -99,11 +99,11 @@ fn default_kubernetes_versions<'a>(
 
 fn complete_in_place<'a>(
     version: &mut Spanned<&'a str>,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     path: &Path<'_>,
     faults: &mut ShootErrors<'a>,
 ) {
-    match resolve_version_prefix(**version, offer) {
+    match resolve_version_prefix(**version, catalog) {
         Ok(complete) => version.value = complete,
         Err(reason) => faults.add(Invalid, path, *version, reason),
     }
@@ -112,7 +112,7 @@ fn complete_in_place<'a>(
 /// Resolves a version prefix to the highest supported version. A full version is kept.
 fn resolve_version_prefix<'a>(
     written: &'a str,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
 ) -> Result<&'a str, ShootErrorReason<'a>> {
     if written.split('.').count() == 3 {
         return Ok(written);
@@ -120,9 +120,9 @@ fn resolve_version_prefix<'a>(
     let prefix = VersionPrefix::parse(written)
         .ok_or(ShootErrorReason::NoKubernetesVersion { malformed: true })?;
     let mut best: Option<(Version<'_>, &str)> = None;
-    for version in offer.active_kubernetes() {
+    for version in catalog.active_kubernetes() {
         if let Some(number) = Version::parse(*version.version)
-            && version.classification_at(offer.now) == Classification::Supported
+            && version.classification_at(catalog.now) == Classification::Supported
             && prefix.matches(&number)
             && best.as_ref().is_none_or(|(highest, _)| number > *highest)
         {
@@ -137,7 +137,7 @@ fn default_pool_image<'a>(
     worker: &mut Worker<'a>,
     demand: WorkerRequirements,
     old: Option<&StoredShoot<'a>>,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     path: &Path<'_>,
     faults: &mut ShootErrors<'a>,
 ) {
@@ -150,7 +150,7 @@ fn default_pool_image<'a>(
                 worker.image = Some(with_span(stored, at));
                 worker.image_config = old.and_then(|worker| worker.image_config.clone());
             }
-            None => choose_image(worker, demand, offer, path, faults),
+            None => choose_image(worker, demand, catalog, path, faults),
         }
         return;
     };
@@ -161,13 +161,13 @@ fn default_pool_image<'a>(
                 version: Spanned::new(*stored.version, wanted.version.span),
                 ..wanted
             });
-            if !offer.release.has(Behavior::ImageConfigUpdate) {
+            if !catalog.release.has(Behavior::ImageConfigUpdate) {
                 worker.image_config = old.and_then(|worker| worker.image_config.clone());
             }
             return;
         }
     }
-    choose_image(worker, demand, offer, path, faults);
+    choose_image(worker, demand, catalog, path, faults);
 }
 
 /// Points a retained image at the pool, because the new manifest does not contain it.
@@ -182,7 +182,7 @@ fn with_span(stored: WorkerImage<'_>, at: crate::base::source::Span) -> WorkerIm
 fn choose_image<'a>(
     worker: &mut Worker<'a>,
     demand: WorkerRequirements,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     path: &Path<'_>,
     faults: &mut ShootErrors<'a>,
 ) {
@@ -194,10 +194,16 @@ fn choose_image<'a>(
         in_place: worker.is_in_place(),
         demand: Some(demand),
     };
-    let machine = offer
+    let machine = catalog
         .machine(*worker.machine_type)
-        .map(|at| offer.machine_at(at));
-    match default_image_in(offer.release, offer.matcher, machine, wanted, offer.now) {
+        .map(|at| catalog.machine_at(at));
+    match default_image_in(
+        catalog.release,
+        catalog.matcher,
+        machine,
+        wanted,
+        catalog.now,
+    ) {
         Ok(DefaultImageVersion::Chosen { version, .. }) => {
             let at = worker.at;
             let place = |value: &str, span| if value.is_empty() { at } else { span };

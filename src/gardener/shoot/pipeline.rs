@@ -32,7 +32,7 @@ impl<'a> AdmittedShoot<'a> {
     /// Validates a partly defaulted Shoot that the mutator has rejected.
     fn validate_after_failed_mutation(
         &mut self,
-        offer: &ProfileCatalog<'a>,
+        catalog: &ProfileCatalog<'a>,
         old: Option<&StoredShoot<'a>>,
         request: ShootRequest<'_, 'a>,
         is_update: bool,
@@ -59,7 +59,10 @@ impl<'a> AdmittedShoot<'a> {
                 &mut faults,
             );
         }
-        let context = admission::AdmissionContext { offer, old };
+        let context = admission::AdmissionContext {
+            offer: catalog,
+            old,
+        };
         self.unjudged = if faults.list.len() > before {
             Some(PoolSkipReason::Move)
         } else {
@@ -154,28 +157,28 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
         reject_worker_removal(&shoot, &mut mutation);
     }
     // The mutator applies no defaults after the errors above.
-    let offer = if let (ProfileAvailability::Offer(offer), true) =
+    let catalog = if let (ProfileAvailability::Offer(catalog), true) =
         (request.profile, mutation.list.is_empty())
     {
-        Some(offer)
+        Some(catalog)
     } else {
         None
     };
-    let afterwards = offer.map_or_else(Vec::new, |offer| {
-        mutate::mutate(&mut shoot, old, offer, &mut mutation)
+    let afterwards = catalog.map_or_else(Vec::new, |catalog| {
+        mutate::mutate(&mut shoot, old, catalog, &mut mutation)
     });
-    let unjudged = Some(PoolSkipReason::Mutator).filter(|_| !mutation.list.is_empty());
-    let mut judged = AdmittedShoot {
+    let skipped = Some(PoolSkipReason::Mutator).filter(|_| !mutation.list.is_empty());
+    let mut admitted = AdmittedShoot {
         shoot,
         old: None,
         mutation: mutation.list,
         statics: Vec::new(),
         admission: Vec::new(),
         afterwards,
-        unjudged,
+        unjudged: skipped,
     };
-    if judged.mutation.is_empty() {
-        let shoot = &mut judged.shoot;
+    if admitted.mutation.is_empty() {
+        let shoot = &mut admitted.shoot;
         reference::synchronize_fields(shoot, old.map(|old| &old.shoot));
         let mut faults = ShootErrors::default();
         let filled = !matches!(request.profile, ProfileAvailability::Absent { .. });
@@ -190,7 +193,7 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
             },
             &mut faults,
         );
-        judged.statics = faults.list;
+        admitted.statics = faults.list;
         let mut faults = ShootErrors::default();
         if let (Some(old), Some((_, profile))) = (old, request.old) {
             profile_switch::validate_profile_switch(
@@ -199,11 +202,14 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
                 &mut faults,
             );
         }
-        judged.unjudged = match request.profile {
+        admitted.unjudged = match request.profile {
             _ if !faults.list.is_empty() => Some(PoolSkipReason::Move),
-            ProfileAvailability::Offer(offer) => admission::validate(
+            ProfileAvailability::Offer(catalog) => admission::validate(
                 shoot,
-                admission::AdmissionContext { offer, old },
+                admission::AdmissionContext {
+                    offer: catalog,
+                    old,
+                },
                 &mut faults,
             )
             .err(),
@@ -211,25 +217,28 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
                 Some(PoolSkipReason::Profile)
             }
         };
-        judged.admission = faults.list;
+        admitted.admission = faults.list;
         let mut later = ShootErrors {
             list: faults.later,
             ..ShootErrors::default()
         };
-        if let (Some(offer), Some(why)) = (offer, judged.unjudged) {
+        if let (Some(catalog), Some(why)) = (catalog, admitted.unjudged) {
             continue_admission(
                 shoot,
-                admission::AdmissionContext { offer, old },
+                admission::AdmissionContext {
+                    offer: catalog,
+                    old,
+                },
                 why,
                 &mut later,
             );
         }
-        judged.add_deferred(later.into_all());
-    } else if let Some(offer) = offer {
-        judged.validate_after_failed_mutation(offer, old, request, is_update);
+        admitted.add_deferred(later.into_all());
+    } else if let Some(catalog) = catalog {
+        admitted.validate_after_failed_mutation(catalog, old, request, is_update);
     }
-    judged.old = stored;
-    judged
+    admitted.old = stored;
+    admitted
 }
 
 /// Continues past the point where admission stops. A profile with none of the Shoot's machine types
@@ -294,8 +303,8 @@ pub fn default_shoot<'a>(
     apply_defaults(&mut shoot);
     let mut faults = ShootErrors::default();
     reference::check_resolvable(&shoot, false, &mut faults);
-    if let ProfileAvailability::Offer(offer) = profile {
-        mutate::mutate(&mut shoot, None, offer, &mut faults);
+    if let ProfileAvailability::Offer(catalog) = profile {
+        mutate::mutate(&mut shoot, None, catalog, &mut faults);
     }
     reference::synchronize_fields(&mut shoot, None);
     let admitted = faults.list.is_empty() && !matches!(profile, ProfileAvailability::Absent { .. });

@@ -95,12 +95,12 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
     /// Returns the admission errors, treating the pool either as `unchanged` by an update or as
     /// new.
     #[must_use]
-    pub fn faults(&self, offer: &ProfileCatalog<'a>, unchanged: bool) -> Vec<ShootError<'a>> {
+    pub fn faults(&self, catalog: &ProfileCatalog<'a>, unchanged: bool) -> Vec<ShootError<'a>> {
         let mut faults = ShootErrors::default();
         admission::validate_single_pool(
             self.stored,
             (self.worker, self.kubelet),
-            offer,
+            catalog,
             unchanged,
             &mut faults,
         );

@@ -33,7 +33,7 @@ pub(super) fn validate_profile_switch<'a>(
     }
     let spec = Path::new("spec");
     let path = spec.field("cloudProfile");
-    let mut refuse =
+    let mut reject =
         |fault| faults.reject(&path, reference.name.span, ShootErrorReason::Move(fault));
     match (
         find_root_profile(&old_reference, old_profile),
@@ -43,7 +43,7 @@ pub(super) fn validate_profile_switch<'a>(
         (_, RootProfile::Unknown) => return,
         (RootProfile::Unknown, _) if !matches!(new, ProfileAvailability::Offer(_)) => return,
         (RootProfile::Unknown, _) => {
-            return refuse(ProfileSwitchError::UnknownFamily {
+            return reject(ProfileSwitchError::UnknownFamily {
                 old: *old_reference.name,
             });
         }
@@ -54,13 +54,13 @@ pub(super) fn validate_profile_switch<'a>(
             } else {
                 *old_reference.kind
             };
-            return refuse(ProfileSwitchError::Family {
+            return reject(ProfileSwitchError::Family {
                 kind,
                 old: *old_reference.name,
             });
         }
     }
-    let ProfileAvailability::Offer(offer) = new else {
+    let ProfileAvailability::Offer(catalog) = new else {
         return;
     };
     for worker in shoot.workers.iter() {
@@ -68,9 +68,9 @@ pub(super) fn validate_profile_switch<'a>(
         if let (Some(image), ProfileAvailability::Offer(old)) = (worker.image, old_profile) {
             let version = image.version.unwrap_or_default();
             if old.version(*image.name, version).is_some()
-                && offer.version(*image.name, version).is_none()
+                && catalog.version(*image.name, version).is_none()
             {
-                return refuse(ProfileSwitchError::Image {
+                return reject(ProfileSwitchError::Image {
                     pool,
                     image: *image.name,
                     version,
@@ -78,15 +78,15 @@ pub(super) fn validate_profile_switch<'a>(
             }
         }
         let machine_type = *worker.machine_type;
-        if offer.machine(machine_type).is_none() {
-            return refuse(ProfileSwitchError::MachineType { pool, machine_type });
+        if catalog.machine(machine_type).is_none() {
+            return reject(ProfileSwitchError::MachineType { pool, machine_type });
         }
         if let Some(volume_type) = worker
             .volume_type()
             .map(|name| *name)
-            .filter(|name| offer.volume_type(name).is_none())
+            .filter(|name| catalog.volume_type(name).is_none())
         {
-            return refuse(ProfileSwitchError::VolumeType { pool, volume_type });
+            return reject(ProfileSwitchError::VolumeType { pool, volume_type });
         }
     }
 }
@@ -96,7 +96,7 @@ fn find_root_profile<'a>(
     known: ProfileAvailability<'_, 'a>,
 ) -> RootProfile<'a> {
     match (reference.object_kind(), known) {
-        (_, ProfileAvailability::Offer(offer)) => RootProfile::Of(offer.identity.family),
+        (_, ProfileAvailability::Offer(catalog)) => RootProfile::Of(catalog.identity.family),
         (Some(ObjectKind::CloudProfile), _) if !reference.name.is_empty() => {
             RootProfile::Of(*reference.name)
         }

@@ -36,7 +36,7 @@ impl ShootRequest<'_, '_> {
     /// The release that admits the Shoot. The checks that depend on it need the profile.
     pub(super) fn release(&self) -> GardenerRelease {
         match self.profile {
-            ProfileAvailability::Offer(offer) => offer.release,
+            ProfileAvailability::Offer(catalog) => catalog.release,
             ProfileAvailability::Nothing | ProfileAvailability::Absent { .. } => {
                 GardenerRelease::NEWEST
             }

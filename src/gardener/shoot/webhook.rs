@@ -98,8 +98,8 @@ pub(super) fn find_rejected_pools(admitted: &AdmittedShoot<'_>) -> Option<BTreeS
                 | ShootErrorReason::ProviderType { .. }
         )
     };
-    let refused_early = !admitted.mutation.is_empty() && admitted.unjudged.is_some();
-    if refused_early || admitted.faults().any(ends) || admitted.shoot.region.is_empty() {
+    let rejected_early = !admitted.mutation.is_empty() && admitted.unjudged.is_some();
+    if rejected_early || admitted.faults().any(ends) || admitted.shoot.region.is_empty() {
         return None;
     }
     let by_profile = admitted

@@ -129,9 +129,9 @@ impl ArtifactMatcher<'_> {
     }
 
     /// Returns a row's region if neither the profile nor the copied version has it.
-    fn unused_region<'r>(&self, row: &'r ArtifactRow, offered: &[&str]) -> Option<&'r str> {
+    fn unused_region<'r>(&self, row: &'r ArtifactRow, available: &[&str]) -> Option<&'r str> {
         row.get("region").filter(|region| {
-            !contains(offered, region) && !self.regions.contains_key(&Some(region.to_lowercase()))
+            !contains(available, region) && !self.regions.contains_key(&Some(region.to_lowercase()))
         })
     }
 
@@ -271,7 +271,7 @@ pub(super) fn match_artifacts(
             }
         }
     }
-    let offered: Vec<&str> = effective
+    let available: Vec<&str> = effective
         .iter()
         .flat_map(|profile| profile.regions.iter())
         .map(|region| *region.name)
@@ -280,7 +280,7 @@ pub(super) fn match_artifacts(
     for row in rows {
         let names = row.cells.iter().map(|(name, _)| name.as_str());
         columns.extend(names.filter(|name| !matcher.is_known_column(name)));
-        if let Some(region) = matcher.unused_region(row, &offered) {
+        if let Some(region) = matcher.unused_region(row, &available) {
             regions.insert(region);
         } else if let Some(architecture) = matcher.unused_architecture(row) {
             architectures.insert(architecture);

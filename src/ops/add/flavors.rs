@@ -38,14 +38,14 @@ pub(super) fn group_by_selected_flavor(
     };
     let mut found: Vec<FlavorGroup> = Vec::new();
     for machine in matcher.machines() {
-        let fits = matcher.verdict(machine, version) == PairVerdict::Fits;
+        let compatible = matcher.verdict(machine, version) == PairVerdict::Fits;
         let flavors = match &matcher.answer(machine, version).selected {
-            SelectionOutcome::One(one) if fits => vec![*one],
-            SelectionOutcome::Ambiguous(tied) if fits => tied.clone(),
+            SelectionOutcome::One(one) if compatible => vec![*one],
+            SelectionOutcome::Ambiguous(tied) if compatible => tied.clone(),
             _ => Vec::new(),
         };
         let name = (*machine.machine_type.name).to_owned();
-        let labels: Vec<String> = if flavors.is_empty() && fits {
+        let labels: Vec<String> = if flavors.is_empty() && compatible {
             machine
                 .architecture
                 .into_iter()
@@ -58,15 +58,14 @@ pub(super) fn group_by_selected_flavor(
                 .map(|flavor| messages::format_capabilities(&flavor.capabilities))
                 .collect()
         };
-        match found
-            .iter_mut()
-            .find(|known| (&known.flavors, &known.of, known.fits) == (&flavors, &labels, fits))
-        {
+        match found.iter_mut().find(|known| {
+            (&known.flavors, &known.of, known.fits) == (&flavors, &labels, compatible)
+        }) {
             Some(known) => known.machine_types.push(name),
             None => found.push(FlavorGroup {
                 flavors,
                 of: labels,
-                fits,
+                fits: compatible,
                 machine_types: vec![name],
             }),
         }

@@ -179,7 +179,7 @@ impl<'p> ExitPolicy<'p> {
         }
         let is_denied = self.denied().contains(&DeniedKind::Any)
             || denies(change.kind())
-            || change.is_gone() && denies(ImpactKind::Removed);
+            || change.is_removed() && denies(ImpactKind::Removed);
         is_denied.then(|| DeniedKind::Impact(change.kind()))
     }
 

@@ -113,7 +113,7 @@ impl<'a> RiskFinder<'a> {
                 }
                 None if is_rejected
                     && (change.kind() == ImpactKind::Maintenance
-                        || change.refusal() == Some(RejectionScope::Change)) =>
+                        || change.rejection_scope() == Some(RejectionScope::Change)) =>
                 {
                     continue;
                 }
@@ -203,7 +203,7 @@ fn drop_impossible_upgrades(risks: &mut Vec<AssessedRisk<'_>>) {
 }
 
 fn is_removal(change: &Change<'_>) -> bool {
-    change.kind() == ImpactKind::Removed || change.is_gone()
+    change.kind() == ImpactKind::Removed || change.is_removed()
 }
 
 fn is_among(change: &Change<'_>, entries: &[&ImpactEntry<'_>]) -> bool {

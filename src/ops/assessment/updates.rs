@@ -23,9 +23,10 @@ impl<'a> RiskyUpdates<'a> {
         for effect in effects.filter(|effect| effect.risk().date.is_none()) {
             let (entries, is_rejected) = match effect {
                 RiskEffect::Shoots(risk) => (risk.entries.as_slice(), false),
-                RiskEffect::Change(change, _) => {
-                    (&[][..], change.refusal() == Some(RejectionScope::Webhook))
-                }
+                RiskEffect::Change(change, _) => (
+                    &[][..],
+                    change.rejection_scope() == Some(RejectionScope::Webhook),
+                ),
             };
             let is_blocked = match effect.risk().kind {
                 RiskKind::Unavailable | RiskKind::FlavorChanged | RiskKind::ArtifactChanged => {

@@ -11,7 +11,7 @@ use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::stored::{add_stored_findings, find_stored_release_findings};
-use crate::check::lint::{lint_parsed, lint_with_context, take_upgrade_findings};
+use crate::check::lint::{LintRequest, lint_with_context, take_upgrade_findings};
 use crate::ops::diff::{Comparison, Revisions, compare};
 
 pub use new_findings::LintComparison;
@@ -77,7 +77,7 @@ pub fn check_change<T>(
                     .filter(|file| is_upgrade || !file.source.has_stored_shoots()),
             )
             .collect();
-        lint_parsed(sources, [&files, &others, &[]], settings, &mut |_, _| {})
+        LintRequest::new(sources, &files, &others, settings).run()
     };
     let mut outcome = lint(new.iter().collect(), Vec::new(), settings);
     let upgrade = take_release_findings(request, &mut outcome.findings);

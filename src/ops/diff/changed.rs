@@ -70,7 +70,7 @@ impl ChangedObject<'_> {
     /// The worker pools and Shoots for which every later update is rejected. The flag is set if
     /// updates end in an internal error instead, because the machine type is missing.
     pub fn broken(&self) -> impl Iterator<Item = (&AffectedPool<'_>, bool)> {
-        let breaks = |impact: &&Impact<'_>| match impact.refusal() {
+        let breaks = |impact: &&Impact<'_>| match impact.rejection_scope() {
             Some(RejectionScope::EveryUpdate) => true,
             // If only the maintenance target lacks a provider image, updates still work today.
             Some(RejectionScope::Webhook) => impact.kind() != ImpactKind::Maintenance,

@@ -6,7 +6,6 @@ use crate::analysis::impact::{ChangeMerger, Impact, ImpactKind};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::model::natural::natural_all;
-use crate::base::ordering::Order as _;
 use crate::ops::diff::{ChangeState, ChangedObject, ObjectDetails};
 
 /// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
@@ -23,14 +22,14 @@ pub(super) fn merge_into_parents<'m, 'p>(
             families.entry(parent).or_default().push(at);
         }
     }
-    for (standing, children) in families {
+    for (id, children) in families {
         let is_parent = |(view, _): &(ChangedObject<'_>, _)| {
-            view.state == ChangeState::Changed && view.item.standing() == standing
+            view.state == ChangeState::Changed && view.item.object_id() == id
         };
         let Some(parent) = views.iter().position(is_parent) else {
             continue;
         };
-        let mut all = ChangeMerger::of_parent(std::mem::take(&mut views[parent].1.changes));
+        let mut all = ChangeMerger::from_parent(std::mem::take(&mut views[parent].1.changes));
         for child in children {
             let (view, details) = &mut views[child];
             let own = child_entries(view.item);
@@ -43,13 +42,18 @@ pub(super) fn merge_into_parents<'m, 'p>(
     views.retain(|(view, details)| {
         view.state != ChangeState::Same || !details.changes.is_empty() || !details.risks.is_empty()
     });
-    views.order_by(|(a, _), (b, _)| {
+    views.sort_by(|(a, _), (b, _)| {
         let key =
             |view: &ChangedObject<'_>| (view.state == ChangeState::Same, view.item.object.kind);
-        let (of_a, of_b) = (&a.item.object.meta, &b.item.object.meta);
+        let (left, right) = (&a.item.object.meta, &b.item.object.meta);
         key(a)
             .cmp(&key(b))
-            .then_with(|| natural_all([*of_a.namespace, *of_a.name], [*of_b.namespace, *of_b.name]))
+            .then_with(|| {
+                natural_all(
+                    [*left.namespace, *left.name],
+                    [*right.namespace, *right.name],
+                )
+            })
             .then_with(|| a.item.source.place().cmp(b.item.source.place()))
     });
     views
@@ -89,7 +93,7 @@ impl ChildEntries<'_> {
             | ImpactKind::Vocabulary
             | ImpactKind::Added => false,
         };
-        let of_image = |image: &(&str, &str)| {
+        let describe_image = |image: &(&str, &str)| {
             if image.1.is_empty() {
                 self.images.contains(image.0)
             } else {
@@ -101,7 +105,7 @@ impl ChildEntries<'_> {
                 .machine_types
                 .iter()
                 .any(|machine| self.types.contains(machine))
-                || impact.images.iter().any(of_image))
+                || impact.images.iter().any(describe_image))
     }
 }
 

@@ -144,11 +144,19 @@ pub(crate) fn compare<T>(
         new,
         context,
         are_files,
-        asked,
+        asked: selected,
         ..
     } = &mut revisions;
-    let is_asked = |file: FileId| asked.as_ref().is_none_or(|asked| asked.contains(&file));
-    let is_context = |file: FileId| asked.as_ref().is_some_and(|asked| !asked.contains(&file));
+    let is_selected = |file: FileId| {
+        selected
+            .as_ref()
+            .is_none_or(|selected| selected.contains(&file))
+    };
+    let is_context = |file: FileId| {
+        selected
+            .as_ref()
+            .is_some_and(|selected| !selected.contains(&file))
+    };
     let [hidden_before, hidden_after, _] = [&mut *old, &mut *new, &mut *context]
         .map(|files| unreadable::remove_unreadable(files, &stays));
     let context = &*context;
@@ -157,18 +165,18 @@ pub(crate) fn compare<T>(
     let mut sides = [&*old, &*new].map(|files| Landscape::new(files));
     let exports = shared.take_exports([&sides[0], &sides[1]], sources);
     // Drop the context's copies of compared objects, in whichever directory they are.
-    let homes = shared.give_way(&sides[0], &sides[1]);
-    if !homes.is_empty() {
+    let origins = shared.give_way(&sides[0], &sides[1]);
+    if !origins.is_empty() {
         drop(sides);
         for read in old.iter_mut().chain(new.iter_mut()) {
-            read.home = homes.get(&read.file).copied().unwrap_or(read.home);
+            read.home = origins.get(&read.file).copied().unwrap_or(read.home);
         }
         sides = [&*old, &*new].map(|files| Landscape::new(files));
     }
     let (old, new, [mut old_side, mut new_side]) = (&*old, &*new, sides);
     new_side.recreate_shoots(&mut old_side, sources);
     let whole = hidden_before.is_empty() && hidden_after.is_empty();
-    let (mut all, ambiguous) = pair_objects(&old_side, &new_side, whole && *are_files, is_asked);
+    let (mut all, ambiguous) = pair_objects(&old_side, &new_side, whole && *are_files, is_selected);
     // An object is not added or removed if it may be in an unreadable document.
     all.retain(|pair| !pair.may_be_hidden(&hidden_before, &hidden_after));
     let revisions = [&old_side, &new_side, &shared];
@@ -186,8 +194,8 @@ pub(crate) fn compare<T>(
         &all,
         settings,
     ));
-    let (refused, mut unchecked, mut notes) = findings::partition_findings(found);
-    let mut open = open_questions::unpaired_objects(&ambiguous, is_asked);
+    let (rejected, mut unchecked, mut notes) = findings::partition_findings(found);
+    let mut open = open_questions::unpaired_objects(&ambiguous, is_selected);
     let has_objects = all.iter().any(|pair| pair.asked) || !open.is_empty();
 
     let landscapes = objects::ComparedRevisions {
@@ -206,44 +214,44 @@ pub(crate) fn compare<T>(
     let jobs = landscapes.prepare_comparisons(&all);
     let matchers = objects::build_matchers(&jobs);
     let referred = landscapes.shoot_profiles(&all);
-    let of_shoots = referred
+    let shoot_entries = referred
         .as_ref()
         .map(|sides| sides.each_ref().map(|side| side.matchers(settings.preview)));
-    let sides = referred.as_ref().zip(of_shoots.as_ref());
+    let sides = referred.as_ref().zip(shoot_entries.as_ref());
     let now = settings.now;
     let sides = sides
         .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
     let (mut objects, mut details) = landscapes.compare(&jobs, &matchers, sides.as_ref());
     let [_, after] = &landscapes.snapshots;
-    let nodes = NodePlan::new(&all, &landscapes, &exports, &refused);
+    let nodes = NodePlan::new(&all, &landscapes, &exports, &rejected);
     nodes.mark_explained(&mut objects, &mut details, after);
     notes.extend(
         (objects.iter().zip(&details))
             .filter_map(|(object, details)| missing_shoots::note(object, &details.changes, after)),
     );
     // An unchanged unreadable document matters only if it may use something that changes.
-    let asks_users = open_questions::any_removes_entries(&all)
+    let needs_users = open_questions::any_removes_entries(&all)
         || objects.iter().any(ChangedObject::may_concern_users);
     unreadable.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         let may_use = with_users.get(&document);
-        may_use.is_none_or(|may_use| asks_users && *may_use)
+        may_use.is_none_or(|may_use| needs_users && *may_use)
     });
     // Unreadable context does not stop the comparison.
-    let (of_context, unreadable) = unreadable
+    let (context_findings, unreadable) = unreadable
         .into_iter()
         .partition(|finding| is_context(finding.place.file));
-    unchecked.extend::<Vec<Finding>>(of_context);
+    unchecked.extend::<Vec<Finding>>(context_findings);
     let diff = Diff {
         objects,
         has_objects,
         unreadable,
-        refused,
+        refused: rejected,
         unchecked,
         open,
         notes,
     }
-    .with_rendering(sources, asks_users);
+    .with_rendering(sources, needs_users);
     let items = new_side.items.iter().chain(&shared.items);
     let known_shoots = items.filter(|item| item.object.kind == ObjectKind::Shoot);
     let mut comparison = Comparison {

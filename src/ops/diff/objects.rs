@@ -17,7 +17,6 @@ use crate::base::config::Settings;
 use crate::base::model::natural::natural_all;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Sources};
 use crate::base::threads;
 use crate::gardener::capability::Vocabulary;
@@ -63,12 +62,12 @@ pub(super) fn pair_objects<'a>(
     old: &'a Landscape<'a>,
     new: &'a Landscape<'a>,
     files: bool,
-    asked: impl Fn(FileId) -> bool,
+    selected: impl Fn(FileId) -> bool,
 ) -> (Vec<ObjectPair<'a>>, Vec<AmbiguousGroup<'a>>) {
     let RevisionPairing { pairs, ambiguous } = RevisionPairing::new(old, new);
     let to_pair = |(old, new): (Option<&'a DecodedObject<'a>>, Option<&'a DecodedObject<'a>>)| {
         let state = match (old, new) {
-            (Some(old), Some(new)) if old.says_the_same(new) => ChangeState::Same,
+            (Some(old), Some(new)) if old.is_equivalent(new) => ChangeState::Same,
             (Some(_), Some(_)) => ChangeState::Changed,
             (_, None) => ChangeState::Removed,
             (None, _) => ChangeState::Added,
@@ -80,7 +79,7 @@ pub(super) fn pair_objects<'a>(
             asked: [old, new]
                 .into_iter()
                 .flatten()
-                .any(|item| asked(item.file)),
+                .any(|item| selected(item.file)),
         }
     };
     let mut all: Vec<ObjectPair<'a>> = pairs.into_iter().map(to_pair).collect();
@@ -106,7 +105,7 @@ fn pair_renamed<'a>(old: &'a Landscape<'a>, new: &'a Landscape<'a>, all: &mut Ve
                 new: Some(after),
                 asked: true,
             });
-            all.order_by(|a, b| {
+            all.sort_by(|a, b| {
                 let key = |pair: &ObjectPair<'a>| pair.new.or(pair.old).map(DecodedObject::key);
                 key(a).cmp(&key(b))
             });
@@ -154,36 +153,36 @@ impl<'a> ComparedRevisions<'a> {
         let by_place: BTreeMap<ObjectId<'a>, &ProfileUses<'a>> = uses
             .profiles
             .iter()
-            .map(|uses| (uses.item.standing(), uses))
-            .collect_ordered();
+            .map(|uses| (uses.item.object_id(), uses))
+            .collect();
         let pairs: BTreeMap<ObjectId<'a>, &ObjectPair<'a>> = all
             .iter()
-            .filter_map(|pair| Some((pair.new.or(pair.old)?.standing(), pair)))
-            .collect_ordered();
-        let is_gone = |pair: &&ObjectPair<'_>| {
+            .filter_map(|pair| Some((pair.new.or(pair.old)?.object_id(), pair)))
+            .collect();
+        let is_removed = |pair: &&ObjectPair<'_>| {
             matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.asked
         };
         let before = all
             .iter()
-            .any(|pair| is_gone(&pair))
+            .any(|pair| is_removed(&pair))
             .then(|| OldReferences::new(self.snapshots[0].uses_as_written(), all));
-        let namesakes: BTreeSet<ObjectKey<'a>> = [self.old, self.new]
+        let same_name: BTreeSet<ObjectKey<'a>> = [self.old, self.new]
             .into_iter()
             .flat_map(|side| duplicate_keys(side.items.iter().chain(&self.context.items)))
-            .collect_ordered();
+            .collect();
         let mut jobs = Vec::new();
         let mut through: BTreeSet<ObjectId<'a>> = BTreeSet::new();
         let job = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
             let item = pair.new.or(pair.old)?;
             let shoots = by_place
-                .get(&item.standing())
+                .get(&item.object_id())
                 .into_iter()
                 .flat_map(|uses| &uses.shoots)
                 .filter(|shoot| shoot.through.is_none());
             let users = shoots
                 .filter(|_| pair.state != ChangeState::Renamed)
                 .filter_map(|shoot| {
-                    referencing_shoot(shoot.item, pairs.get(&shoot.item.standing()))
+                    referencing_shoot(shoot.item, pairs.get(&shoot.item.object_id()))
                 });
             let usable = |item, parents| {
                 EffectiveProfile::new(item, parents, self.sources).and_then(Result::ok)
@@ -201,22 +200,22 @@ impl<'a> ComparedRevisions<'a> {
                             .lacking(&written.machine_images)
                             > 0
                     });
-            let gone = pair.old.filter(|_| is_gone(&&pair)).zip(before.as_ref());
-            let lost = gone
+            let removed = pair.old.filter(|_| is_removed(&&pair)).zip(before.as_ref());
+            let lost = removed
                 .map(|(old, before)| before.lost(old, &uses))
                 .unwrap_or_default();
             Some(ObjectComparison {
                 pair,
                 item,
                 users: users
-                    .map(|user| match self.stored_shoots.get(&user.new.standing()) {
+                    .map(|user| match self.stored_shoots.get(&user.new.object_id()) {
                         Some(&[old, new]) => ReferencingShoot { old, new, ..user },
                         None => user,
                     })
                     .collect(),
-                stored_shoot: self.stored_shoots.get(&item.standing()).copied(),
+                stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
                 lost,
-                has_namesake: namesakes.contains(&item.key()),
+                has_namesake: same_name.contains(&item.key()),
                 profiles,
                 lacks_flavors,
             })
@@ -229,9 +228,9 @@ impl<'a> ComparedRevisions<'a> {
             if let Some(uses) = pair
                 .new
                 .filter(|_| pair.state == ChangeState::Changed)
-                .and_then(|item| by_place.get(&item.standing()))
+                .and_then(|item| by_place.get(&item.object_id()))
             {
-                through.extend(uses.children.iter().map(|child| child.standing()));
+                through.extend(uses.children.iter().map(|child| child.object_id()));
             }
         }
         for (child, uses) in through
@@ -280,7 +279,9 @@ impl<'a> ComparedRevisions<'a> {
         let shoots = shoots.map(|sides| ShootComparer::new(sides, now));
         let views = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
             jobs.iter()
-                .filter_map(|(job, fits)| compare_object(job, fits, shoots.as_ref(), now))
+                .filter_map(|(job, compatible)| {
+                    compare_object(job, compatible, shoots.as_ref(), now)
+                })
                 .collect::<Vec<_>>()
         };
         let views = threads::parallel_map(&jobs, threads::MOST, 1, views, &mut |_, _| {})
@@ -292,7 +293,7 @@ impl<'a> ComparedRevisions<'a> {
                 self.snapshots[1]
                     .parents()
                     .find(child, as_namespaced(child)?, self.sources)?;
-            Some(found.parent.item.standing())
+            Some(found.parent.item.object_id())
         });
         for (object, details) in &mut objects {
             let is_shoot = object.item.object.kind == ObjectKind::Shoot;
@@ -339,10 +340,12 @@ fn compare_object<'m>(
     now: Time,
 ) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
     let mut details = ObjectDetails::default();
-    if let (Some((before, after)), Some((fits_before, fits_after))) = (&job.profiles, matchers) {
+    if let (Some((before, after)), Some((matcher_before, matcher_after))) =
+        (&job.profiles, matchers)
+    {
         let (old, new) = (
-            ProfileRevision::new(before, fits_before, now),
-            ProfileRevision::new(after, fits_after, now),
+            ProfileRevision::new(before, matcher_before, now),
+            ProfileRevision::new(after, matcher_after, now),
         );
         (details.changes, details.risks) = impact::profile_changes(&old, &new, &job.users, now);
         details.unanalyzed = find_unanalyzed_fields([before.item, after.item], Some(after));
@@ -354,7 +357,7 @@ fn compare_object<'m>(
             shoots.compare(job.stored_shoot.unwrap_or([before, after]));
     }
     if job.pair.state == ChangeState::Removed && !job.lost.is_empty() {
-        details.changes.push(Change::from(Impact::gone(
+        details.changes.push(Change::from(Impact::removed(
             job.item.name_at(),
             job.lost
                 .shoots
@@ -431,12 +434,12 @@ impl<'a> OldReferences<'a> {
     fn new(uses: UsageIndex<'a>, all: &[ObjectPair<'a>]) -> Self {
         let now = all
             .iter()
-            .filter_map(|pair| Some((pair.old?.standing(), pair.new)))
+            .filter_map(|pair| Some((pair.old?.object_id(), pair.new)))
             .collect();
         let known = all
             .iter()
             .filter(|pair| pair.old.is_some())
-            .filter_map(|pair| Some(pair.new?.standing()))
+            .filter_map(|pair| Some(pair.new?.object_id()))
             .collect();
         Self { uses, now, known }
     }
@@ -444,12 +447,12 @@ impl<'a> OldReferences<'a> {
     /// The objects that still reference a removed profile, even if another profile has its name.
     fn lost(&self, old: &DecodedObject<'a>, after: &UsageIndex<'a>) -> DanglingReferences<'a> {
         let (kind, meta) = (old.object.kind, &old.object.meta);
-        let of_old = self
+        let old_uses = self
             .uses
             .profiles
             .iter()
-            .find(|uses| uses.item.standing() == old.standing());
-        let users = of_old.into_iter().flat_map(|uses| {
+            .find(|uses| uses.item.object_id() == old.object_id());
+        let users = old_uses.into_iter().flat_map(|uses| {
             let shoots = uses
                 .shoots
                 .iter()
@@ -457,7 +460,7 @@ impl<'a> OldReferences<'a> {
                 .map(|shoot| shoot.item);
             uses.children.iter().copied().chain(shoots)
         });
-        let stays = |user: &'a DecodedObject<'a>| match self.now.get(&user.standing()) {
+        let stays = |user: &'a DecodedObject<'a>| match self.now.get(&user.object_id()) {
             Some(now) => now.filter(|now| refers_to(now) == refers_to(user)),
             None => Some(user),
         };
@@ -466,7 +469,7 @@ impl<'a> OldReferences<'a> {
         let refers = |dangling: &&DanglingReference<'a>| {
             let same = dangling.kind == kind.as_str()
                 && dangling.name == *meta.name
-                && !self.known.contains(&dangling.item.standing());
+                && !self.known.contains(&dangling.item.object_id());
             same && (!kind.namespaced() || *dangling.item.object.meta.namespace == *meta.namespace)
         };
         all.extend(
@@ -476,12 +479,15 @@ impl<'a> OldReferences<'a> {
                 .filter(refers)
                 .map(|dangling| dangling.item),
         );
-        all.order_by(|a, b| {
-            let (of_a, of_b) = (&a.object.meta, &b.object.meta);
-            natural_all([*of_a.namespace, *of_a.name], [*of_b.namespace, *of_b.name])
-                .then_with(|| a.standing().cmp(&b.standing()))
+        all.sort_by(|a, b| {
+            let (left, right) = (&a.object.meta, &b.object.meta);
+            natural_all(
+                [*left.namespace, *left.name],
+                [*right.namespace, *right.name],
+            )
+            .then_with(|| a.object_id().cmp(&b.object_id()))
         });
-        all.dedup_by_key(|item| item.standing());
+        all.dedup_by_key(|item| item.object_id());
         let (shoots, children) = all
             .into_iter()
             .partition(|item| item.object.kind == ObjectKind::Shoot);

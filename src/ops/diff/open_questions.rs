@@ -12,7 +12,6 @@ use crate::base::finding::Subject;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::qualified_name;
 use crate::base::model::shoot::Shoot;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Span};
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
@@ -63,12 +62,17 @@ pub enum OpenReason {
 
 impl OpenQuestion {
     pub(super) fn pairing(group: &AmbiguousGroup<'_>) -> Self {
-        let rivals = AmbiguousPairing::new(group);
+        let ambiguous = AmbiguousPairing::new(group);
         Self {
-            subject: rivals.subject.clone(),
-            places: [&rivals.old[..], &rivals.new, rivals.beside.as_slice()].concat(),
+            subject: ambiguous.subject.clone(),
+            places: [
+                &ambiguous.old[..],
+                &ambiguous.new,
+                ambiguous.beside.as_slice(),
+            ]
+            .concat(),
             users: Vec::new(),
-            why: OpenReason::Pairing(rivals),
+            why: OpenReason::Pairing(ambiguous),
         }
     }
 
@@ -120,7 +124,7 @@ pub(super) fn find_open_questions<'a>(
         let missing = after.orphaned_shoots(item);
         if !missing.is_empty() {
             let profiles = missing.iter().filter_map(|shoot| profile_of(shoot));
-            let profiles: BTreeSet<String> = profiles.collect_ordered();
+            let profiles: BTreeSet<String> = profiles.collect();
             open.push(question(
                 OpenReason::MissingProfiles(profiles.into_iter().collect()),
                 missing.iter().map(|shoot| shoot.name_at()).collect(),
@@ -144,18 +148,21 @@ pub(super) fn find_open_questions<'a>(
         .iter()
         .filter(changes)
         .filter_map(|pair| pair.new)
-        .map(|item| (item.standing(), item))
-        .collect_ordered();
+        .map(|item| (item.object_id(), item))
+        .collect();
     open.extend(unnamed_versions(all, (items, index), landscapes));
     open.extend(duplicate_objects(&changed, landscapes));
     for tie in &after.ties().all {
-        let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.standing());
-        let namesakes = tie.users.first().map(|user| index.namesakes(user));
-        let mut namesakes = namesakes
+        let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.object_id());
+        let same_name = tie
+            .users
+            .first()
+            .map(|user| index.candidates_with_same_name(user));
+        let mut same_name = same_name
             .into_iter()
             .flatten()
             .filter_map(|at| items.get(at));
-        let any = namesakes.any(is_changed);
+        let any = same_name.any(is_changed);
         let users = tie.users.iter().filter(|user| any || is_changed(user));
         let users: Vec<Place> = users.map(|user| user.name_at()).collect();
         if users.is_empty() {
@@ -203,7 +210,7 @@ fn duplicate_objects<'a>(
             && item.file != other.file
             && !is_paired
             && !item.hides_key()
-            && !item.says_the_same(other);
+            && !item.is_equivalent(other);
         (is_duplicate && reported.insert(item.key())).then(|| AmbiguousGroup {
             old: Vec::new(),
             new: vec![item],
@@ -247,31 +254,35 @@ fn unnamed_versions<'a>(
         let (Some(before), Some(after)) = (old.body.profile(), item.body.profile()) else {
             continue;
         };
-        let mut gone = RemovedVersions::new(before, after, now);
+        let mut removed = RemovedVersions::new(before, after, now);
         // Removing an override does not remove the parent's version.
         if let Some(parent) = profile_of(item).and_then(|item| item.body.profile()) {
-            let offers = |version: &str| {
-                let mut offered = parent.kubernetes_versions.iter();
-                offered.any(|entry| *entry.version == version)
+            let lists_version = |version: &str| {
+                let mut available = parent.kubernetes_versions.iter();
+                available.any(|entry| *entry.version == version)
             };
-            gone.kubernetes.retain(|version, _| !offers(version));
-            gone.images
+            removed
+                .kubernetes
+                .retain(|version, _| !lists_version(version));
+            removed
+                .images
                 .retain(|(image, version), _| !has_image_version(parent, image, version));
         }
-        if gone.kubernetes.is_empty() && gone.images.is_empty() {
+        if removed.kubernetes.is_empty() && removed.images.is_empty() {
             continue;
         }
         let by_profile =
             by_profile.get_or_insert_with(|| unresolved_shoots(all, (items, index), landscapes));
         let shoots = by_profile
-            .get(&item.standing())
+            .get(&item.object_id())
             .map_or(&[][..], Vec::as_slice);
         // Every apply resolves a prefix again, so the old profile tells which version it runs.
         let mut in_full = ResolvedPrefixes::default();
         for group in shoots.chunk_by(|a, b| {
-            a.profiles[0].map(DecodedObject::standing) == b.profiles[0].map(DecodedObject::standing)
+            a.profiles[0].map(DecodedObject::object_id)
+                == b.profiles[0].map(DecodedObject::object_id)
         }) {
-            let own = group[0].profiles[0].filter(|own| own.standing() != item.standing());
+            let own = group[0].profiles[0].filter(|own| own.object_id() != item.object_id());
             let old = own.unwrap_or(old);
             if let Some(Ok(profile)) =
                 EffectiveProfile::new(old, landscapes.snapshots[0].parents(), sources)
@@ -279,7 +290,7 @@ fn unnamed_versions<'a>(
                 in_full.add(group.iter().map(|shoot| shoot.item), &profile, now);
             }
         }
-        let (kubernetes, images) = possible_users(shoots, before, &gone, &in_full);
+        let (kubernetes, images) = possible_users(shoots, before, &removed, &in_full);
         for (unnamed, by_pools) in [(kubernetes, false), (images, true)] {
             if unnamed.users.is_empty() {
                 continue;
@@ -313,14 +324,14 @@ fn unresolved_shoots<'a>(
     let new: BTreeSet<ObjectId<'a>> = all
         .iter()
         .filter(|pair| pair.state == ChangeState::Added)
-        .filter_map(|pair| Some(pair.new?.standing()))
-        .collect_ordered();
+        .filter_map(|pair| Some(pair.new?.object_id()))
+        .collect();
     let mut all: BTreeMap<_, Vec<UnresolvedShoot<'a>>> = BTreeMap::new();
     let stored = |shoot: &&&'a DecodedObject<'a>| {
-        let stored = landscapes.stored_shoots.get(&shoot.standing());
+        let stored = landscapes.stored_shoots.get(&shoot.object_id());
         !stored.is_some_and(|[stored, _]| stored.is_stored_state(sources))
             && !shoot.object.meta.is_deleted()
-            && !new.contains(&shoot.standing())
+            && !new.contains(&shoot.object_id())
     };
     for shoot in items.iter().filter(stored) {
         let Some(spec) = shoot
@@ -339,7 +350,7 @@ fn unresolved_shoots<'a>(
                 spec: spec.clone(),
                 profiles: [Some(own), parent],
             };
-            all.entry(profile.standing()).or_default().push(stored);
+            all.entry(profile.object_id()).or_default().push(stored);
         }
     }
     all
@@ -349,7 +360,7 @@ fn unresolved_shoots<'a>(
 fn possible_users<'a>(
     shoots: &[UnresolvedShoot<'a>],
     before: &CloudProfile<'a>,
-    gone: &RemovedVersions<'a>,
+    missing: &RemovedVersions<'a>,
     in_full: &ResolvedPrefixes<'a>,
 ) -> (PossibleVersionUsers, PossibleVersionUsers) {
     let (mut kubernetes, mut images) = (
@@ -367,7 +378,7 @@ fn possible_users<'a>(
             file: shoot.file,
             span,
         };
-        let may = gone.kubernetes.iter().filter(|(version, _)| {
+        let may = missing.kubernetes.iter().filter(|(version, _)| {
             in_use::may_have_kubernetes(spec, version) && full.kubernetes.is_none()
         });
         let may = may.map(|(version, span)| (format!("Kubernetes version {version}"), *span));
@@ -383,7 +394,7 @@ fn possible_users<'a>(
                     .any(|profile| has_image_version(profile, image, version))
             };
             let full = full.images.get(&position);
-            let may = gone.images.iter().filter(|(removed, _)| {
+            let may = missing.images.iter().filter(|(removed, _)| {
                 in_use::may_run_image(worker, **removed, lists) && full.is_none()
             });
             let named = |((image, version), span): (&(&str, &str), &Span)| {

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::uses::UsageIndex;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Place;
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
@@ -21,12 +20,12 @@ pub(super) struct RemovedObjects<'l, 'a> {
 
 impl<'l, 'a> RemovedObjects<'l, 'a> {
     pub fn new(all: &[ObjectPair<'a>], landscapes: &'l ComparedRevisions<'a>) -> Self {
-        let is_gone = |pair: &&ObjectPair<'a>| pair.state == ChangeState::Removed;
+        let is_removed = |pair: &&ObjectPair<'a>| pair.state == ChangeState::Removed;
         let users: BTreeSet<ObjectId<'a>> = all
             .iter()
-            .filter(is_gone)
-            .filter_map(|pair| Some(pair.old?.standing()))
-            .collect_ordered();
+            .filter(is_removed)
+            .filter_map(|pair| Some(pair.old?.object_id()))
+            .collect();
         let uses = (!users.is_empty()).then(|| landscapes.snapshots[0].uses_as_written());
         Self {
             landscapes,
@@ -49,9 +48,9 @@ impl<'l, 'a> RemovedObjects<'l, 'a> {
         let found = after.conflicting_uses((old, new), uses, &versions, now);
         let users: BTreeMap<ObjectId<'a>, Place> = found
             .iter()
-            .map(|usage| (usage.user.standing(), usage.user.name_at()))
-            .filter(|(standing, _)| self.users.contains(standing))
-            .collect_ordered();
+            .map(|usage| (usage.user.object_id(), usage.user.name_at()))
+            .filter(|(id, _)| self.users.contains(id))
+            .collect();
         Some(users.into_values().collect())
     }
 }

@@ -8,9 +8,8 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFil
 use crate::base::config::{Operation, RuleSelection, SelectionLayer, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::lint_parsed;
+use crate::check::lint::LintRequest;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::diff::ChangeState;
 
@@ -39,7 +38,7 @@ pub(super) fn newly_shadowed_entries(
     let parents: BTreeSet<&str> = changed
         .filter(|item| item.object.kind == ObjectKind::CloudProfile)
         .map(|item| *item.object.meta.name)
-        .collect_ordered();
+        .collect();
     if !new.items().any(|item| is_child_of(item, &parents)) {
         return Vec::new();
     }
@@ -47,18 +46,18 @@ pub(super) fn newly_shadowed_entries(
     // same in both revisions.
     let partners: BTreeMap<ObjectId<'_>, ObjectId<'_>> = all
         .iter()
-        .filter_map(|pair| Some((pair.new?.standing(), pair.old?.standing())))
-        .collect_ordered();
+        .filter_map(|pair| Some((pair.new?.object_id(), pair.old?.object_id())))
+        .collect();
     let mut known: BTreeMap<(ObjectId<'_>, String), usize> = BTreeMap::new();
     for (child, finding) in old.shadowed(sources, &parents, settings) {
         *known
-            .entry((child.standing(), finding.message))
+            .entry((child.object_id(), finding.message))
             .or_default() += 1;
     }
     let mut found = new.shadowed(sources, &parents, settings);
     found.retain(|(child, finding)| {
-        let standing = child.standing();
-        let before = partners.get(&standing).copied().unwrap_or(standing);
+        let id = child.object_id();
+        let before = partners.get(&id).copied().unwrap_or(id);
         match known.get_mut(&(before, finding.message.clone())) {
             Some(left) if *left > 0 => {
                 *left -= 1;
@@ -92,13 +91,13 @@ impl<'a> RevisionFiles<'_, 'a> {
             .items()
             .filter(|item| is_child_of(item, parents))
             .collect();
-        let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect_ordered();
+        let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect();
         // The rule needs only the CloudProfiles as context.
         let parents: BTreeSet<FileId> = self
             .items()
             .filter(|item| item.object.kind == ObjectKind::CloudProfile)
             .map(|item| item.file)
-            .collect_ordered();
+            .collect();
         let texts = || self.files.iter().flat_map(|files| files.iter());
         let input: Vec<&ParsedFile<'_>> =
             texts().filter(|read| files.contains(&read.file)).collect();
@@ -129,7 +128,8 @@ impl<'a> RevisionFiles<'_, 'a> {
             let child = here.iter().find(|child| child.is_meant_by(&finding))?;
             (rules::role(finding.rule) == Some(RuleRole::Shadow)).then_some((*child, finding))
         };
-        lint_parsed(sources, [&input, &context, &[]], &settings, &mut |_, _| {})
+        LintRequest::new(sources, &input, &context, &settings)
+            .run()
             .findings
             .into_iter()
             .filter_map(with_child)

@@ -43,6 +43,6 @@ fn relies_on_defaults(shoot: &DecodedObject<'_>) -> bool {
 pub(super) fn index_shoots<'a>([stored, merged]: &'a [Landscape<'a>; 2]) -> StoredShoots<'a> {
     let pairs = stored.items.iter().zip(&merged.items);
     pairs
-        .map(|(stored, merged)| (merged.standing(), [stored, merged]))
+        .map(|(stored, merged)| (merged.object_id(), [stored, merged]))
         .collect()
 }

@@ -7,7 +7,6 @@ use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::{self, DocumentContent, ObjectKind};
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{NodeValue, YamlDocument};
 use crate::check::lint;
@@ -19,7 +18,7 @@ pub(super) struct HiddenObjects {
     /// Objects with a readable kind, namespace and name.
     named: BTreeSet<(ObjectKind, String, String)>,
     /// The names of objects of unknown kind.
-    of_some_kind: BTreeSet<String>,
+    unknown_kind_names: BTreeSet<String>,
     anything: bool,
     documents: BTreeSet<(FileId, usize)>,
 }
@@ -28,7 +27,7 @@ impl HiddenObjects {
     /// Whether the given object may be in an unreadable document.
     pub fn may_hold(&self, kind: ObjectKind, namespace: &str, name: &str) -> bool {
         self.anything
-            || self.of_some_kind.contains(name)
+            || self.unknown_kind_names.contains(name)
             || self
                 .named
                 .contains(&(kind, namespace.to_owned(), name.to_owned()))
@@ -52,7 +51,7 @@ impl HiddenObjects {
             };
             if unit.may_be_ours() {
                 match name_at(document, prefix) {
-                    Some(name) => drop(self.of_some_kind.insert(name)),
+                    Some(name) => drop(self.unknown_kind_names.insert(name)),
                     None => self.anything = true,
                 }
             }
@@ -111,7 +110,7 @@ pub(super) fn remove_unreadable(
         let broken: BTreeSet<usize> = unreadable_documents(file)
             .filter(|document| is_broken(file, document))
             .map(|document| document.index)
-            .collect_ordered();
+            .collect();
         file.documents
             .retain(|document| !broken.contains(&document.index));
     }
@@ -138,7 +137,7 @@ pub(super) fn unchanged_documents(
         .filter(|[old, new]| old.len() == new.len())
         .flatten()
         .flatten()
-        .collect_ordered()
+        .collect()
 }
 
 /// Maps each unchanged unreadable document to whether it may contain a Shoot or
@@ -159,10 +158,8 @@ pub(super) fn possible_user_documents(
         };
         file.lost_manifest(document).is_some() || units.is_empty() || !units.iter().all(is_profile)
     };
-    let mut all: BTreeMap<(FileId, usize), bool> = stays
-        .iter()
-        .map(|document| (*document, false))
-        .collect_ordered();
+    let mut all: BTreeMap<(FileId, usize), bool> =
+        stays.iter().map(|document| (*document, false)).collect();
     let sides = new.iter().map(|file| (file, false));
     for (file, is_context) in sides.chain(context.iter().map(|file| (file, true))) {
         for document in unreadable_documents(file) {
@@ -181,14 +178,14 @@ pub(super) fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -
         .iter()
         .copied()
         .flat_map(|file| unreadable_documents(file).map(|document| (file.file, document.index)));
-    let documents: BTreeSet<(FileId, usize)> = broken.collect_ordered();
-    let concerned = |file: &&&ParsedFile<'_>| {
+    let documents: BTreeSet<(FileId, usize)> = broken.collect();
+    let affected = |file: &&&ParsedFile<'_>| {
         documents
             .range((file.file, 0)..=(file.file, usize::MAX))
             .next()
             .is_some()
     };
-    let files: Vec<&ParsedFile<'_>> = files.iter().filter(concerned).copied().collect();
+    let files: Vec<&ParsedFile<'_>> = files.iter().filter(affected).copied().collect();
     let mut findings = lint::check_syntax(sources, files.iter().copied());
     findings.extend(lint::check_unknown_kinds(files.iter().copied()));
     let mut seen = BTreeSet::new();
@@ -197,12 +194,12 @@ pub(super) fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -
     let is_odd = |finding: &Finding| {
         finding.severity != Severity::Error && finding.rule != IGNORED_CONTENT.name
     };
-    findings.order_by_key(|finding| (is_odd(finding), place(finding)));
+    findings.sort_by_key(|finding| (is_odd(finding), place(finding)));
     findings.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         documents.contains(&document) && seen.insert(document)
     });
-    findings.order_by_key(place);
+    findings.sort_by_key(place);
     findings
 }
 

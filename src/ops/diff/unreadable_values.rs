@@ -9,7 +9,6 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::CollectOrdered as _;
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::open_questions::{OpenQuestion, OpenReason};
@@ -31,8 +30,8 @@ pub(super) fn find_unreadable_values<'a>(
     let removed: BTreeSet<ObjectId<'a>> = all
         .iter()
         .filter(|pair| pair.state == ChangeState::Removed)
-        .filter_map(|pair| Some(pair.old?.standing()))
-        .collect_ordered();
+        .filter_map(|pair| Some(pair.old?.object_id()))
+        .collect();
     let (items, index) = (after.objects(), after.index());
     let profile_of = |item: &DecodedObject<'a>| items.get(index.referred_by(item)?).copied();
     let mut found = Vec::new();
@@ -41,17 +40,17 @@ pub(super) fn find_unreadable_values<'a>(
         let Some(item) = pair.new.or(pair.old) else {
             continue;
         };
-        let asked = match (pair.old, pair.new) {
-            (Some(old), Some(new)) => RequiredFields::of_change(old, new),
+        let selected = match (pair.old, pair.new) {
+            (Some(old), Some(new)) => RequiredFields::for_change(old, new),
             _ => RequiredFields::default(),
         };
-        let mut values: Vec<UnreadableValue<'a>> = own_unreadable_values(pair, &asked);
+        let mut values: Vec<UnreadableValue<'a>> = own_unreadable_values(pair, &selected);
         if matches!(item.body, ObjectSpec::Shoot(_)) {
-            let is_judged = match (pair.old, pair.new) {
+            let is_validated = match (pair.old, pair.new) {
                 (Some(old), Some(new)) => required_fields::needs_revalidation(old, new),
                 (old, _) => old.is_none(),
             };
-            let profile = profile_of(item).filter(|_| is_judged);
+            let profile = profile_of(item).filter(|_| is_validated);
             let both = [profile, profile.and_then(profile_of)]
                 .into_iter()
                 .flatten();
@@ -64,22 +63,22 @@ pub(super) fn find_unreadable_values<'a>(
             values.extend(parent.and_then(|parent| {
                 let path = match is_new {
                     true => first_unreadable_field(parent),
-                    false => asked.first_of(parent),
+                    false => selected.first_of(parent),
                 };
                 Some((parent, path?))
             }));
             if let Some(old) = pair.old {
-                values.extend(after.unreadable_users(item, &asked));
-                let former_users = before.unreadable_users(old, &asked).into_iter();
-                values.extend(former_users.filter(|(user, _)| removed.contains(&user.standing())));
+                values.extend(after.unreadable_users(item, &selected));
+                let former_users = before.unreadable_users(old, &selected).into_iter();
+                values.extend(former_users.filter(|(user, _)| removed.contains(&user.object_id())));
             }
         }
         let mut seen: BTreeSet<(ObjectId<'a>, FieldPath)> = BTreeSet::new();
-        values.retain(|(item, path)| seen.insert((item.standing(), path.clone())));
+        values.retain(|(item, path)| seen.insert((item.object_id(), path.clone())));
         if !values.is_empty() {
             let name = |(owner, path): &UnreadableValue<'a>| {
                 let value = required_fields::field_label(owner, path);
-                if owner.standing() == item.standing() {
+                if owner.object_id() == item.object_id() {
                     return value;
                 }
                 let (kind, name) = (owner.object.kind.as_str(), owner.object.qualified());
@@ -114,11 +113,11 @@ fn has_only_synchronized_values(item: &DecodedObject<'_>) -> bool {
         && item.unread.values().all(is_synchronized)
 }
 
-/// The relevant unreadable values in a changed object. `asked` lists the fields that its change
+/// The relevant unreadable values in a changed object. `selected` lists the fields that its change
 /// depends on.
 fn own_unreadable_values<'a>(
     pair: &ObjectPair<'a>,
-    asked: &RequiredFields,
+    selected: &RequiredFields,
 ) -> Vec<UnreadableValue<'a>> {
     let value = |item: Option<&'a DecodedObject<'a>>, other| {
         let item = item?;
@@ -143,7 +142,7 @@ fn own_unreadable_values<'a>(
                 .then(|| required_fields::unreadable_update_field(new))
                 .flatten()
         } else {
-            asked.first_of(new)
+            selected.first_of(new)
         };
         values.extend(path.map(|path| (new, path)));
     }

@@ -83,9 +83,9 @@ pub(crate) fn build_calendar<'v>(
 ) -> VersionCalendar<'v> {
     let matcher = Matcher::new(&usable.profile);
     let maintenance = Maintenance::new(&matcher);
-    let life = |image: Option<&'v str>,
-                version: &ExpirableVersion<'v>,
-                ways: Vec<UpgradePath<'v>>| VersionTimeline {
+    let timeline = |image: Option<&'v str>,
+                    version: &ExpirableVersion<'v>,
+                    ways: Vec<UpgradePath<'v>>| VersionTimeline {
         image,
         version: *version.version,
         first: version.classification_at(Time::MIN),
@@ -94,22 +94,22 @@ pub(crate) fn build_calendar<'v>(
         targets: ways.into_iter().map(|way| target(&matcher, &way)).collect(),
         fate: None,
     };
-    let mut lives = Vec::new();
+    let mut timelines = Vec::new();
     let ways = maintenance.ways_of_kubernetes(now, range.1);
     for (version, way) in usable.profile.kubernetes_versions.iter().zip(ways) {
-        lives.push(life(None, version, way.into_iter().collect()));
+        timelines.push(timeline(None, version, way.into_iter().collect()));
     }
     for (at, image) in usable.profile.machine_images.iter().enumerate() {
         let ways = maintenance.ways_of_image(at, now, range.1);
         for (position, ways) in matcher.range_of(at).zip(ways) {
             let version = &matcher.versions()[position].version.expirable;
-            lives.push(life(Some(*image.name), version, ways));
+            timelines.push(timeline(Some(*image.name), version, ways));
         }
     }
     VersionCalendar {
         item: usable.item,
         profile: forecast_profile(usable, &maintenance, now, range, sources),
-        lives,
+        lives: timelines,
     }
 }
 
@@ -119,19 +119,22 @@ pub(crate) fn compare_calendars<'v>(
     mut new: VersionCalendar<'v>,
 ) -> Option<[VersionCalendar<'v>; 2]> {
     let (mut before, mut after) = (BTreeMap::new(), BTreeMap::new());
-    for (key, life) in old.numbered() {
-        before.insert(key, (life.first, life.changes.clone()));
+    for (key, timeline) in old.numbered() {
+        before.insert(key, (timeline.first, timeline.changes.clone()));
     }
-    for (key, life) in new.numbered() {
-        after.insert(key, (life.first, life.changes.clone()));
+    for (key, timeline) in new.numbered() {
+        after.insert(key, (timeline.first, timeline.changes.clone()));
     }
     old.mark(&after, TimelineChange::Removed);
     new.mark(&before, TimelineChange::Added);
-    let differ = |life: &&VersionTimeline<'v>| life.fate.is_some();
-    let lives = old.lives.iter().chain(&new.lives);
-    let lists: BTreeSet<Option<&str>> = lives.filter(differ).map(|life| life.image).collect();
-    old.keep(|life| lists.contains(&life.image));
-    new.keep(|life| lists.contains(&life.image));
+    let differ = |timeline: &&VersionTimeline<'v>| timeline.fate.is_some();
+    let timelines = old.lives.iter().chain(&new.lives);
+    let lists: BTreeSet<Option<&str>> = timelines
+        .filter(differ)
+        .map(|timeline| timeline.image)
+        .collect();
+    old.keep(|timeline| lists.contains(&timeline.image));
+    new.keep(|timeline| lists.contains(&timeline.image));
     (!lists.is_empty()).then_some([old, new])
 }
 
@@ -146,10 +149,10 @@ impl<'v> VersionCalendar<'v> {
     /// Returns the versions with their unique keys.
     pub fn numbered(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
         let mut known: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
-        let number = |life: &'_ VersionTimeline<'v>| {
-            let before = known.entry((life.image, life.version)).or_default();
+        let number = |timeline: &'_ VersionTimeline<'v>| {
+            let before = known.entry((timeline.image, timeline.version)).or_default();
             *before += 1;
-            (life.image, life.version, *before - 1)
+            (timeline.image, timeline.version, *before - 1)
         };
         let keys: Vec<TimelineKey<'v>> = self.lives.iter().map(number).collect();
         keys.into_iter().zip(&self.lives).collect()
@@ -161,25 +164,31 @@ impl<'v> VersionCalendar<'v> {
         other: &BTreeMap<TimelineKey<'v>, TimelineStages<'v>>,
         alone: TimelineChange,
     ) {
-        let fate = |(key, life): (TimelineKey<'v>, &VersionTimeline<'v>)| match other.get(&key) {
+        let change = |(key, timeline): (TimelineKey<'v>, &VersionTimeline<'v>)| match other
+            .get(&key)
+        {
             None => Some(alone),
-            Some((first, changes)) if (*first, changes) == (life.first, &life.changes) => None,
+            Some((first, changes)) if (*first, changes) == (timeline.first, &timeline.changes) => {
+                None
+            }
             Some(_) => Some(TimelineChange::Changed),
         };
-        let fates: Vec<Option<TimelineChange>> = self.numbered().into_iter().map(fate).collect();
-        for (life, fate) in self.lives.iter_mut().zip(fates) {
-            life.fate = fate;
+        let fates: Vec<Option<TimelineChange>> = self.numbered().into_iter().map(change).collect();
+        for (timeline, change) in self.lives.iter_mut().zip(fates) {
+            timeline.fate = change;
         }
     }
 
     /// Keeps only the selected versions.
     pub fn keep(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
         self.lives.retain(kept);
-        let lives = self.lives.iter();
-        let known: BTreeSet<_> = lives.map(|life| (life.image, life.version)).collect();
-        let (transitions, stuck) = (&mut self.profile.transitions, &mut self.profile.stuck);
+        let timelines = self.lives.iter();
+        let known: BTreeSet<_> = timelines
+            .map(|timeline| (timeline.image, timeline.version))
+            .collect();
+        let (transitions, dead_end) = (&mut self.profile.transitions, &mut self.profile.stuck);
         transitions.retain(|entry| known.contains(&(entry.image, entry.version)));
-        stuck.retain(|entry| known.contains(&(entry.image, entry.version)));
+        dead_end.retain(|entry| known.contains(&(entry.image, entry.version)));
     }
 }
 

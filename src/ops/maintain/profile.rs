@@ -20,7 +20,7 @@ pub(super) fn forecast_profile<'v>(
     sources: &'v Sources,
 ) -> ProfileForecast<'v> {
     let profile = maintenance.matcher().profile();
-    let of_images = profile
+    let image_entries = profile
         .machine_images
         .iter()
         .flat_map(|image| image.versions.iter());
@@ -31,15 +31,15 @@ pub(super) fn forecast_profile<'v>(
     };
     ProfileForecast {
         expires: profile.kubernetes_versions.iter().any(expires)
-            || of_images.map(|version| &version.expirable).any(expires),
+            || image_entries.map(|version| &version.expirable).any(expires),
         name: usable.name(),
         place: DocumentLocation::of(usable.item, sources),
         now,
         transitions: maintenance.transitions(range.0, range.1),
         stuck: maintenance
-            .stuck(now, range.1)
+            .dead_ends(now, range.1)
             .into_iter()
-            .map(|stuck| report_missing_path(maintenance, stuck))
+            .map(|dead_end| report_missing_path(maintenance, dead_end))
             .collect(),
         range,
     }
@@ -50,13 +50,13 @@ pub(crate) fn find_missing_upgrade_paths<'v>(
     maintenance: &Maintenance<'_, '_, 'v>,
     now: Time,
 ) -> impl Iterator<Item = MissingUpgradePath<'v>> {
-    let all = maintenance.stuck(now, Time::MAX).into_iter();
-    all.map(|stuck| report_missing_path(maintenance, stuck))
+    let all = maintenance.dead_ends(now, Time::MAX).into_iter();
+    all.map(|dead_end| report_missing_path(maintenance, dead_end))
 }
 
 fn report_missing_path<'v>(
     maintenance: &Maintenance<'_, '_, 'v>,
-    stuck: DeadEndVersion<'v>,
+    dead_end: DeadEndVersion<'v>,
 ) -> MissingUpgradePath<'v> {
     let matcher = maintenance.matcher();
     let name = |machine: usize| {
@@ -65,7 +65,7 @@ fn report_missing_path<'v>(
             .get(machine)
             .map(|machine| *machine.machine_type.name)
     };
-    let (image, version, machine_types, kubernetes, in_place) = match stuck.on {
+    let (image, version, machine_types, kubernetes, in_place) = match dead_end.on {
         StuckOn::Kubernetes(index) => {
             let version = matcher
                 .profile()
@@ -98,14 +98,14 @@ fn report_missing_path<'v>(
         .filter(|machine| machine.machine_type.usable.value != Some(false))
         .count();
     MissingUpgradePath {
-        date: stuck.date,
+        date: dead_end.date,
         image,
         version,
         of_every_machine_type: machine_types.len() == usable,
         machine_types,
         kubernetes,
         in_place,
-        fault: stuck.fault,
-        reason: describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain),
+        fault: dead_end.fault,
+        reason: describe_missing_upgrade_path(dead_end.fault, QuoteStyle::Plain),
     }
 }

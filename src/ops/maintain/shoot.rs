@@ -78,7 +78,7 @@ pub(super) fn report_shoot<'v>(
         later: windows
             .last()
             .filter(|last| last.rejections.is_empty())
-            .and_then(|last| maintenance.next_news(&last.resulting_cluster(), last.simulated.at)),
+            .and_then(|last| maintenance.next_event(&last.resulting_cluster(), last.simulated.at)),
     }
 }
 
@@ -471,9 +471,9 @@ fn describe_blocked_images(window: &SimulatedWindow<'_>, fault: ImagesFault) -> 
     let Some(pool) = window.cluster.pools.get(at) else {
         return String::new();
     };
-    let (thing, name) = match fault {
+    let (symbol, name) = match fault {
         ImagesFault::UnknownMachineType(_) => ("machine type", pool.machine_type),
         ImagesFault::UnknownImage(_) => ("image", pool.image.map_or("", |image| image.name)),
     };
-    maintenance::describe_blocked_updates("the profile", thing, name, pool.name, QuoteStyle::Plain)
+    maintenance::describe_blocked_updates("the profile", symbol, name, pool.name, QuoteStyle::Plain)
 }

@@ -34,14 +34,14 @@ pub fn forecast_shoot<'v>(
     item: &'v DecodedObject<'v>,
     stored: &Shoot<'v>,
     profile: &'v PreparedProfile<'v>,
-    asked: ForecastOptions,
+    options: ForecastOptions,
     sources: &'v Sources,
 ) -> ShootForecast<'v> {
-    FleetSimulator::new(asked, sources).forecast(item, stored, profile)
+    FleetSimulator::new(options, sources).forecast(item, stored, profile)
 }
 
 /// Simulates the maintenance of all Shoots in `landscape`, resolving references in `around` too.
-/// The result borrows temporary data, so it is passed to `tell`.
+/// The result borrows temporary data, so it is passed to `consume`.
 ///
 /// ```
 /// use cpcap::config::ProviderRules;
@@ -84,29 +84,29 @@ pub fn forecast_shoots<T>(
     around: &Landscape<'_>,
     sources: &Sources,
     rules: &ProviderRules,
-    asked: ForecastOptions,
-    tell: impl FnOnce(&MaintenanceForecast<'_>) -> T,
+    options: ForecastOptions,
+    consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
     let snapshot = Snapshot::new(landscape, around, sources, rules);
     let (referred, ties) = (snapshot.referred(), snapshot.ties());
     let matchers = referred.matchers(Preview::default());
     // Each profile is prepared once, however many Shoots it has.
-    let prepared = PreparedProfile::all(&matchers, asked.start);
-    let (mut of_shoots, mut shoots, mut unanswered) = (Vec::new(), Vec::new(), Vec::new());
-    let mut simulator = FleetSimulator::new(asked, sources);
+    let prepared = PreparedProfile::all(&matchers, options.start);
+    let (mut shoot_entries, mut shoots, mut unanswered) = (Vec::new(), Vec::new(), Vec::new());
+    let mut simulator = FleetSimulator::new(options, sources);
     for (item, written) in landscape.shoots() {
         match PreparedProfile::whole_of(item, (referred, ties), &prepared) {
             Ok(profile) => {
-                let judged = profile.stored(&written);
-                of_shoots.push(simulator.forecast(item, &judged.shoot, profile));
-                shoots.push((item, judged.mutation));
+                let admitted = profile.stored(&written);
+                shoot_entries.push(simulator.forecast(item, &admitted.shoot, profile));
+                shoots.push((item, admitted.mutation));
             }
             Err(why) => unanswered.push(why),
         }
     }
-    tell(&MaintenanceForecast {
+    consume(&MaintenanceForecast {
         report: MaintainReport {
-            shoots: of_shoots,
+            shoots: shoot_entries,
             ..MaintainReport::default()
         },
         profiles: referred.profiles().map(|(_, usable)| usable).collect(),
@@ -123,7 +123,7 @@ pub fn forecast_profiles<T>(
     sources: &Sources,
     rules: &ProviderRules,
     (now, range): (Time, (Time, Time)),
-    tell: impl FnOnce(&MaintenanceForecast<'_>) -> T,
+    consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
     let snapshot = Snapshot::new(landscape, around, sources, rules);
     let (parents, ties) = (snapshot.parents(), snapshot.ties());
@@ -137,7 +137,7 @@ pub fn forecast_profiles<T>(
             Ok(profile) => {
                 if let Some((item, path)) = profile.unread(SHOOT_RELEVANT_FIELDS) {
                     unanswered.push(UnresolvedShoot::Unread(item, path));
-                } else if let Some(tie) = ties.of_user(profile.item) {
+                } else if let Some(tie) = ties.for_user(profile.item) {
                     unanswered.push(UnresolvedShoot::Tied(tie));
                 } else {
                     usable.push(profile);
@@ -153,7 +153,7 @@ pub fn forecast_profiles<T>(
     let answers = usable.iter().zip(&matchers).map(|(usable, matcher)| {
         profile::forecast_profile(usable, &Maintenance::new(matcher), now, range, sources)
     });
-    tell(&MaintenanceForecast {
+    consume(&MaintenanceForecast {
         report: MaintainReport {
             profiles: answers.collect(),
             ..MaintainReport::default()

@@ -122,17 +122,17 @@ fn require_applicable(
     selected: &SelectedCapabilities,
     item: &DecodedObject<'_>,
 ) -> Result<(), MigrationFailure> {
-    let hurdles = selected
+    let obstacles = selected
         .applied()
         .flat_map(|suggestion| &suggestion.hurdles);
-    let hurdles: Vec<String> = hurdles.cloned().collect();
-    if !hurdles.is_empty() {
+    let obstacles: Vec<String> = obstacles.cloned().collect();
+    if !obstacles.is_empty() {
         return Err(MigrationFailure {
             why: format!(
                 "cannot migrate {}, because a selected suggestion is ambiguous:",
                 messages::describe_object(item)
             ),
-            details: hurdles,
+            details: obstacles,
         });
     }
     Ok(())
@@ -200,7 +200,7 @@ impl MigrationRun<'_> {
 
     /// Fails a CloudProfile's migration if it changes the images of a child that is not migrated.
     fn verify_context_children(&mut self) {
-        let mut refused = Vec::new();
+        let mut rejected = Vec::new();
         for child in self.context.iter().filter(|_| !self.request.force) {
             let ParentLocation::Input(parent) = child.origin.place else {
                 continue;
@@ -209,7 +209,7 @@ impl MigrationRun<'_> {
             if like.text() == new {
                 continue;
             }
-            let united = self.united(parent);
+            let merges = self.version_merges(parent);
             let like_child = self.texts.sources.get(child.file);
             let own = FileRevision {
                 like: like_child,
@@ -221,12 +221,12 @@ impl MigrationRun<'_> {
                 after: own,
                 around: Some([like.text(), new].map(|text| FileRevision { like, text })),
                 position: child.position,
-                united: &united,
+                united: &merges,
                 users: &[],
             };
             // Removing a version that the child overrides is already reported as a rejection.
             let is_merged = |difference: &ArtifactDifference| {
-                united
+                merges
                     .iter()
                     .any(|one| one.has(&difference.image, &difference.version))
             };
@@ -241,28 +241,28 @@ impl MigrationRun<'_> {
                     child.title,
                     like_child.name()
                 );
-                refused.push((parent, why.into()));
+                rejected.push((parent, why.into()));
             }
         }
-        self.plan.refused.append(&mut refused);
+        self.plan.refused.append(&mut rejected);
     }
 
     /// Reverts the files in which a migration failed, and those with their children.
     fn revert_failed_files(&mut self) {
         let mut known = BTreeSet::new();
         loop {
-            let refused = self.plan.refused.iter();
-            let refused: BTreeSet<usize> =
-                refused.map(|(unit, _)| self.units.input(*unit)).collect();
-            if refused == known {
+            let rejected = self.plan.refused.iter();
+            let rejected: BTreeSet<usize> =
+                rejected.map(|(unit, _)| self.units.input(*unit)).collect();
+            if rejected == known {
                 return;
             }
             for (unit, text) in self.plan.texts.iter_mut().enumerate() {
-                if refused.contains(&self.units.input(unit)) {
+                if rejected.contains(&self.units.input(unit)) {
                     self.texts.source(unit).text().clone_into(text);
                 }
             }
-            let stays = |unit: usize| refused.contains(&self.units.input(unit));
+            let stays = |unit: usize| rejected.contains(&self.units.input(unit));
             self.plan.profiles.retain(|profile| !stays(profile.input));
             let orphans = self.plan.profiles.iter().filter_map(|profile| {
                 let parent = self
@@ -279,7 +279,7 @@ impl MigrationRun<'_> {
             // Report one reason per file.
             orphans.dedup_by_key(|(unit, _)| self.units.input(*unit));
             self.plan.refused.append(&mut orphans);
-            known = refused;
+            known = rejected;
         }
     }
 
@@ -312,7 +312,7 @@ impl MigrationRun<'_> {
                     .find(object.file, object.document.index)
                     .is_some()
             };
-            if let Some(tie) = snapshot.ties().of_user(item)
+            if let Some(tie) = snapshot.ties().for_user(item)
                 && (own.is_some() || tie.profiles.iter().copied().any(is_migrated))
             {
                 return Err(messages::describe_ambiguous_profile(tie, sources));
@@ -385,11 +385,11 @@ impl MigrationRun<'_> {
     }
 
     /// Returns the version merges in a document.
-    fn united(&self, unit: usize) -> Vec<VersionMerge> {
+    fn version_merges(&self, unit: usize) -> Vec<VersionMerge> {
         let in_document = self.selected.range((unit, String::new())..);
         in_document
             .take_while(|((index, _), _)| *index == unit)
-            .flat_map(|(_, selected)| selected.united())
+            .flat_map(|(_, selected)| selected.version_merges())
             .collect()
     }
 
@@ -541,9 +541,9 @@ impl MigrationRun<'_> {
         if migrated_parent.is_none() {
             require_applicable(selected, item)?;
         }
-        let united = selected.united();
+        let merges = selected.version_merges();
         let users = match migrated_parent {
-            None if !united.is_empty() => self.other_documents(input),
+            None if !merges.is_empty() => self.other_documents(input),
             _ => Vec::new(),
         };
         let verification = VerificationRequest {
@@ -552,7 +552,7 @@ impl MigrationRun<'_> {
             after: own,
             around,
             position,
-            united: &united,
+            united: &merges,
             users: &users,
         };
         let nothing = ChildRequirements::default();
@@ -654,7 +654,7 @@ impl MigrationRun<'_> {
         };
         let outcome = lint_with_context(self.texts.sources, own, &around, &[], self.settings);
         let errors = outcome.errors_of(self.texts.inputs[input].file, item.document.index);
-        let mut errors: Vec<String> = errors.iter().map(Finding::told).collect();
+        let mut errors: Vec<String> = errors.iter().map(Finding::field_and_message).collect();
         if errors.is_empty() {
             return Ok(());
         }

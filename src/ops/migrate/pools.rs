@@ -219,8 +219,8 @@ fn resolve_shoot<'v>(
     profile: &PreparedProfile<'v>,
 ) -> Vec<(String, PoolImageResult)> {
     let in_deletion = item.object.meta.is_deleted();
-    let admitted = profile.judged(shoot, false, in_deletion);
-    let refused: BTreeSet<usize> = admitted
+    let admitted = profile.admit(shoot, false, in_deletion);
+    let rejected: BTreeSet<usize> = admitted
         .faults()
         .filter(|fault| fault.error.is_some())
         .filter_map(|fault| fault.worker)
@@ -229,7 +229,7 @@ fn resolve_shoot<'v>(
     let pools = stored.workers.iter().enumerate();
     pools
         .map(|(at, worker)| {
-            let result = resolve_pool(stored, worker, profile, refused.contains(&at));
+            let result = resolve_pool(stored, worker, profile, rejected.contains(&at));
             ((*worker.name).to_owned(), result)
         })
         .collect()
@@ -239,7 +239,7 @@ fn resolve_pool<'v>(
     shoot: &Shoot<'v>,
     worker: &Worker<'v>,
     profile: &PreparedProfile<'v>,
-    is_refused: bool,
+    is_rejected: bool,
 ) -> PoolImageResult {
     let (image, version) = worker.image.as_ref().map_or(("", ""), |image| {
         (*image.name, image.version.unwrap_or_default())
@@ -276,6 +276,6 @@ fn resolve_pool<'v>(
             Ok(artifact) => Ok(artifacts::format_reference(&artifact)),
             Err(why) => Err(artifacts::describe_lookup_failure(&why.why)),
         }),
-        is_refused,
+        is_refused: is_rejected,
     }
 }

@@ -56,7 +56,7 @@ impl SelectedCapabilities {
     }
 
     /// The versions to merge.
-    pub fn united(&self) -> Vec<VersionMerge> {
+    pub fn version_merges(&self) -> Vec<VersionMerge> {
         self.applied()
             .flat_map(|suggestion| suggestion.united.iter().cloned())
             .collect()
@@ -222,13 +222,13 @@ pub(super) fn record_users<'a>(
         else {
             continue;
         };
-        for united in selected
+        for merge in selected
             .suggestions
             .iter_mut()
             .flat_map(|suggestion| &mut suggestion.united)
         {
             let is_merged =
-                |image: &str, name: &str| name != united.version && united.has(image, name);
+                |image: &str, name: &str| name != merge.version && merge.has(image, name);
             let entries = profile.entries.iter().filter(|entry| {
                 let key = entry.key;
                 key.what == EntryKind::ImageVersion && is_merged(key.image, key.name)
@@ -246,7 +246,7 @@ pub(super) fn record_users<'a>(
                     users.push(name);
                 }
             }
-            united.users = users;
+            merge.users = users;
         }
     }
 }

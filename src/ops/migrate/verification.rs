@@ -274,7 +274,7 @@ pub(super) fn verify_migration(
     let describe_errors = |outcome: &LintOutcome| {
         let errors = outcome.errors_of(revisions.after.file, document);
         let errors = errors.iter().filter(|error| !exceeds_apply_limit(error));
-        errors.map(Finding::told).collect()
+        errors.map(Finding::field_and_message).collect()
     };
     let mut result = MigrationVerification {
         compared: 0,
@@ -301,7 +301,7 @@ fn resolve_artifacts<'t>(
 ) -> ArtifactsByRegion {
     let mut found = ArtifactsByRegion::new();
     for region in regions {
-        let Ok(artifact) = catalog.of_machine_type(
+        let Ok(artifact) = catalog.for_machine_type(
             image,
             version,
             region,
@@ -336,13 +336,13 @@ fn architecture<'t>(machine: &IndexedMachineType<'_, 't>) -> &'t str {
 /// Follows merges to a version's new index, and returns whether it was merged.
 fn follow_merges<'u>(
     (image, version): (&'u str, &'u str),
-    united: &'u [VersionMerge],
+    merger: &'u [VersionMerge],
     places: &BTreeMap<(&str, &str), usize>,
 ) -> Option<(usize, bool)> {
     let mut name = version;
     let mut was_merged = false;
-    for _ in 0..=united.len() {
-        let mut merges = united.iter().filter(|group| group.has(image, name));
+    for _ in 0..=merger.len() {
+        let mut merges = merger.iter().filter(|group| group.has(image, name));
         was_merged |= merges.clone().next().is_some();
         if let Some(at) = places.get(&(image, name)) {
             return Some((*at, was_merged));
@@ -376,7 +376,7 @@ fn accelerated_machine_types<'a>(effective: &'a EffectiveProfile<'_>) -> BTreeSe
 /// machine type.
 fn compare_artifacts(
     (before, after): (&EffectiveProfile<'_>, &EffectiveProfile<'_>),
-    united: &[VersionMerge],
+    merges: &[VersionMerge],
     result: &mut MigrationVerification,
 ) -> Option<()> {
     let [old, new] = [before, after].map(|effective| Matcher::new(&effective.profile));
@@ -408,13 +408,13 @@ fn compare_artifacts(
     let mut successors = Vec::new();
     for version in old.versions() {
         let name = (*version.image.name, *version.version.version());
-        let (at, was_merged) = follow_merges(name, united, &places)?;
+        let (at, was_merged) = follow_merges(name, merges, &places)?;
         members.entry(at).or_default().push(name);
         successors.push((version, name, at, was_merged));
     }
     let successor_count = members.len();
-    for merge in united.iter().filter(|merge| merge.keeps_variants()) {
-        let (at, _) = follow_merges((&merge.image, &merge.version), united, &places)?;
+    for merge in merges.iter().filter(|merge| merge.keeps_variants()) {
+        let (at, _) = follow_merges((&merge.image, &merge.version), merges, &places)?;
         let variants = successors.iter().map(|(_, name, ..)| *name);
         let variants = variants.filter(|(image, version)| merge.has(image, version));
         members.entry(at).or_default().extend(variants);
@@ -441,21 +441,21 @@ fn compare_artifacts(
             );
             let ([old_images, new_images], same_compatibility) =
                 results.entry(key).or_insert_with(|| {
-                    let fits = (
+                    let compatible = (
                         old.answer(old_machine, version).compatible,
                         new.answer(new_machine, version_after).compatible,
                     );
-                    let old_images = if fits.0 {
+                    let old_images = if compatible.0 {
                         resolve_artifacts(before, old_catalog, old_machine, name, &regions)
                     } else {
                         ArtifactsByRegion::new()
                     };
-                    let new_images = if fits.1 {
+                    let new_images = if compatible.1 {
                         resolve_artifacts(after, new_catalog, new_machine, name_after, &regions)
                     } else {
                         ArtifactsByRegion::new()
                     };
-                    ([old_images, new_images], fits.0 == fits.1)
+                    ([old_images, new_images], compatible.0 == compatible.1)
                 });
             result.compared += regions.len();
             result.with_artifact += old_images.len();

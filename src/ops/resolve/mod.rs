@@ -157,26 +157,29 @@ pub enum UnknownAdmission {
 
 impl AdmissionResult {
     /// The result for one pool, ignoring errors elsewhere in the Shoot.
-    fn of_pool(at: usize, judged: &AdmittedShoot<'_>, refusals: &[ShootRejection]) -> Self {
-        if refusals.iter().any(|refusal| refusal.pool == Some(at)) {
+    fn for_pool(at: usize, admitted: &AdmittedShoot<'_>, rejections: &[ShootRejection]) -> Self {
+        if rejections
+            .iter()
+            .any(|rejection| rejection.pool == Some(at))
+        {
             Self::No
-        } else if judged.faults().any(|fault| fault.worker == Some(at)) {
+        } else if admitted.faults().any(|fault| fault.worker == Some(at)) {
             Self::Unknown(UnknownAdmission::Unsaid)
         } else {
-            judged.unjudged.map_or(Self::Yes, |why| {
+            admitted.unjudged.map_or(Self::Yes, |why| {
                 Self::Unknown(UnknownAdmission::Unjudged(why))
             })
         }
     }
 
-    fn of_shoot(
+    fn for_shoot(
         pools: &[ResolvedPool<'_>],
-        judged: &AdmittedShoot<'_>,
-        refusals: &[ShootRejection],
+        admitted: &AdmittedShoot<'_>,
+        rejections: &[ShootRejection],
     ) -> Self {
-        if !refusals.is_empty() {
+        if !rejections.is_empty() {
             Self::No
-        } else if judged.faults().next().is_some() {
+        } else if admitted.faults().next().is_some() {
             Self::Unknown(UnknownAdmission::Unsaid)
         } else if pools.iter().any(|pool| pool.admitted != Self::Yes) {
             Self::Unknown(UnknownAdmission::Pools)
@@ -214,7 +217,7 @@ impl ShootRejection {
             field: finding.field.clone(),
             error_type: finding.error_type,
             message: finding
-                .says()
+                .display_message()
                 .split_whitespace()
                 .collect::<Vec<_>>()
                 .join(" "),
@@ -226,9 +229,9 @@ impl<'v> ResolvedPool<'v> {
     /// Resolves all pools of a defaulted Shoot.
     fn all(
         stored: &Shoot<'v>,
-        offer: &ProfileCatalog<'v>,
+        catalog: &ProfileCatalog<'v>,
         artifact: Option<&PoolArtifactLookup<'_>>,
-        (judged, refusals): (&AdmittedShoot<'_>, &[ShootRejection]),
+        (admitted, rejections): (&AdmittedShoot<'_>, &[ShootRejection]),
         rules: &AppliedDefaults,
     ) -> Vec<Self> {
         let pool = |(position, worker): (usize, &Worker<'v>)| {
@@ -236,18 +239,18 @@ impl<'v> ResolvedPool<'v> {
                 (*image.name, image.version.unwrap_or_default())
             });
             let own = worker.kubernetes_version();
-            let at = offer.version(image, version);
-            let machine = offer
+            let at = catalog.version(image, version);
+            let machine = catalog
                 .machine(*worker.machine_type)
-                .map(|at| offer.machine_at(at));
+                .map(|at| catalog.machine_at(at));
             let flavor =
                 machine
-                    .zip(at.map(|at| offer.version_at(at)))
+                    .zip(at.map(|at| catalog.version_at(at)))
                     .and_then(|(machine, version)| {
                         let plays =
-                            !offer.matcher.vocabulary().is_empty() && !version.flavors.is_empty();
+                            !catalog.matcher.vocabulary().is_empty() && !version.flavors.is_empty();
                         plays.then(|| {
-                            &offer
+                            &catalog
                                 .matcher
                                 .answer_for(
                                     machine,
@@ -272,12 +275,12 @@ impl<'v> ResolvedPool<'v> {
                 ),
                 image: pool_value("machine.image.name", image),
                 version: pool_value("machine.image.version", version),
-                classification: at.map(|at| offer.matcher.current(at, offer.now)),
+                classification: at.map(|at| catalog.matcher.current(at, catalog.now)),
                 flavor,
                 artifact: artifact
                     .zip(at)
                     .map(|(artifact, at)| artifact(position, at)),
-                admitted: AdmissionResult::of_pool(position, judged, refusals),
+                admitted: AdmissionResult::for_pool(position, admitted, rejections),
             }
         };
         stored.workers.iter().enumerate().map(pool).collect()
@@ -300,7 +303,7 @@ impl<'v> ResolvedShoot<'v> {
     }
 
     /// The errors of one pool or, for `None`, those outside any pool.
-    pub(crate) fn refusals(&self, pool: Option<usize>) -> impl Iterator<Item = &ShootRejection> {
+    pub(crate) fn rejections(&self, pool: Option<usize>) -> impl Iterator<Item = &ShootRejection> {
         self.by_pool
             .get(&pool)
             .into_iter()

@@ -16,7 +16,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::{self, FileId, Sources};
 use crate::base::yaml;
-use crate::check::lint::{lint_parsed, lint_snapshot};
+use crate::check::lint::{LintRequest, lint_snapshot};
 use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
 use crate::ops::maintain::{DocumentLocation, pool_artifact_lookup};
 use crate::ops::resolve::{
@@ -93,7 +93,7 @@ pub fn resolve_snapshot<T>(
     // Each profile is prepared once, however many Shoots it has.
     let matchers = referred.matchers(settings.preview);
     let prepared = PreparedProfile::all(&matchers, settings.now);
-    let mut refusals = match landscape.shoots().next() {
+    let mut rejections = match landscape.shoots().next() {
         None => BTreeMap::new(),
         Some(_) => group_rejections(
             &lint_snapshot(
@@ -116,7 +116,7 @@ pub fn resolve_snapshot<T>(
         let found = PreparedProfile::of(item, (referred, ties), &prepared);
         match found.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
             Ok(profile) => {
-                let errors = refusals.remove(&owned_id(item)).unwrap_or_default();
+                let errors = rejections.remove(&owned_id(item)).unwrap_or_default();
                 let mut view = resolve_shoot(item, &shoot, profile, errors, sources, settings);
                 let profiles = std::iter::once(profile.usable.item).chain(profile.usable.parent);
                 let mut all = profiles.chain([item]);
@@ -156,7 +156,7 @@ pub(crate) fn resolve_one<'v, T>(
         return None;
     }
     let errors = files.and_then(|[input, context]| {
-        let outcome = lint_parsed(sources, [input, context, &[]], settings, &mut |_, _| {});
+        let outcome = LintRequest::new(sources, input, context, settings).run();
         let mut all = group_rejections(&outcome.findings);
         all.remove(&owned_id(item))
     });
@@ -170,11 +170,11 @@ fn resolve_shoot<'v>(
     item: &'v DecodedObject<'v>,
     shoot: &Shoot<'v>,
     profile: &'v PreparedProfile<'v>,
-    refusals: Vec<ShootRejection>,
+    rejections: Vec<ShootRejection>,
     sources: &'v Sources,
     settings: &Settings,
 ) -> ResolvedShoot<'v> {
-    let judged = profile.judged(
+    let validated = profile.admit(
         shoot,
         settings.operation == Operation::Create,
         item.object.meta.is_deleted(),
@@ -190,12 +190,12 @@ fn resolve_shoot<'v>(
         &stored,
         &profile.offer,
         pool_artifact_lookup(profile, &stored)
-            .filter(|_| judged.knows_region())
+            .filter(|_| validated.knows_region())
             .as_ref(),
-        (&judged, &refusals),
+        (&validated, &rejections),
         &rules,
     );
-    let mut admitted = AdmissionResult::of_shoot(&pools, &judged, &refusals);
+    let mut admitted = AdmissionResult::for_shoot(&pools, &validated, &rejections);
     if !is_read(SHOOT_RELEVANT_FIELDS) {
         let unread = AdmissionResult::Unknown(UnknownAdmission::Unread);
         for pool in &mut pools {
@@ -206,7 +206,7 @@ fn resolve_shoot<'v>(
                 (pool.classification, pool.flavor, pool.artifact) = (None, None, None);
             }
         }
-        if refusals.is_empty() {
+        if rejections.is_empty() {
             admitted = unread;
         }
     }
@@ -224,9 +224,9 @@ fn resolve_shoot<'v>(
         admitted,
         fallbacks: super::FlavorFallback::for_pools(profile, &stored, &pools),
         pools,
-        by_pool: by_pool(&refusals),
+        by_pool: by_pool(&rejections),
         filled,
-        refusals,
+        refusals: rejections,
     }
 }
 
@@ -241,10 +241,10 @@ fn mark_unknown(view: &mut ResolvedShoot<'_>, why: UnknownAdmission) {
 }
 
 /// Groups the indices of admission errors by worker pool.
-fn by_pool(refusals: &[ShootRejection]) -> BTreeMap<Option<usize>, Vec<usize>> {
+fn by_pool(rejections: &[ShootRejection]) -> BTreeMap<Option<usize>, Vec<usize>> {
     let mut by_pool: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (at, refusal) in refusals.iter().enumerate() {
-        by_pool.entry(refusal.pool).or_default().push(at);
+    for (at, rejection) in rejections.iter().enumerate() {
+        by_pool.entry(rejection.pool).or_default().push(at);
     }
     by_pool
 }
@@ -268,10 +268,10 @@ fn group_rejections(findings: &[Finding]) -> BTreeMap<OwnedObjectId<'static>, Ve
     let mut all: BTreeMap<_, Vec<ShootRejection>> = BTreeMap::new();
     for finding in findings.iter().filter(is_rejection) {
         let prefix = listed(&finding.field);
-        let refusal = ShootRejection::new(finding, &prefix);
+        let rejection = ShootRejection::new(finding, &prefix);
         all.entry((finding.place.file, finding.subject.document, prefix))
             .or_default()
-            .push(refusal);
+            .push(rejection);
     }
     all
 }

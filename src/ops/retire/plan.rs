@@ -85,7 +85,7 @@ pub(crate) fn plan_retirement<T>(
     let old_profiles = PreparedProfile::all(&old_matchers, now);
     let new_profiles = PreparedProfile::all(&new_matchers, now);
     let (old_items, new_items) = (&snapshot.input.items, &new_snapshot.input.items);
-    let (shoots, unjudged) = affected_shoots(&usage, old_items, |index| {
+    let (shoots, skipped) = affected_shoots(&usage, old_items, |index| {
         let old = profile_of(&old_items[index], snapshot.referred(), &old_profiles);
         let item = new_items.get(index)?;
         old.zip(profile_of(item, new_snapshot.referred(), &new_profiles))
@@ -113,7 +113,7 @@ pub(crate) fn plan_retirement<T>(
         errors: edit.existing_errors,
         remaining: edit.remaining_errors,
         shoots,
-        unjudged,
+        unjudged: skipped,
         is_open: usage.is_uncertain(),
         children: usage.children,
         dangling: usage.orphaned_shoots,
@@ -175,7 +175,7 @@ fn missing_upgrade_paths<'a>(
     let matcher = Matcher::new(&effective.profile);
     let image = (entry.what != EntryKind::KubernetesVersion).then_some(entry.image);
     maintain::find_missing_upgrade_paths(&Maintenance::new(&matcher), now)
-        .filter(|stuck| (stuck.image, stuck.version) == (image, entry.name))
+        .filter(|dead_end| (dead_end.image, dead_end.version) == (image, entry.name))
         .collect()
 }
 

@@ -31,7 +31,7 @@ pub(super) fn require_unambiguous<'a>(
     let own = ties.of(item).filter(|tie| {
         tie.profiles
             .iter()
-            .any(|other| files.contains(&other.file) && other.standing() != item.standing())
+            .any(|other| files.contains(&other.file) && other.object_id() != item.object_id())
     });
     match own.or_else(|| profile.children.iter().find_map(|child| ties.of(child))) {
         Some(tie) => Err(messages::describe_ambiguous_profile(tie, snapshot.sources)),

@@ -96,13 +96,13 @@ fn sheet<'t>(
         by_key[key] = pattern;
     }
     let columns = columns(&places, &by_key, options.expand);
-    let mut sheet = empty_table(
+    let mut table = empty_table(
         matcher,
         options,
         merge_rows(all.into_iter(), options.expand),
         columns,
     );
-    sheet.keys = places.len();
+    table.keys = places.len();
     let mark = |available: &bool| {
         if *available {
             CellValue::Available
@@ -110,11 +110,11 @@ fn sheet<'t>(
             CellValue::Unavailable
         }
     };
-    sheet.marks = by_key
+    table.marks = by_key
         .iter()
         .flat_map(|pattern| pattern.iter().map(mark))
         .collect();
-    Ok(sheet)
+    Ok(table)
 }
 
 /// Creates one column per group of zones with identical availability in a region.

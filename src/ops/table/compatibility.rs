@@ -21,14 +21,14 @@ pub(super) fn versions<'t>(
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let rows = machine_rows(&filters.machines(matcher)?, options.expand);
     let columns = version_columns(matcher, &filters.versions(matcher, options.now)?, options);
-    let mut sheet = empty_table(matcher, options, rows, columns);
-    sheet.keys = matcher.version_classes();
+    let mut table = empty_table(matcher, options, rows, columns);
+    table.keys = matcher.version_classes();
     let classes = (0..matcher.machine_classes())
         .flat_map(|machine| (0..matcher.version_classes()).map(move |version| (machine, version)));
-    sheet.marks = classes
+    table.marks = classes
         .map(|(machine, version)| mark(matcher.answer_of_classes(machine, version)))
         .collect();
-    Ok(sheet)
+    Ok(table)
 }
 
 pub(super) fn flavors<'t>(
@@ -38,7 +38,7 @@ pub(super) fn flavors<'t>(
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let machines = filters.machines(matcher)?;
     let positions = filters.versions(matcher, options.now)?;
-    let mut sheet = empty_table(
+    let mut table = empty_table(
         matcher,
         options,
         machine_rows(&machines, options.expand),
@@ -51,8 +51,8 @@ pub(super) fn flavors<'t>(
         examples[version.class].get_or_insert(at);
     }
     for (first, example) in first_keys.iter_mut().zip(&examples) {
-        *first = sheet.keys;
-        sheet.keys += example.map_or(1, |at| matcher.versions()[at].flavors.len().max(1));
+        *first = table.keys;
+        table.keys += example.map_or(1, |at| matcher.versions()[at].flavors.len().max(1));
     }
     let mut known = BTreeMap::new();
     for column in version_columns(matcher, &positions, options) {
@@ -63,25 +63,25 @@ pub(super) fn flavors<'t>(
         for (flavor, flavor_values) in version.version.capability_flavors.iter().enumerate() {
             let next = known.len();
             let flavor_values = *known.entry(text(flavor_values)).or_insert(next);
-            sheet.columns.push(TableColumn {
+            table.columns.push(TableColumn {
                 flavor: Some((flavor, flavor_values)),
                 key: first_keys[class] + flavor,
                 ..column.clone()
             });
         }
         if version.flavors.is_empty() {
-            sheet.columns.push(TableColumn {
+            table.columns.push(TableColumn {
                 key: first_keys[class],
                 ..column
             });
         }
     }
-    sheet.flavors = vec![Vec::new(); known.len()];
+    table.flavors = vec![Vec::new(); known.len()];
     for (flavor_values, at) in known {
-        sheet.flavors[at] = flavor_values;
+        table.flavors[at] = flavor_values;
     }
-    sheet.marks = flavor_marks(matcher, &examples);
-    Ok(sheet)
+    table.marks = flavor_marks(matcher, &examples);
+    Ok(table)
 }
 
 fn text<'t>(flavor: &Flavor<'t>) -> FlavorText<'t> {

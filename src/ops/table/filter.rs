@@ -185,18 +185,24 @@ impl TableFilters {
         }
         let mut named = BTreeSet::new();
         let positions: Vec<usize> = (0..all.len()).collect();
-        for of_image in positions.chunk_by(|a, b| all[*a].image_index == all[*b].image_index) {
-            let texts: Vec<&str> = of_image
+        for image_versions in positions.chunk_by(|a, b| all[*a].image_index == all[*b].image_index)
+        {
+            let texts: Vec<&str> = image_versions
                 .iter()
                 .map(|at| *all[*at].version.version())
                 .collect();
-            let image = *all[of_image[0]].image.name;
+            let image = *all[image_versions[0]].image.name;
             for pattern in self
                 .versions
                 .iter()
                 .filter(|pattern| pattern.applies_to(image))
             {
-                named.extend(pattern.among(&texts).into_iter().map(|at| of_image[at]));
+                named.extend(
+                    pattern
+                        .among(&texts)
+                        .into_iter()
+                        .map(|at| image_versions[at]),
+                );
             }
         }
         Some(named)

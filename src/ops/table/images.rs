@@ -37,25 +37,25 @@ pub(super) fn sheet<'t>(
             flavor: None,
             key,
         });
-    let mut sheet = empty_table(
+    let mut table = empty_table(
         matcher,
         options,
         machine_rows(&machines, options.expand),
         columns.collect(),
     );
-    sheet.keys = matcher.profile().machine_images.len();
-    sheet.marks = vec![CellValue::Unfit; sheet.keys * matcher.machine_classes()];
+    table.keys = matcher.profile().machine_images.len();
+    table.marks = vec![CellValue::Unfit; table.keys * matcher.machine_classes()];
     let mut known = vec![false; matcher.machine_classes()];
     for machine in machines {
         if std::mem::replace(&mut known[machine.class], true) {
             continue;
         }
-        for column in &sheet.columns {
-            sheet.marks[machine.class * sheet.keys + column.key] =
+        for column in &table.columns {
+            table.marks[machine.class * table.keys + column.key] =
                 cell(matcher, machine, column, options);
         }
     }
-    Ok(sheet)
+    Ok(table)
 }
 
 fn cell<'t>(
@@ -78,15 +78,15 @@ fn cell<'t>(
         },
         Ok(matching::DefaultImageVersion::Kept) => CellValue::NoDefault,
         Err(_) => {
-            let mut of_image = matcher
+            let mut image_versions = matcher
                 .versions()
                 .iter()
                 .filter(|version| version.image_index == column.key);
-            let fits = of_image.any(|version| {
+            let compatible = image_versions.any(|version| {
                 version.architectures.contains(&architecture)
                     && matcher.answer(machine, version).compatible
             });
-            if fits {
+            if compatible {
                 CellValue::NoDefault
             } else {
                 CellValue::Unfit

@@ -214,7 +214,7 @@ pub fn build_core_table<'t>(
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let matcher = Matcher::new(profile);
-    let mut sheet = match options.kind {
+    let mut table = match options.kind {
         TableKind::Versions => compatibility::versions(&matcher, filters, options)?,
         TableKind::Flavors => compatibility::flavors(&matcher, filters, options)?,
         TableKind::Images => images::sheet(&matcher, filters, options)?,
@@ -232,10 +232,10 @@ pub fn build_core_table<'t>(
         options.kind,
         TableKind::Versions | TableKind::Flavors | TableKind::Images
     ) {
-        sheet.distinctions = Distinctions::new(&matcher, &sheet);
+        table.distinctions = Distinctions::new(&matcher, &table);
     }
-    sheet.subject = subject;
-    Ok(sheet)
+    table.subject = subject;
+    Ok(table)
 }
 
 /// Builds any kind of table for a resolved profile.

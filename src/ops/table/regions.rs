@@ -114,7 +114,7 @@ pub fn sheet<'t>(
                 ));
             }
         }
-        let looks = rows
+        let appearances = rows
             .iter()
             .map(|(row, listed)| (listed.flavor, listed.says.clone(), row.key))
             .collect();
@@ -123,7 +123,7 @@ pub fn sheet<'t>(
             .expirable
             .classification_at(options.now)
             .as_str();
-        let kind = (version.image_index, classification, looks);
+        let kind = (version.image_index, classification, appearances);
         match known.get(&kind).filter(|_| !options.expand) {
             Some(group) => {
                 members[*group].push(position);
@@ -160,20 +160,20 @@ pub fn sheet<'t>(
             flags,
         });
     }
-    let mut sheet = empty_table(&matcher, options, rows, Vec::new());
-    sheet.subject = subject;
+    let mut table = empty_table(&matcher, options, rows, Vec::new());
+    table.subject = subject;
     fill_cells(
-        &mut sheet,
+        &mut table,
         if catalog.is_regional() { &regions } else { &[] },
         patterns,
         options.expand,
     );
-    Ok(sheet)
+    Ok(table)
 }
 
 /// Creates the columns, and one row of cells for each distinct pattern.
 fn fill_cells<'t>(
-    sheet: &mut ProfileTable<'t>,
+    table: &mut ProfileTable<'t>,
     regions: &[&'t str],
     patterns: BTreeMap<RegionPattern, usize>,
     expand: bool,
@@ -182,13 +182,13 @@ fn fill_cells<'t>(
     for (pattern, key) in patterns {
         by_key[key] = pattern;
     }
-    sheet.columns = columns(regions, &by_key, expand);
-    let first_of: Vec<usize> = sheet.columns.iter().map(|column| column.key).collect();
-    sheet.keys = first_of.len();
-    for (key, column) in sheet.columns.iter_mut().enumerate() {
+    table.columns = columns(regions, &by_key, expand);
+    let first_of: Vec<usize> = table.columns.iter().map(|column| column.key).collect();
+    table.keys = first_of.len();
+    for (key, column) in table.columns.iter_mut().enumerate() {
         column.key = key;
     }
-    sheet.marks = by_key
+    table.marks = by_key
         .iter()
         .flat_map(|pattern| {
             first_of
@@ -310,22 +310,22 @@ fn columns<'t>(
     if regions.is_empty() {
         return vec![column(Vec::new(), 0)];
     }
-    let mut of_region: Vec<Vec<(usize, ArtifactAvailability)>> = vec![Vec::new(); regions.len()];
+    let mut by_region: Vec<Vec<(usize, ArtifactAvailability)>> = vec![Vec::new(); regions.len()];
     for (key, pattern) in by_key.iter().enumerate() {
         for (region, found) in pattern {
-            of_region[*region].push((key, *found));
+            by_region[*region].push((key, *found));
         }
     }
     let mut columns: Vec<TableColumn<'t>> = Vec::new();
     let mut known: BTreeMap<Vec<(usize, ArtifactAvailability)>, usize> = BTreeMap::new();
-    for (key, (name, looks)) in regions.iter().zip(of_region).enumerate() {
-        match known.get(&looks).filter(|_| !expand) {
+    for (key, (name, appearances)) in regions.iter().zip(by_region).enumerate() {
+        match known.get(&appearances).filter(|_| !expand) {
             Some(at) => {
                 columns[*at].names.push(*name);
                 columns[*at].nth.push(1);
             }
             None => {
-                known.insert(looks, columns.len());
+                known.insert(appearances, columns.len());
                 columns.push(column(vec![*name], key));
             }
         }

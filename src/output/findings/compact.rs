@@ -12,20 +12,20 @@ use crate::output::{Document, StyledText, TextStyle};
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     // Never wrap, so that each finding stays on one line.
-    let look = FindingDisplayOptions {
+    let options = FindingDisplayOptions {
         width: usize::MAX,
-        ..look
+        ..options
     };
-    if look.folded {
+    if options.folded {
         for group in group_across_shoots(&outcome.findings) {
             if group.count > 1 {
-                folded(&group, sources, look, out)?;
+                folded(&group, sources, options, out)?;
             } else {
-                single(group.first, sources, look, out)?;
+                single(group.first, sources, options, out)?;
             }
         }
         return Ok(());
@@ -33,21 +33,21 @@ pub(super) fn write(
     outcome
         .findings
         .iter()
-        .try_for_each(|finding| single(finding, sources, look, out))
+        .try_for_each(|finding| single(finding, sources, options, out))
 }
 
 fn single(
     finding: &Finding,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let field = finding.named_lead(sources);
     line(
         finding,
-        &format!("{field}{}", finding.says()),
+        &format!("{field}{}", finding.display_message()),
         sources,
-        look,
+        options,
         out,
     )
 }
@@ -56,14 +56,14 @@ fn single(
 pub(super) fn folded(
     group: &ShootFindingGroup<'_>,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     line(
         group.first,
         &format!("{} ({})", group.message, group.counts(sources)),
         sources,
-        look,
+        options,
         out,
     )
 }
@@ -72,7 +72,7 @@ fn line(
     finding: &Finding,
     text: &str,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let source = sources.get(finding.place.file);
@@ -90,7 +90,7 @@ fn line(
     ];
     out.write_all(
         Document::from_line(line)
-            .text(look.terminal_options())
+            .text(options.terminal_options())
             .as_bytes(),
     )
 }

@@ -12,11 +12,14 @@ use crate::output::findings::FindingDisplayOptions;
 pub(super) fn fingerprints(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
 ) -> Vec<String> {
     let mut seen: BTreeMap<u128, usize> = BTreeMap::new();
     let one = |finding: &Finding| {
-        let hash = hash(finding, &look.name(sources.get(finding.place.file).name()));
+        let hash = hash(
+            finding,
+            &options.name(sources.get(finding.place.file).name()),
+        );
         let count = seen.entry(hash).or_default();
         *count += 1;
         if *count == 1 {

@@ -12,24 +12,24 @@ use crate::output::findings::{FindingDisplayOptions, full_message};
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    for of_file in outcome
+    for by_file in outcome
         .findings
         .chunk_by(|a, b| a.place.file == b.place.file)
     {
-        let name = look.name(sources.get(of_file[0].place.file).name());
+        let name = options.name(sources.get(by_file[0].place.file).name());
         writeln!(
             out,
             "::group::{}",
             escape_message(&format!(
                 "{name}: {}",
-                messages::pluralize(of_file.len(), "finding")
+                messages::pluralize(by_file.len(), "finding")
             ))
         )?;
-        for finding in of_file {
-            annotation(finding, sources, look, out)?;
+        for finding in by_file {
+            annotation(finding, sources, options, out)?;
         }
         writeln!(out, "::endgroup::")?;
     }
@@ -39,7 +39,7 @@ pub(super) fn write(
 fn annotation(
     finding: &Finding,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let command = match finding.severity {
@@ -53,7 +53,7 @@ fn annotation(
         source.position(finding.place.span.end),
     );
     let (file, title) = (
-        escape_property(&look.name(source.name())),
+        escape_property(&options.name(source.name())),
         escape_property(&format!("cpcap ({})", finding.rule)),
     );
     write!(

@@ -36,15 +36,15 @@ struct CodeQualityLines {
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let marks = fingerprints(outcome, sources, look);
+    let marks = fingerprints(outcome, sources, options);
     let issues = outcome
         .findings
         .iter()
         .zip(marks)
-        .map(|(finding, mark)| issue(finding, mark, sources, look));
+        .map(|(finding, mark)| issue(finding, mark, sources, options));
     json::write(&issues.collect::<Vec<_>>(), out)
 }
 
@@ -52,7 +52,7 @@ fn issue<'a>(
     finding: &'a Finding,
     fingerprint: String,
     sources: &'a Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
 ) -> CodeQualityIssue<'a> {
     let source = sources.get(finding.place.file);
     let line = |offset| source.position(offset).line;
@@ -66,7 +66,7 @@ fn issue<'a>(
             Severity::Note => "info",
         },
         location: CodeQualityLocation {
-            path: look.name(source.name()),
+            path: options.name(source.name()),
             lines: CodeQualityLines {
                 begin: line(finding.place.span.start),
                 end: line(finding.place.span.end),

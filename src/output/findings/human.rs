@@ -5,7 +5,6 @@ use std::io::{self, Write};
 
 use crate::base::finding::{Finding, Label, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::check::lint::LintOutcome;
 use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
@@ -23,15 +22,17 @@ const NEAR_COLUMNS: u32 = 80;
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    if look.statistics {
-        statistics::write(outcome, look, out)?;
-        return write_summary(outcome, look, out);
+    if options.statistics {
+        statistics::write(outcome, options, out)?;
+        return write_summary(outcome, options, out);
     }
-    let mut renderer = ExcerptRenderer::new(sources, look.terminal_options());
-    let groups = look.folded.then(|| group_across_shoots(&outcome.findings));
+    let mut renderer = ExcerptRenderer::new(sources, options.terminal_options());
+    let groups = options
+        .folded
+        .then(|| group_across_shoots(&outcome.findings));
     let findings: Vec<&Finding> = match &groups {
         Some(groups) => groups.iter().map(|group| group.first).collect(),
         // The API server reports some errors twice on update. Show them once.
@@ -48,24 +49,31 @@ pub(super) fn write(
             .filter(|group| group.count > 1)
     };
     // Follow-on findings are listed below their cause instead of getting their own excerpt.
-    let (findings, consequences) = match look.folded {
+    let (findings, consequences) = match options.folded {
         true => (findings, BTreeMap::new()),
         false => split_by_cause(findings),
     };
-    let all = look.max_findings == usize::MAX;
+    let all = options.max_findings == usize::MAX;
     let alike = group_similar(&findings, |at| all || folded(at).is_some());
     // When truncating, keep the most severe findings in their original order.
-    let shown = select_visible(&alike, look.max_findings);
+    let shown = select_visible(&alike, options.max_findings);
     let mut text = String::new();
     for (one, _) in alike.iter().zip(&shown).filter(|(_, shown)| **shown) {
         if let Some(group) = folded(one.at) {
-            compact::folded(group, sources, look, out)?;
+            compact::folded(group, sources, options, out)?;
             writeln!(out)?;
             continue;
         }
         text.clear();
-        let whose = object_prefix(one.first, outcome);
-        draw(one.first, &whose, sources, look, &mut renderer, &mut text)?;
+        let owner = object_prefix(one.first, outcome);
+        draw(
+            one.first,
+            &owner,
+            sources,
+            options,
+            &mut renderer,
+            &mut text,
+        )?;
         out.write_all(text.as_bytes())?;
         let mut more = Document::default();
         for line in one.summary_lines(sources) {
@@ -76,7 +84,7 @@ pub(super) fn write(
                 ..Paragraph::default()
             }));
         }
-        out.write_all(more.text(look.terminal_options()).as_bytes())?;
+        out.write_all(more.text(options.terminal_options()).as_bytes())?;
         let causes = std::iter::once(one.first).chain(one.others.iter().copied());
         let behind = causes.filter_map(|cause| consequences.get(&key(cause)));
         let (inherited, own): (Vec<&Finding>, Vec<_>) = behind
@@ -84,10 +92,10 @@ pub(super) fn write(
             .copied()
             .partition(|finding| is_inherited(finding));
         for consequence in own {
-            write_note(&describe_consequence(consequence, sources), look, out)?;
+            write_note(&describe_consequence(consequence, sources), options, out)?;
         }
         if let Some(line) = describe_inheritance(&inherited) {
-            write_note(&line, look, out)?;
+            write_note(&line, options, out)?;
         }
         out.write_all(b"\n")?;
     }
@@ -101,21 +109,21 @@ pub(super) fn write(
     if hidden > 0 {
         let line = format!(
             "{hidden} more not shown (--max-findings {}; --max-findings 0 shows all)",
-            look.max_findings
+            options.max_findings
         );
-        let line = Document::from_line([line]).text(look.terminal_options());
+        let line = Document::from_line([line]).text(options.terminal_options());
         out.write_all(line.as_bytes())?;
     }
-    write_summary(outcome, look, out)
+    write_summary(outcome, options, out)
 }
 
 /// Writes the summary line.
 fn write_summary(
     outcome: &LintOutcome,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    if look.quiet {
+    if options.quiet {
         return Ok(());
     }
     let line = summary(&outcome.summary);
@@ -130,7 +138,7 @@ fn write_summary(
         .bold();
     out.write_all(
         Document::from_line([output::StyledText::new(line, style)])
-            .text(look.terminal_options())
+            .text(options.terminal_options())
             .as_bytes(),
     )
 }
@@ -146,7 +154,7 @@ pub fn write_fatal_error(
     help: Option<&str>,
     place: Place,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let title = Some(ExcerptTitle {
@@ -163,7 +171,7 @@ pub fn write_fatal_error(
         place,
         labels: &[],
     };
-    ExcerptRenderer::new(sources, look.terminal_options()).draw(&excerpt, &mut text)?;
+    ExcerptRenderer::new(sources, options.terminal_options()).draw(&excerpt, &mut text)?;
     writeln!(out, "{text}")
 }
 
@@ -186,7 +194,7 @@ fn split_by_cause(
             let cause = cause.map(|cause| (cause.rule, &cause.field, cause.place));
             (key(finding), cause)
         })
-        .collect_ordered();
+        .collect();
     let mut consequences: BTreeMap<FindingKey<'_>, Vec<&Finding>> = BTreeMap::new();
     let mut own = Vec::new();
     for finding in findings {
@@ -221,7 +229,7 @@ fn describe_inheritance(findings: &[&Finding]) -> Option<String> {
             let here = finding.related.last().map_or(finding.place, |at| at.place);
             (here.file, &*finding.subject)
         })
-        .collect_ordered();
+        .collect();
     let (_, first) = children.first()?;
     let name = [&first.namespace, &first.name].map(|part| part.as_deref().unwrap_or_default());
     let name = name.join("/");
@@ -240,11 +248,15 @@ fn describe_consequence(finding: &Finding, sources: &Sources) -> String {
         finding.severity,
         finding.rule,
         finding.field,
-        finding.says()
+        finding.display_message()
     )
 }
 
-fn write_note(line: &str, look: FindingDisplayOptions<'_>, out: &mut dyn Write) -> io::Result<()> {
+fn write_note(
+    line: &str,
+    options: FindingDisplayOptions<'_>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let mut behind = Document::default();
     behind.push(DocumentBlock::Paragraph(Paragraph {
         text: output::StyledText::prose(line),
@@ -252,7 +264,7 @@ fn write_note(line: &str, look: FindingDisplayOptions<'_>, out: &mut dyn Write) 
         rest: 4,
         ..Paragraph::default()
     }));
-    out.write_all(behind.text(look.terminal_options()).as_bytes())
+    out.write_all(behind.text(options.terminal_options()).as_bytes())
 }
 
 /// Selects up to `limit` findings, preferring higher severities.
@@ -285,18 +297,18 @@ fn object_prefix(finding: &Finding, outcome: &LintOutcome) -> String {
 /// location.
 fn draw(
     finding: &Finding,
-    whose: &str,
+    owner: &str,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     renderer: &mut ExcerptRenderer<'_>,
     out: &mut String,
 ) -> io::Result<()> {
     let (labels, far) = partition_labels(finding, sources);
-    let own = format!("{}[{}]", finding.severity, link(finding.rule, look));
-    let message = finding.says();
+    let own = format!("{}[{}]", finding.severity, link(finding.rule, options));
+    let message = finding.display_message();
     let path = match finding.is_in_export(sources) {
         true => finding.named_lead(sources),
-        false => format!("{whose}{}", finding.field),
+        false => format!("{owner}{}", finding.field),
     };
     let excerpt = Excerpt {
         message: &message,
@@ -360,8 +372,8 @@ fn is_near(source: &Source, a: Span, b: Span) -> bool {
 }
 
 /// Returns the rule name, linked to its documentation if the terminal and the build support that.
-fn link(rule: &str, look: FindingDisplayOptions<'_>) -> String {
-    match (look.links, crate::docs_url(rule)) {
+fn link(rule: &str, options: FindingDisplayOptions<'_>) -> String {
+    match (options.links, crate::docs_url(rule)) {
         (true, Some(url)) => format!("\u{1b}]8;;{url}\u{1b}\\{rule}\u{1b}]8;;\u{1b}\\"),
         _ => rule.to_owned(),
     }

@@ -210,16 +210,16 @@ struct JsonEdit<'a> {
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    json::write(&report(outcome, sources, look), out)
+    json::write(&report(outcome, sources, options), out)
 }
 
 fn report<'a>(
     outcome: &'a LintOutcome,
     sources: &'a Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
 ) -> Report<'a> {
     Report {
         schema_version: SCHEMA_VERSION,
@@ -229,8 +229,8 @@ fn report<'a>(
             .iter()
             .map(|finding| json_finding(finding, sources))
             .collect(),
-        folded: look.folded.then(|| json_folded(outcome)),
-        statistics: look.statistics.then(|| json_counts(outcome)),
+        folded: options.folded.then(|| json_folded(outcome)),
+        statistics: options.statistics.then(|| json_counts(outcome)),
         skipped: outcome
             .skipped
             .iter()
@@ -304,7 +304,7 @@ fn json_finding<'a>(finding: &'a Finding, sources: &'a Sources) -> JsonFinding<'
             subject: cause.subject.as_deref(),
         }),
         value: finding.value.as_deref(),
-        message: finding.says(),
+        message: finding.display_message(),
         help: finding.help.as_deref(),
         span: json_span(source, finding.place.span),
         related: related.collect(),

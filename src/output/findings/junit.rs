@@ -13,33 +13,33 @@ use crate::output::findings::{FindingDisplayOptions, full_message};
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let mut of_file: BTreeMap<&str, Vec<&Finding>> = BTreeMap::new();
+    let mut by_file: BTreeMap<&str, Vec<&Finding>> = BTreeMap::new();
     let name = |file: FileId| sources.get(file).name();
     for file in &outcome.files {
-        of_file.entry(name(*file)).or_default();
+        by_file.entry(name(*file)).or_default();
     }
     for finding in &outcome.findings {
-        of_file
+        by_file
             .entry(name(finding.place.file))
             .or_default()
             .push(finding);
     }
-    let fails = |finding: &&&Finding| finding.severity >= look.failing;
+    let fails = |finding: &&&Finding| finding.severity >= options.failing;
     let failures = outcome
         .findings
         .iter()
         .filter(|finding| fails(&finding))
         .count();
-    let tests: usize = of_file.values().map(|findings| findings.len().max(1)).sum();
+    let tests: usize = by_file.values().map(|findings| findings.len().max(1)).sum();
     writeln!(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>")?;
     writeln!(
         out,
         "<testsuites name=\"cpcap\" tests=\"{tests}\" failures=\"{failures}\" errors=\"0\">"
     )?;
-    for (name, findings) in &of_file {
+    for (name, findings) in &by_file {
         let (tests, failures) = (findings.len().max(1), findings.iter().filter(fails).count());
         let name = escape_attribute(name);
         writeln!(
@@ -97,7 +97,7 @@ fn test_case(
     ));
     writeln!(out, "    <testcase name=\"{title}\" classname=\"{file}\">")?;
     if fails {
-        let message = escape_attribute(&finding.says());
+        let message = escape_attribute(&finding.display_message());
         writeln!(
             out,
             "      <failure type=\"{}\" message=\"{message}\">{body}</failure>",

@@ -16,7 +16,7 @@ const RESERVE: usize = 2_000;
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let worst = outcome
@@ -25,11 +25,11 @@ pub(super) fn write(
         .map(|finding| finding.severity)
         .max();
     let sign = match worst {
-        Some(worst) if worst >= look.failing => "❌",
+        Some(worst) if worst >= options.failing => "❌",
         Some(Severity::Error | Severity::Warning) => "⚠️",
         _ => "✅",
     };
-    if !look.quiet {
+    if !options.quiet {
         writeln!(
             out,
             "### {sign} cpcap lint\n\n{}",
@@ -46,7 +46,7 @@ pub(super) fn write(
             .collect();
         let mut entries = Vec::new();
         for finding in &all {
-            let entry = entry(finding, sources, look);
+            let entry = entry(finding, sources, options);
             // Stop entirely, so that no less severe finding takes the space.
             if entry.len() > available {
                 available = 0;
@@ -84,11 +84,11 @@ pub(super) fn write(
 }
 
 /// Formats a finding with its related locations and help.
-fn entry(finding: &Finding, sources: &Sources, look: FindingDisplayOptions<'_>) -> String {
+fn entry(finding: &Finding, sources: &Sources, options: FindingDisplayOptions<'_>) -> String {
     let place = |place: Place| {
         let source = sources.get(place.file);
         let at = source.position(place.span.start);
-        format!("{}:{}:{}", look.name(source.name()), at.line, at.column)
+        format!("{}:{}:{}", options.name(source.name()), at.line, at.column)
     };
     let rule = finding.rule;
     let rule = crate::docs_url(rule)
@@ -96,7 +96,7 @@ fn entry(finding: &Finding, sources: &Sources, look: FindingDisplayOptions<'_>) 
     let message = escape(&format!(
         "{}{}",
         finding.named_lead(sources),
-        finding.says()
+        finding.display_message()
     ));
     let first = format!("- {message} ({}, {rule})\n", escape(&place(finding.place)));
     first + &details(finding, place)

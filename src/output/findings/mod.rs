@@ -118,18 +118,18 @@ pub fn write(
     format: FindingFormat,
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     match format {
-        FindingFormat::Human => human::write(outcome, sources, look, out),
-        FindingFormat::Compact => compact::write(outcome, sources, look, out),
-        FindingFormat::Json => json::write(outcome, sources, look, out),
-        FindingFormat::Sarif => sarif::write(outcome, sources, look, out),
-        FindingFormat::Github => github::write(outcome, sources, look, out),
-        FindingFormat::Gitlab => gitlab::write(outcome, sources, look, out),
-        FindingFormat::Junit => junit::write(outcome, sources, look, out),
-        FindingFormat::Markdown => markdown::write(outcome, sources, look, out),
+        FindingFormat::Human => human::write(outcome, sources, options, out),
+        FindingFormat::Compact => compact::write(outcome, sources, options, out),
+        FindingFormat::Json => json::write(outcome, sources, options, out),
+        FindingFormat::Sarif => sarif::write(outcome, sources, options, out),
+        FindingFormat::Github => github::write(outcome, sources, options, out),
+        FindingFormat::Gitlab => gitlab::write(outcome, sources, options, out),
+        FindingFormat::Junit => junit::write(outcome, sources, options, out),
+        FindingFormat::Markdown => markdown::write(outcome, sources, options, out),
     }
 }
 
@@ -291,7 +291,7 @@ fn full_message(finding: &Finding, sources: &Sources) -> String {
         .help
         .as_ref()
         .map_or_else(String::new, |help| format!("\nhelp: {help}"));
-    format!("{field}{}{help}", finding.says())
+    format!("{field}{}{help}", finding.display_message())
 }
 
 // Names from earlier releases.

@@ -8,7 +8,6 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::LintOutcome;
 use crate::check::rules::shoot::violations::error_type_name;
@@ -236,21 +235,24 @@ struct LocationContext<'a> {
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let texts = LocationContext { sources, look };
+    let texts = LocationContext {
+        sources,
+        look: options,
+    };
     let index: BTreeMap<&str, usize> = rules::all()
         .enumerate()
         .map(|(index, rule)| (rule.name, index))
-        .collect_ordered();
+        .collect();
     let mut line_hashes = HashMap::new();
     let mut quotas = result_quotas(&outcome.findings);
     let mut results = Vec::new();
     for (finding, fingerprint) in outcome
         .findings
         .iter()
-        .zip(fingerprints(outcome, sources, look))
+        .zip(fingerprints(outcome, sources, options))
     {
         match quotas
             .iter_mut()
@@ -274,7 +276,7 @@ pub(super) fn write(
         .findings
         .iter()
         .map(|finding| finding.rule)
-        .collect_ordered();
+        .collect();
     let rules = rules::all().map(|rule| descriptor(rule, found.contains(rule.name)));
     let driver = Driver {
         name: "cpcap",
@@ -423,7 +425,11 @@ fn related<'a>(id: usize, label: &Label, texts: LocationContext<'_>) -> SarifLoc
     }
 }
 
-fn sarif_fix<'a>(fix: &'a Fix, source: &Source, look: FindingDisplayOptions<'_>) -> SarifFix<'a> {
+fn sarif_fix<'a>(
+    fix: &'a Fix,
+    source: &Source,
+    options: FindingDisplayOptions<'_>,
+) -> SarifFix<'a> {
     let replacements = fix.edits.iter().map(|edit| Replacement {
         deleted_region: region(source, edit.span),
         inserted_content: InsertedContent { text: &edit.text },
@@ -433,7 +439,7 @@ fn sarif_fix<'a>(fix: &'a Fix, source: &Source, look: FindingDisplayOptions<'_>)
             text: fix.title.clone(),
         },
         artifact_changes: [SarifArtifactChange {
-            artifact_location: artifact(&look.name(source.name())),
+            artifact_location: artifact(&options.name(source.name())),
             replacements: replacements.collect(),
         }],
     }

@@ -56,7 +56,7 @@ pub(super) fn group_across_shoots(findings: &[Finding]) -> Vec<ShootFindingGroup
             folded.push(ShootFindingGroup {
                 first: finding,
                 at: position,
-                message: finding.says(),
+                message: finding.display_message(),
                 count: 1,
                 shoots: BTreeSet::new(),
             });

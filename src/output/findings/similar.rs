@@ -37,7 +37,7 @@ pub(crate) fn group_similar<'a>(
     for (at, finding) in findings.iter().enumerate().filter(|(at, _)| !alone(*at)) {
         let (field, message) = (
             without_numbers(&finding.field.to_string()),
-            without_names(&finding.says()),
+            without_names(&finding.display_message()),
         );
         let kind = (
             finding.rule,
@@ -112,9 +112,9 @@ impl SimilarFindings<'_> {
                     findings.len(),
                     self.places(findings, sources)
                 );
-                let whose = if findings.len() == 1 { "its" } else { "their" };
+                let owner = if findings.len() == 1 { "its" } else { "their" };
                 match help.filter(|_| *help != own) {
-                    Some(help) => format!("{line}; {whose} help: {help}"),
+                    Some(help) => format!("{line}; {owner} help: {help}"),
                     None => line,
                 }
             })

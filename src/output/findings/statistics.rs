@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use crate::base::finding::{Finding, Severity};
-use crate::base::ordering::Order as _;
 use crate::check::lint::{Fixable, LintOutcome};
 use crate::output::findings::{FindingDisplayOptions, fixable};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
@@ -38,13 +37,13 @@ pub(super) fn count_by_rule(findings: &[Finding]) -> Vec<RuleCount<'_>> {
             fixable: Fixable::of(findings.iter().copied()),
         })
         .collect();
-    counts.order_by_key(|total| Reverse(total.count));
+    counts.sort_by_key(|total| Reverse(total.count));
     counts
 }
 
 pub(super) fn write(
     outcome: &LintOutcome,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let counts = count_by_rule(&outcome.findings);
@@ -71,8 +70,8 @@ pub(super) fn write(
     }
     let mut document = Document::default();
     document.push(DocumentBlock::Table(table));
-    if !look.quiet {
+    if !options.quiet {
         document.blank();
     }
-    out.write_all(document.text(look.terminal_options()).as_bytes())
+    out.write_all(document.text(options.terminal_options()).as_bytes())
 }

@@ -100,9 +100,13 @@ fn tools(parts: &[CalendarPart<'_, '_>]) -> Markup {
 
 /// Renders the legend for the classifications and symbols in use.
 fn legend(parts: &[CalendarPart<'_, '_>], profile: &ProfileForecast<'_>, number: usize) -> Markup {
-    let words = |life: &VersionTimeline<'_>| {
-        let later: Vec<&'static str> = life.changes.iter().map(|(_, to)| class(*to)).collect();
-        std::iter::once(class(life.first))
+    let words = |version_timeline: &VersionTimeline<'_>| {
+        let later: Vec<&'static str> = version_timeline
+            .changes
+            .iter()
+            .map(|(_, to)| class(*to))
+            .collect();
+        std::iter::once(class(version_timeline.first))
             .chain(later)
             .collect::<Vec<_>>()
     };
@@ -120,7 +124,7 @@ fn legend(parts: &[CalendarPart<'_, '_>], profile: &ProfileForecast<'_>, number:
                     " " (word)
                 }
             }
-            @for fate in TimelineChange::ALL.iter().filter(|fate| all_lifecycles(parts).any(|life| life.fate == Some(**fate))) {
+            @for fate in TimelineChange::ALL.iter().filter(|fate| all_lifecycles(parts).any(|version_timeline| version_timeline.fate == Some(**fate))) {
                 li { (change_symbol(*fate)) " " (fate.as_str()) }
             }
             @if parts.iter().any(|(_, timeline)| !timeline.profile.stuck.is_empty()) {
@@ -162,7 +166,7 @@ enum TimelineRow<'c, 'v> {
 
 /// The row of one version.
 struct VersionRow<'c, 'v> {
-    life: &'c VersionTimeline<'v>,
+    timeline: &'c VersionTimeline<'v>,
     /// The index of its calendar in the drawing.
     part: usize,
     /// The reference time.
@@ -174,15 +178,15 @@ struct VersionRow<'c, 'v> {
 fn rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
     let mut rows = Vec::new();
     for (part, (heading, calendar)) in parts.iter().enumerate() {
-        let mut stuck = BTreeMap::new();
+        let mut dead_end = BTreeMap::new();
         for case in &calendar.profile.stuck {
-            stuck.entry((case.image, case.version)).or_insert(case);
+            dead_end.entry((case.image, case.version)).or_insert(case);
         }
-        let row = |life: &'c VersionTimeline<'v>| VersionRow {
-            life,
+        let row = |timeline: &'c VersionTimeline<'v>| VersionRow {
+            timeline: timeline,
             part,
             now: calendar.profile.now,
-            stuck: stuck.get(&(life.image, life.version)).copied(),
+            stuck: dead_end.get(&(timeline.image, timeline.version)).copied(),
         };
         rows.extend(heading.map(|text| TimelineRow::Part(text, calendar.lives.is_empty())));
         for list in calendar
@@ -190,15 +194,15 @@ fn rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
             .chunk_by(|one, other| one.image == other.image)
         {
             rows.push(TimelineRow::Heading(list[0].image.unwrap_or("Kubernetes")));
-            rows.extend(list.iter().map(|life| TimelineRow::Life(row(life))));
+            rows.extend(list.iter().map(|timeline| TimelineRow::Life(row(timeline))));
         }
     }
     rows
 }
 
 /// Renders the symbol for an added, removed or changed version.
-fn change_symbol(fate: TimelineChange) -> Markup {
-    let (sign, class) = match fate {
+fn change_symbol(change: TimelineChange) -> Markup {
+    let (sign, class) = match change {
         TimelineChange::Added => ("+", "green"),
         TimelineChange::Removed => ("−", "red"),
         TimelineChange::Changed => ("≠", "yellow"),
@@ -207,7 +211,11 @@ fn change_symbol(fate: TimelineChange) -> Markup {
 }
 
 fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
-    let VersionRow { life, stuck, .. } = match row {
+    let VersionRow {
+        timeline: life,
+        stuck,
+        ..
+    } = match row {
         TimelineRow::Part(text, is_empty) => {
             return html! {
                 div.cal-group.cal-part { (text) @if *is_empty { ": no versions" } }
@@ -247,7 +255,7 @@ fn describe_users(entry: &EntryUsage<'_>) -> String {
         .users
         .iter()
         .filter(|user| user.item.body.profile().is_some());
-    let children: HashSet<_> = children.map(|user| user.item.standing()).collect();
+    let children: HashSet<_> = children.map(|user| user.item.object_id()).collect();
     let counts = [
         (entry.objects() - children.len(), "Shoot"),
         (children.len(), "override"),
@@ -272,7 +280,7 @@ impl TimeScale {
         let now = profile.now.unix();
         let near = |date: &i64| now.saturating_sub(*date).saturating_abs() < MAX_DISTANCE;
         let dates = all_lifecycles(parts)
-            .flat_map(|life| &life.changes)
+            .flat_map(|timeline| &timeline.changes)
             .map(|(date, _)| date.unix());
         let dates: Vec<i64> = dates.filter(near).collect();
         let first = dates.iter().min().map_or(now, |date| *date);
@@ -392,7 +400,7 @@ fn chart(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
                 @let class = match row {
                     TimelineRow::Part(..) => "cal-list cal-part",
                     TimelineRow::Heading(_) => "cal-list",
-                    TimelineRow::Life(row) if row.life.fate.is_some() => "cal-differs",
+                    TimelineRow::Life(row) if row.timeline.fate.is_some() => "cal-differs",
                     TimelineRow::Life(_) => "",
                 };
                 @if !class.is_empty() {
@@ -414,9 +422,10 @@ fn chart(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
 
 /// Draws a version's bars, and a cross if it expires with no upgrade path.
 fn stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Markup {
-    let life = row.life;
-    let starts = std::iter::once((Time::MIN, life.first)).chain(life.changes.iter().copied());
-    let ends = life
+    let timeline = row.timeline;
+    let starts =
+        std::iter::once((Time::MIN, timeline.first)).chain(timeline.changes.iter().copied());
+    let ends = timeline
         .changes
         .iter()
         .map(|(date, _)| *date)
@@ -427,7 +436,7 @@ fn stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Markup {
             @let (left, right) = (scale.part(start.unix()), scale.part(end.unix()));
             @if right > left {
                 svg x=(percent(left)) y=(y) width=(percent(right - left)) height=(BAR) {
-                    title { (stage_tooltip(life, stage, start, end)) }
+                    title { (stage_tooltip(timeline, stage, start, end)) }
                     @let cut = start > Time::MIN && start.unix() < scale.from;
                     @let since = if cut { " (began earlier)" } else { "" };
                     (bar(class(stage), &format!("{}{since}", escape_name(stage.as_str()))))
@@ -438,18 +447,18 @@ fn stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Markup {
             @let date = first.date.unwrap_or(row.now);
             @if scale.has(date) {
                 text.cal-stuck x=(scale.across(date)) y=(top + ROW / 2 + 5) text-anchor="middle" {
-                    title { (escape_name(life.version)) ": " (first.reason) }
+                    title { (escape_name(timeline.version)) ": " (first.reason) }
                     "✕"
                 }
             }
         }
-        (later_label(life, top, scale))
+        (later_label(timeline, top, scale))
     }
 }
 
 /// Labels the right edge if the version changes again after the drawn range.
-fn later_label(life: &VersionTimeline<'_>, top: usize, scale: &TimeScale) -> Markup {
-    let is_later = life
+fn later_label(timeline: &VersionTimeline<'_>, top: usize, scale: &TimeScale) -> Markup {
+    let is_later = timeline
         .changes
         .iter()
         .any(|(date, _)| date.unix() > scale.until);
@@ -462,14 +471,14 @@ fn later_label(life: &VersionTimeline<'_>, top: usize, scale: &TimeScale) -> Mar
 
 /// Returns a tooltip such as `1.31.4 deprecated from … until …`.
 fn stage_tooltip(
-    life: &VersionTimeline<'_>,
+    timeline: &VersionTimeline<'_>,
     stage: CurrentClassification<'_>,
     start: Time,
     end: Time,
 ) -> String {
     let mut text = format!(
         "{} {}",
-        escape_name(life.version),
+        escape_name(timeline.version),
         escape_name(stage.as_str())
     );
     if start > Time::MIN {
@@ -506,31 +515,31 @@ type Arrow = (String, usize, usize, String);
 fn arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     let mut drawn: Vec<(Arrow, usize)> = Vec::new();
     let middle = |at: usize| at * ROW + ROW / 2;
-    let lives = || {
+    let timelines = || {
         rows.iter().enumerate().filter_map(|(at, row)| match row {
             TimelineRow::Life(row) => Some((at, row)),
             _ => None,
         })
     };
     let mut places = BTreeMap::new();
-    for (at, row) in lives() {
-        let key = (row.part, row.life.image, row.life.version);
+    for (at, row) in timelines() {
+        let key = (row.part, row.timeline.image, row.timeline.version);
         places.entry(key).or_insert(at);
     }
     // For each date, the sorted lower ends of its arrows.
     let mut ends: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for (at, row) in lives() {
-        let life = row.life;
-        let date = life.ends.unwrap_or(scale.now);
+    for (at, row) in timelines() {
+        let timeline = row.timeline;
+        let date = timeline.ends.unwrap_or(scale.now);
         if !scale.has(date) {
             continue;
         }
         let x = scale.across(date);
-        for target in &life.targets {
-            if let Some(to) = places.get(&(row.part, life.image, target.version)) {
+        for target in &timeline.targets {
+            if let Some(to) = places.get(&(row.part, timeline.image, target.version)) {
                 let tooltip = format!(
                     "{} → {}",
-                    escape_name(life.version),
+                    escape_name(timeline.version),
                     escape_name(target.version)
                 );
                 let (from, to) = (middle(at), middle(*to));

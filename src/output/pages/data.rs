@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use crate::analysis::messages::numbered_name;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::sanitize::escape_line;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::Matcher;
@@ -58,20 +57,20 @@ struct AxisLabels {
 }
 
 impl TableLabels {
-    pub fn new(sheet: &ProfileTable<'_>) -> Self {
+    pub fn new(table: &ProfileTable<'_>) -> Self {
         Self {
-            rows: sheet.rows.iter().map(AxisLabels::of_row).collect(),
-            columns: sheet
+            rows: table.rows.iter().map(AxisLabels::for_row).collect(),
+            columns: table
                 .columns
                 .iter()
-                .map(|column| AxisLabels::of_column(sheet.kind, column))
+                .map(|column| AxisLabels::for_column(table.kind, column))
                 .collect(),
         }
     }
 }
 
 impl AxisLabels {
-    fn of_row(row: &TableRow<'_>) -> Self {
+    fn for_row(row: &TableRow<'_>) -> Self {
         let listed = row.listed.as_ref();
         let flavor_values = listed.and_then(|listed| listed.says.as_ref());
         let architectures = flavor_values.into_iter().flatten();
@@ -94,7 +93,7 @@ impl AxisLabels {
         }
     }
 
-    fn of_column(kind: TableKind, column: &TableColumn<'_>) -> Self {
+    fn for_column(kind: TableKind, column: &TableColumn<'_>) -> Self {
         let group = || Some(display_name(column.group, 1));
         let (image, region) = match kind {
             TableKind::Versions | TableKind::Flavors | TableKind::Images => (group(), None),
@@ -180,7 +179,7 @@ impl CellExplanations {
     /// Explains every cell of a compatibility table. `unknown` says why artifacts cannot be
     /// determined.
     pub fn new(
-        sheet: &ProfileTable<'_>,
+        table: &ProfileTable<'_>,
         view: &MatchView<'_, '_, '_>,
         unknown: Option<String>,
     ) -> Self {
@@ -240,20 +239,20 @@ impl CellExplanations {
             outcomes: Vec::new(),
             unknown,
         };
-        reasons.place(sheet, matcher);
+        reasons.place(table, matcher);
         reasons.look_up(view, &examples, &mut shared);
         reasons.shared = shared.data();
         reasons
     }
 
     /// Finds the machine types of rows and the versions of columns.
-    fn place(&mut self, sheet: &ProfileTable<'_>, matcher: &Matcher<'_, '_>) {
+    fn place(&mut self, table: &ProfileTable<'_>, matcher: &Matcher<'_, '_>) {
         let machines: BTreeMap<(&str, usize), usize> = matcher
             .machines()
             .iter()
             .enumerate()
             .map(|(at, machine)| ((*machine.machine_type.name, machine.nth), at))
-            .collect_ordered();
+            .collect();
         let versions: BTreeMap<(&str, &str, usize), usize> = matcher
             .versions()
             .iter()
@@ -264,13 +263,13 @@ impl CellExplanations {
                     at,
                 )
             })
-            .collect_ordered();
-        for row in &sheet.rows {
+            .collect();
+        for row in &table.rows {
             let names = row.names.iter().zip(&row.nth);
             let at = names.filter_map(|(name, nth)| machines.get(&(*name, *nth)).copied());
             self.rows.push(at.collect());
         }
-        for column in &sheet.columns {
+        for column in &table.columns {
             let names = column.names.iter().zip(&column.nth);
             let at =
                 names.filter_map(|(name, nth)| versions.get(&(column.group, *name, *nth)).copied());
@@ -296,11 +295,11 @@ impl CellExplanations {
             .iter()
             .enumerate()
             .map(|(at, region)| (*region, at))
-            .collect_ordered();
+            .collect();
         let mut sets: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
         self.outcomes = vec![Vec::new(); examples.len()];
         for version in 0..view.matcher.versions().len() {
-            let mut of_version: Vec<Vec<OutcomeElement>> = Vec::new();
+            let mut per_version: Vec<Vec<OutcomeElement>> = Vec::new();
             for (group, machine) in examples.iter().enumerate() {
                 let mut pieces = Vec::new();
                 for (regions, mark, text) in artifacts_by_region(view, *machine, version) {
@@ -320,13 +319,13 @@ impl CellExplanations {
                         *sets.entry(set.collect()).or_insert(next),
                     ));
                 }
-                let same = of_version.iter().position(|known| *known == pieces);
-                self.outcomes[group].push(same.unwrap_or(of_version.len()));
+                let same = per_version.iter().position(|known| *known == pieces);
+                self.outcomes[group].push(same.unwrap_or(per_version.len()));
                 if same.is_none() {
-                    of_version.push(pieces);
+                    per_version.push(pieces);
                 }
             }
-            self.artifacts.push(of_version);
+            self.artifacts.push(per_version);
         }
         self.region_sets = vec![Vec::new(); sets.len()];
         for (set, at) in sets {

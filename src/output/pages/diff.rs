@@ -107,7 +107,7 @@ fn calendar_sections(
     let size = |[old, new]: &[VersionCalendar<'_>; 2]| old.lives.len() + new.lives.len();
     let complete = calendars.iter().map(size).sum::<usize>() <= MAX_DRAWN_VERSIONS;
     for calendar in calendars.iter_mut().flatten().filter(|_| !complete) {
-        calendar.keep(|life| life.fate.is_some());
+        calendar.keep(|timeline| timeline.fate.is_some());
     }
     let (mut budget, mut drawn) = (MAX_DRAWN_VERSIONS, 0);
     let mut sections = Vec::new();
@@ -215,8 +215,8 @@ fn entry_body(entry: &ReportEntry) -> Markup {
 fn matrix_table(matrix: &ChangeMatrix) -> Markup {
     html! {
         h3 { (escape_line(&matrix.object)) }
-        div.scroll.sheet-box tabindex="0" role="group" aria-label="Machine types by image version" {
-            table.sheet.changes {
+        div.scroll.table-box tabindex="0" role="group" aria-label="Machine types by image version" {
+            table.table.changes {
                 thead {
                     tr {
                         th.corner scope="col" { "Machine type" }

@@ -4,7 +4,6 @@ use maud::{Markup, html};
 
 use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Severity};
-use crate::base::ordering::Order as _;
 use crate::base::sanitize::escape_prose;
 use crate::base::source::Sources;
 use crate::check::lint::FilteredCounts;
@@ -27,16 +26,16 @@ pub(super) fn list(findings: &[&Finding], hidden: FilteredCounts, sources: &Sour
         };
     }
     let mut shown: Vec<&Finding> = findings.to_vec();
-    shown.order_by_key(|finding| std::cmp::Reverse(finding.severity));
+    shown.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
     shown.truncate(MAX_FINDINGS);
     let left_out = findings.len() - shown.len();
     // The API server reports some errors twice on update. Show them once.
     shown.dedup();
-    let look = TerminalOptions {
+    let options = TerminalOptions {
         width: WIDTH,
         color: false,
     };
-    let mut renderer = ExcerptRenderer::new(sources, look);
+    let mut renderer = ExcerptRenderer::new(sources, options);
     let groups = group_similar(&shown, |_| false);
     html! {
         ul.findings {
@@ -70,7 +69,7 @@ fn entry(finding: &Finding, sources: &Sources, renderer: &mut ExcerptRenderer<'_
             strong class=(color(finding.severity)) { (finding.severity.as_str()) }
             " "
             @if !field.is_empty() { code { (escape_prose(&field)) } ": " }
-            (text(&escape_prose(&finding.says())))
+            (text(&escape_prose(&finding.display_message())))
         }
         @if let Some(lines) = renderer.lines(finding.place, &labels) {
             pre.scroll tabindex="0" { (lines) }

@@ -12,7 +12,6 @@ use crate::analysis::uses::UsageIndex;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::natural::compare_naturally;
 use crate::base::model::time::Time;
-use crate::base::ordering::Order as _;
 use crate::base::sanitize::{escape_line, escape_prose};
 use crate::base::source::Sources;
 use crate::check::lint::{FilteredCounts, LintOutcome, LintVerdict};
@@ -153,9 +152,9 @@ pub(crate) fn report(
             (findings::list(&found, answer.hidden, sources))
         };
         let section = PageSection::new("findings", "Findings", body);
-        let of_profile = uses.of(entry.item);
+        let profile_uses = uses.of(entry.item);
         let calendar = entry.calendar.map(|timeline| {
-            let body = calendar::draw(&timeline, of_profile, 0, false);
+            let body = calendar::draw(&timeline, profile_uses, 0, false);
             PageSection::new("calendar", "Calendar", body)
         });
         let start = PageFrame {
@@ -167,7 +166,7 @@ pub(crate) fn report(
         files.insert(file, profiles(vec![entry.page], start, options));
     }
     // Worst status first, then by name in natural order.
-    rows.order_by(|(a, name, _), (b, other, _)| {
+    rows.sort_by(|(a, name, _), (b, other, _)| {
         a.cmp(b).then_with(|| compare_naturally(name, other))
     });
     let others: Vec<&Finding> = others.into_iter().flatten().collect();

@@ -7,7 +7,6 @@ use crate::analysis::uses::UsageIndex;
 use crate::base::model::natural::natural_all;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
-use crate::base::ordering::Order as _;
 use crate::base::sanitize::escape_name;
 use crate::base::source::Sources;
 use crate::ops::maintain::{ShootForecast, UpdateOutcome, VersionCalendar};
@@ -64,7 +63,7 @@ pub(crate) fn maintain(
     }
     let several = calendars.len() > 1;
     for (number, timeline) in calendars.iter().enumerate() {
-        let of_profile = uses.of(timeline.item);
+        let profile_uses = uses.of(timeline.item);
         let (id, heading) = match several {
             false => ("calendar".to_owned(), "Calendar".to_owned()),
             true => (
@@ -75,7 +74,7 @@ pub(crate) fn maintain(
                 ),
             ),
         };
-        let body = calendar::draw(timeline, of_profile, number, explain);
+        let body = calendar::draw(timeline, profile_uses, number, explain);
         sections.push(PageSection::new(id, heading, body));
     }
     if uses.shoots + uses.children > 0 {
@@ -111,7 +110,7 @@ pub(crate) fn maintain(
 fn shoots(all: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
     let mut sorted: Vec<(UpdateOutcome, &ShootForecast<'_>)> =
         all.iter().map(|shoot| (shoot.worst(), shoot)).collect();
-    sorted.order_by(|(a, one), (b, other)| {
+    sorted.sort_by(|(a, one), (b, other)| {
         let [one, other] =
             [one, other].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(one, other))

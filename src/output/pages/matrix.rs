@@ -14,41 +14,49 @@ use crate::output::views::table::{
 
 /// Renders a table with its caption and legend. `at` is its index on the page.
 pub(super) fn draw(
-    sheet: &ProfileTable<'_>,
+    profile_table: &ProfileTable<'_>,
     at: usize,
     words: &TableNotation,
     quiet: bool,
 ) -> Markup {
     let mut legend = Document::default();
-    legend.list(words.legend(sheet).into_iter().chain(notes(sheet)));
+    legend.list(
+        words
+            .legend(profile_table)
+            .into_iter()
+            .chain(notes(profile_table)),
+    );
     html! {
-        div.scroll.sheet-box tabindex="0" role="group" aria-label=(words.subtitle(sheet)) {
-            (table(sheet, at, words))
+        div.scroll.table-box tabindex="0" role="group" aria-label=(words.subtitle(profile_table)) {
+            (table(profile_table, at, words))
         }
         @if !quiet { div.legend { (legend.html()) } }
     }
 }
 
-fn table(sheet: &ProfileTable<'_>, at: usize, words: &TableNotation) -> Markup {
-    let second = TableNotation::second_row_heading(sheet).or_else(|| {
-        let known = sheet.rows.iter().any(|row| row.architecture.is_some());
+fn table(profile_table: &ProfileTable<'_>, at: usize, words: &TableNotation) -> Markup {
+    let second = TableNotation::second_row_heading(profile_table).or_else(|| {
+        let known = profile_table
+            .rows
+            .iter()
+            .any(|row| row.architecture.is_some());
         known.then_some("Architecture")
     });
-    let groups: Vec<&[TableColumn<'_>]> = sheet
+    let groups: Vec<&[TableColumn<'_>]> = profile_table
         .columns
         .chunk_by(|one, other| one.group == other.group && one.group_nth == other.group_nth)
         .collect();
-    let grouped = !matches!(sheet.kind, TableKind::Images | TableKind::Regions);
+    let grouped = !matches!(profile_table.kind, TableKind::Images | TableKind::Regions);
     let depth = if grouped { "2" } else { "1" };
-    let mut listed = listed_names(sheet).into_iter();
+    let mut listed = listed_names(profile_table).into_iter();
     html! {
-        table.sheet data-sheet=(at) data-kind=(kind(sheet.kind)) {
-            caption { (prose(&words.subtitle(sheet))) }
+        table.table data-profile_table=(at) data-kind=(kind(profile_table.kind)) {
+            caption { (prose(&words.subtitle(profile_table))) }
             thead {
                 tr {
-                    th.corner scope="col" rowspan=(depth) { (TableNotation::row_heading(sheet)) }
+                    th.corner scope="col" rowspan=(depth) { (TableNotation::row_heading(profile_table)) }
                     @if let Some(second) = second { th scope="col" rowspan=(depth) { (second) } }
-                    th.count scope="col" rowspan=(depth) { (totals_heading(sheet.kind)) }
+                    th.count scope="col" rowspan=(depth) { (totals_heading(profile_table.kind)) }
                     @if grouped {
                         @for group in &groups {
                             th.group scope="colgroup" colspan=(group.len()) {
@@ -56,31 +64,31 @@ fn table(sheet: &ProfileTable<'_>, at: usize, words: &TableNotation) -> Markup {
                             }
                         }
                     } @else {
-                        @for column in 0..sheet.columns.len() { (heading(sheet, words, column)) }
+                        @for column in 0..profile_table.columns.len() { (heading(profile_table, words, column)) }
                     }
                 }
                 @if grouped {
-                    tr { @for column in 0..sheet.columns.len() { (heading(sheet, words, column)) } }
+                    tr { @for column in 0..profile_table.columns.len() { (heading(profile_table, words, column)) } }
                 }
             }
             tbody {
-                @for (index, row) in sheet.rows.iter().enumerate() {
+                @for (index, row) in profile_table.rows.iter().enumerate() {
                     tr {
-                        (row_heading(words, row, sheet.distinctions.rows.get(index)))
+                        (row_heading(words, row, profile_table.distinctions.rows.get(index)))
                         @if second.is_some() {
                             td.arch { (second_cell(row, listed.next())) }
                         }
-                        (count(count_of_row(sheet, row)))
-                        @for column in 0..sheet.columns.len() { (cell(sheet, words, row, column)) }
+                        (count(count_of_row(profile_table, row)))
+                        @for column in 0..profile_table.columns.len() { (cell(profile_table, words, row, column)) }
                     }
                 }
             }
             tfoot {
                 tr {
-                    th scope="row" { (totals_heading(sheet.kind)) }
+                    th scope="row" { (totals_heading(profile_table.kind)) }
                     @if second.is_some() { td {} }
                     td.count {}
-                    @for column in &sheet.columns { (count(count_of_column(sheet, column))) }
+                    @for column in &profile_table.columns { (count(count_of_column(profile_table, column))) }
                 }
             }
         }
@@ -88,8 +96,8 @@ fn table(sheet: &ProfileTable<'_>, at: usize, words: &TableNotation) -> Markup {
 }
 
 /// The capabilities that distinguish a flavor from the others of its column's versions.
-fn flavor_label(sheet: &ProfileTable<'_>, column: usize, flavor: usize) -> Option<Markup> {
-    let capabilities = sheet.distinctions.flavors.get(column)?.get(flavor)?;
+fn flavor_label(table: &ProfileTable<'_>, column: usize, flavor: usize) -> Option<Markup> {
+    let capabilities = table.distinctions.flavors.get(column)?.get(flavor)?;
     (!capabilities.is_empty()).then(|| {
         html! {
             span.flavor {
@@ -102,14 +110,14 @@ fn flavor_label(sheet: &ProfileTable<'_>, column: usize, flavor: usize) -> Optio
     })
 }
 
-fn heading(sheet: &ProfileTable<'_>, words: &TableNotation, index: usize) -> Markup {
-    let column = &sheet.columns[index];
+fn heading(table: &ProfileTable<'_>, words: &TableNotation, index: usize) -> Markup {
+    let column = &table.columns[index];
     let label = column
         .flavor
-        .and_then(|(flavor, _)| flavor_label(sheet, index, flavor));
-    let names = match sheet.kind {
+        .and_then(|(flavor, _)| flavor_label(table, index, flavor));
+    let names = match table.kind {
         TableKind::Images => vec![group_of(column)],
-        TableKind::Regions => words.regions(sheet, column),
+        TableKind::Regions => words.regions(table, column),
         _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
         _ => words.names(column),
     };
@@ -169,14 +177,14 @@ fn second_cell(row: &TableRow<'_>, listed: Option<String>) -> Markup {
 }
 
 fn cell(
-    sheet: &ProfileTable<'_>,
+    table: &ProfileTable<'_>,
     words: &TableNotation,
     row: &TableRow<'_>,
     column: usize,
 ) -> Markup {
-    let mark = sheet.mark(row, &sheet.columns[column]);
+    let mark = table.mark(row, &table.columns[column]);
     let labeled = match mark {
-        CellValue::Flavor { taken, documented } => flavor_label(sheet, column, *taken)
+        CellValue::Flavor { taken, documented } => flavor_label(table, column, *taken)
             .map(|label| (label, words.selected_flavor(*taken, documented))),
         _ => None,
     };
@@ -222,21 +230,21 @@ fn totals_heading(kind: TableKind) -> &'static str {
     }
 }
 
-fn count_of_row(sheet: &ProfileTable<'_>, row: &TableRow<'_>) -> (usize, usize) {
-    let columns = sheet.columns.iter().map(|column| {
+fn count_of_row(table: &ProfileTable<'_>, row: &TableRow<'_>) -> (usize, usize) {
+    let columns = table.columns.iter().map(|column| {
         (
             column.names.len().max(1),
-            counts_as_match(sheet.mark(row, column)),
+            counts_as_match(table.mark(row, column)),
         )
     });
     sum_matches(columns)
 }
 
-fn count_of_column(sheet: &ProfileTable<'_>, column: &TableColumn<'_>) -> (usize, usize) {
-    let rows = sheet
+fn count_of_column(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> (usize, usize) {
+    let rows = table
         .rows
         .iter()
-        .map(|row| (row.names.len(), counts_as_match(sheet.mark(row, column))));
+        .map(|row| (row.names.len(), counts_as_match(table.mark(row, column))));
     sum_matches(rows)
 }
 

@@ -67,13 +67,13 @@ impl<'t> ProfilePage<'t> {
             _ => &[TableKind::MachineTypes, TableKind::Regions],
         };
         let table = |kind: TableKind| {
-            let of_kind = table::TableOptions {
+            let by_kind = table::TableOptions {
                 kind,
                 expand: false,
                 now: options.now,
             };
-            let sheet = table::build_table(profile, subject, options.filters, of_kind);
-            (kind, sheet)
+            let profile_table = table::build_table(profile, subject, options.filters, by_kind);
+            (kind, profile_table)
         };
         let explained = first
             .as_ref()
@@ -115,10 +115,10 @@ impl<'t> ProfilePage<'t> {
 
     /// Returns the number of machine types, image versions and ambiguous combinations.
     pub fn sizes(&self) -> Option<[usize; 3]> {
-        let sheet = self.tables.first()?.1.as_ref().ok()?;
-        let ambiguous = sheet.rows.iter().flat_map(|row| {
-            sheet.columns.iter().map(move |column| {
-                if matches!(sheet.mark(row, column), CellValue::Ambiguous(_)) {
+        let table = self.tables.first()?.1.as_ref().ok()?;
+        let ambiguous = table.rows.iter().flat_map(|row| {
+            table.columns.iter().map(move |column| {
+                if matches!(table.mark(row, column), CellValue::Ambiguous(_)) {
                     row.names.len() * column.names.len()
                 } else {
                     0
@@ -126,8 +126,8 @@ impl<'t> ProfilePage<'t> {
             })
         });
         Some([
-            sheet.rows.iter().map(|row| row.names.len()).sum(),
-            sheet.columns.iter().map(|column| column.names.len()).sum(),
+            table.rows.iter().map(|row| row.names.len()).sum(),
+            table.columns.iter().map(|column| column.names.len()).sum(),
             ambiguous.sum(),
         ])
     }
@@ -137,7 +137,7 @@ impl<'t> ProfilePage<'t> {
 fn reasons<'t>(
     profile: &EffectiveProfile<'t>,
     written: &CloudProfile<'t>,
-    sheet: &ProfileTable<'_>,
+    table: &ProfileTable<'_>,
 ) -> CellExplanations {
     let matcher = profile.matcher(Preview::default());
     let (catalog, regions) = (profile.catalog(), profile.regions());
@@ -149,17 +149,23 @@ fn reasons<'t>(
         versions: (0..matcher.versions().len()).collect(),
         ..ResolvedQuery::default()
     };
-    let asking = MatchQuery {
+    let match_query = MatchQuery {
         asked: QueriedSide::Pairs,
         version: None,
         regions: &regions,
         in_regions: false,
         bastion: false,
-        now: sheet.now,
+        now: table.now,
     };
     let about = (&matcher, catalog.as_ref());
-    let view = MatchView::new((profile, written), about, all, asking, sheet.subject.file);
-    CellExplanations::new(sheet, &view, unknown)
+    let view = MatchView::new(
+        (profile, written),
+        about,
+        all,
+        match_query,
+        table.subject.file,
+    );
+    CellExplanations::new(table, &view, unknown)
 }
 
 /// Renders one page for one or more profiles.
@@ -187,7 +193,7 @@ pub(crate) fn profiles(
         lead = format!("{}; {lead}", start.lead);
     }
     let mut sections = start.sections;
-    let (mut sheets, mut all_reasons) = (Vec::new(), BTreeMap::new());
+    let (mut tables, mut all_reasons) = (Vec::new(), BTreeMap::new());
     let mut listed = Vec::new();
     for (number, page) in pages.into_iter().enumerate() {
         let mut links = Vec::new();
@@ -208,14 +214,18 @@ pub(crate) fn profiles(
                 heading(kind).to_owned()
             };
             let body = match table {
-                Ok(mut sheet) => {
-                    let at = sheets.len();
+                Ok(mut profile_table) => {
+                    let at = tables.len();
                     all_reasons.extend(reasons.take().map(|reasons| (at, reasons)));
-                    let body = matrix::draw(&sheet, at, &words, options.quiet);
-                    for listed in sheet.rows.iter_mut().filter_map(|row| row.listed.as_mut()) {
+                    let body = matrix::draw(&profile_table, at, &words, options.quiet);
+                    for listed in profile_table
+                        .rows
+                        .iter_mut()
+                        .filter_map(|row| row.listed.as_mut())
+                    {
                         listed.artifacts.clear();
                     }
-                    sheets.push(sheet);
+                    tables.push(profile_table);
                     body
                 }
                 Err(why) => {
@@ -233,8 +243,8 @@ pub(crate) fn profiles(
     }
     sections.extend(start.last);
     let data = PageData {
-        shown: sheets.iter().map(TableLabels::new).collect(),
-        tables: tables::json(&sheets, options.now),
+        shown: tables.iter().map(TableLabels::new).collect(),
+        tables: tables::json(&tables, options.now),
         reasons: all_reasons,
     };
     render_page_with_parent(&title, &lead, start.up, &sections, &data)
@@ -246,7 +256,7 @@ type ProfileLinks = (String, String, Vec<(String, &'static str)>);
 /// Renders the list of profiles, with links to their tables.
 fn overview(profiles: &[ProfileLinks]) -> Markup {
     html! {
-        div.scroll.sheet-box tabindex="0" {
+        div.scroll.table-box tabindex="0" {
             table.plain {
                 thead {
                     tr { @for heading in ["Profile", "File", "Tables"] { th scope="col" { (heading) } } }

@@ -280,11 +280,16 @@ impl<'a> AddReport<'a> {
             self.line
         ));
         out.wrapped(0, self.summary(related));
-        let refused: Vec<String> = addition.diff.refused.iter().map(Finding::told).collect();
-        if self.errors.iter().any(|error| refused.contains(error)) {
+        let rejected: Vec<String> = addition
+            .diff
+            .refused
+            .iter()
+            .map(Finding::field_and_message)
+            .collect();
+        if self.errors.iter().any(|error| rejected.contains(error)) {
             out.wrapped(0, "The API server would reject this edit (see below).");
         }
-        for error in self.errors.iter().filter(|error| !refused.contains(error)) {
+        for error in self.errors.iter().filter(|error| !rejected.contains(error)) {
             out.wrapped(0, format!("Error: {error}"));
         }
         for remedy in self.remedies() {

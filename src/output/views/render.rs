@@ -109,9 +109,9 @@ impl OverrideWriter {
                 ),
             );
             if bundle.torn {
-                let torn = "caBundle: the parent's bundle has no trailing newline, so concatenating them \
+                let no_newline = "caBundle: the parent's bundle has no trailing newline, so concatenating them \
                  corrupts certificates";
-                self.line(1, OverrideMarker::Lost, torn);
+                self.line(1, OverrideMarker::Lost, no_newline);
             }
         }
     }

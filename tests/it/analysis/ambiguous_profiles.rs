@@ -54,10 +54,10 @@ fn shoot_commands_report_an_ambiguous_profile() {
 
 #[test]
 fn commands_report_an_ambiguous_parent() {
-    let of_child = of_child();
+    let child_part = of_child();
     each_order(|dir| {
         dir.write("d/c.yaml", CHILD);
-        dir.write("d/s.yaml", &of_child);
+        dir.write("d/s.yaml", &child_part);
         for line in [
             &["resolve", "d"][..],
             &["maintain", "d"],
@@ -96,14 +96,14 @@ fn commands_report_an_ambiguous_parent() {
 
 #[test]
 fn commands_report_an_ambiguous_child() {
-    let of_child = of_child();
+    let child_part = of_child();
     let later = CHILD.replace("2027-12", "2028-01");
     for (first, last) in [(CHILD, &*later), (&*later, CHILD)] {
         let dir = Dir::with(&[
             ("d/p.yaml", PROFILE),
             ("d/a.yaml", first),
             ("d/b.yaml", last),
-            ("d/s.yaml", &of_child),
+            ("d/s.yaml", &child_part),
         ]);
         let retire = [
             "retire",
@@ -137,7 +137,7 @@ fn commands_report_an_ambiguous_child() {
 
 #[test]
 fn identical_children_with_different_parents_are_ambiguous() {
-    let of_child = of_child();
+    let child_part = of_child();
     let other = shorter();
     for (first, last, exit) in [
         (PROFILE, &*other, Exit::Failure),
@@ -149,7 +149,7 @@ fn identical_children_with_different_parents_are_ambiguous() {
             ("a/c.yaml", CHILD),
             ("b/p.yaml", last),
             ("b/c.yaml", CHILD),
-            ("c/s.yaml", &of_child),
+            ("c/s.yaml", &child_part),
         ]);
         for line in ["resolve", "maintain"] {
             let ran = dir.run(&[line, "."]);
@@ -237,11 +237,11 @@ fn a_rejection_by_one_candidate_is_not_reported() {
 
 #[test]
 fn a_rejection_by_one_candidate_parent_is_not_reported() {
-    let of_child = of_child();
+    let child_part = of_child();
     let child = CHILD.replace("1.32.5", "1.33.1");
     let other = PROFILE.replace("8Gi", "16Gi");
     for (first, last) in [("a", "b"), ("b", "a")] {
-        let dir = Dir::with(&[("d/c.yaml", &child), ("d/s.yaml", &of_child)]);
+        let dir = Dir::with(&[("d/c.yaml", &child), ("d/s.yaml", &child_part)]);
         dir.write(&format!("d/{first}.yaml"), PROFILE);
         dir.write(&format!("d/{last}.yaml"), &other);
         let new = format!("n/{first}.yaml");

@@ -343,10 +343,10 @@ fn the_last_shoot_and_child_win() {
         }
     }
     let other = CHILD.replace("large", "huge").replace("2027-12", "2028-01");
-    let of_child = of_child().replace("type: small", "type: large");
+    let child_part = of_child().replace("type: small", "type: large");
     let files = [
         ("p.yaml", PROFILE),
-        ("s.yaml", &*of_child),
+        ("s.yaml", &*child_part),
         ("old.yaml", CHILD),
     ];
     for (first, last) in [(CHILD, &*other), (&*other, CHILD)] {
@@ -560,8 +560,8 @@ fn each_copy_is_migrated() {
 #[test]
 fn a_superseded_duplicate_is_validated_alone() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
-    let gone = "    - version: 1.32.5\n      expirationDate: '2020-01-01T00:00:00Z'\n";
-    let expired = PROFILE.replace("    - version: 1.32.5\n", gone);
+    let removed = "    - version: 1.32.5\n      expirationDate: '2020-01-01T00:00:00Z'\n";
+    let expired = PROFILE.replace("    - version: 1.32.5\n", removed);
     let files = [
         ("p.yaml", &*expired),
         ("newer.yaml", &*newer),

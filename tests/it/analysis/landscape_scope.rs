@@ -49,16 +49,16 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
         shoots
     };
     let diff = run(&["diff", old, new]);
-    let gone = of_kind(&diff, "removed");
-    let mut reported: Vec<String> = gone[0]["pools"]
+    let removed = of_kind(&diff, "removed");
+    let mut reported: Vec<String> = removed[0]["pools"]
         .as_array()
         .unwrap()
         .iter()
         .map(|pool| pool["shoot"].as_str().unwrap().to_owned())
         .collect();
     reported.sort();
-    let refusals = refused(&diff, "change/removed-in-use");
-    let of_diff = refusals
+    let rejections = refused(&diff, "change/removed-in-use");
+    let for_diff = rejections
         .first()
         .map(|finding| shoots(&finding["related"], "/place/file"))
         .unwrap_or_default();
@@ -70,15 +70,15 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
         "--select",
         "change/removed-in-use",
     ]);
-    let of_lint = lint["findings"]
+    let for_lint = lint["findings"]
         .as_array()
         .unwrap()
         .first()
         .map(|finding| shoots(&finding["related"], "/file"))
         .unwrap_or_default();
     assert_eq!(
-        (&reported, &of_diff),
-        (&of_lint, &of_lint),
+        (&reported, &for_diff),
+        (&for_lint, &for_lint),
         "{old} {new} {with:?}: {diff:#}"
     );
     reported
@@ -184,10 +184,10 @@ fn a_copy_replaces_only_the_identical_profile() {
         users(&dir, "", "old.yaml", "new.yaml", &["all/dev"]),
         ["web"]
     );
-    let nobody: [&str; 0] = [];
+    let unused: [&str; 0] = [];
     assert_eq!(
         users(&dir, "", "old.yaml", "new.yaml", &["all/live"]),
-        nobody
+        unused
     );
     let ran = dir.run(&[
         "diff", "old.yaml", "new.yaml", "--with", "all/live", "-f", "json",

@@ -45,7 +45,7 @@ pub fn both(dev: &str, live: &str) -> Files {
 }
 
 fn git(dir: &Dir, args: &[&str]) {
-    let who = [
+    let subject = [
         "-c",
         "user.name=a",
         "-c",
@@ -55,7 +55,7 @@ fn git(dir: &Dir, args: &[&str]) {
     ];
     assert!(
         Command::new("git")
-            .args(who)
+            .args(subject)
             .args(args)
             .current_dir(dir.path())
             .status()
@@ -146,25 +146,25 @@ impl Change {
             assert_eq!(ran.exit.code(), code, "{format}");
             let text = ran.stdout;
             let output = text.split_whitespace().collect::<Vec<_>>().join(" ");
-            let says = |what: &str| output.contains(what);
+            let message = |what: &str| output.contains(what);
             match verdict.as_str() {
                 "accepted" => assert!(
-                    (says("would accept this change") || says("No changes"))
-                        && !says("Rejected:")
-                        && !says("could not be fully checked"),
+                    (message("would accept this change") || message("No changes"))
+                        && !message("Rejected:")
+                        && !message("could not be fully checked"),
                     "{output}"
                 ),
                 "refused" => assert!(
-                    !says("would accept this change")
-                        && (says("would reject this change")
-                            || says("still in use")
-                            || says("blocks all further updates")),
+                    !message("would accept this change")
+                        && (message("would reject this change")
+                            || message("still in use")
+                            || message("blocks all further updates")),
                     "{output}"
                 ),
                 _ => assert!(
-                    !says("would accept this change")
-                        && !says("would reject this change")
-                        && says("could not be fully checked"),
+                    !message("would accept this change")
+                        && !message("would reject this change")
+                        && message("could not be fully checked"),
                     "{output}"
                 ),
             }
@@ -398,20 +398,20 @@ fn another_landscape_does_not_supply_a_removed_profile() {
         .collect();
     let (verdict, code, report) = Change::new(&both(PROFILE, PROFILE), &new).verdict(&[], &[]);
     assert_eq!((verdict.as_str(), code), ("refused", 1), "{report:#}");
-    let gone = report["objects"]
+    let removed = report["objects"]
         .as_array()
         .unwrap()
         .iter()
         .find(|object| object["change"] == "removed")
         .unwrap();
-    assert_eq!(gone["inUse"].as_array().unwrap().len(), 2, "{report:#}");
+    assert_eq!(removed["inUse"].as_array().unwrap().len(), 2, "{report:#}");
 }
 
 #[test]
 fn missing_objects_make_the_verdict_unknown() {
     let profiles = |profile: &str| vec![("dev/profiles/aws.yaml".to_owned(), profile.to_owned())];
     let shoots = |shoot: String| vec![("dev/shoots/web.yaml".to_owned(), shoot)];
-    let gone = SHOOT.replace("1592.9.0", "1.2.3");
+    let missing = SHOOT.replace("1592.9.0", "1.2.3");
     for (old, new, why) in [
         (profiles(PROFILE), profiles(&removed()), "noShoots"),
         (
@@ -420,7 +420,11 @@ fn missing_objects_make_the_verdict_unknown() {
             "noShoots",
         ),
         (profiles(PROFILE), profiles(&added()), ""),
-        (shoots(SHOOT.to_owned()), shoots(gone.clone()), "unchecked"),
+        (
+            shoots(SHOOT.to_owned()),
+            shoots(missing.clone()),
+            "unchecked",
+        ),
     ] {
         let change = Change::new(&old, &new);
         let (verdict, code, report) = change.verdict(&[], &[]);
@@ -545,18 +549,18 @@ fn landscapes_are_checked_independently() {
             (files(old), files(new))
         };
         let (a, b) = (side("dev"), side("live"));
-        let [of_a, of_b] = [&a, &b].map(|(old, new)| Change::new(old, new).verdict(&[], &[]));
+        let [left, right] = [&a, &b].map(|(old, new)| Change::new(old, new).verdict(&[], &[]));
         let union = Change::new(&[a.0, b.0].concat(), &[a.1, b.1].concat()).verdict(&[], &[]);
         assert_eq!(
             rank(&union.0),
-            rank(&of_a.0).max(rank(&of_b.0)),
+            rank(&left.0).max(rank(&right.0)),
             "{:#}",
             union.2
         );
         let number = |report: &Value| report["refused"].as_array().unwrap().len();
         assert_eq!(
             number(&union.2),
-            number(&of_a.2) + number(&of_b.2),
+            number(&left.2) + number(&right.2),
             "{:#}",
             union.2
         );
@@ -570,7 +574,7 @@ fn landscapes_are_checked_independently() {
         };
         assert_eq!(
             counts(&union.2),
-            counts(&of_a.2) + counts(&of_b.2),
+            counts(&left.2) + counts(&right.2),
             "{:#}",
             union.2
         );
@@ -589,13 +593,13 @@ fn prefixes_resolve_against_the_old_profile() {
             "kubernetes: {version: \"1.32\"}",
         )
         .replace("version: 1592.9.0", "version: \"1592\"");
-    let gone = profile.replace("    - {version: 1.32.5, classification: supported}\n", "");
+    let removed = profile.replace("    - {version: 1.32.5, classification: supported}\n", "");
     let image = without(
         &profile,
         "    - version: 1592.9.0\n      cri",
         "  machineTypes:",
     );
-    for (new, what) in [(gone, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])] {
+    for (new, what) in [(removed, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])] {
         let files = |profile: &str| -> Files {
             vec![
                 ("dev/aws.yaml".to_owned(), profile.to_owned()),
@@ -605,7 +609,7 @@ fn prefixes_resolve_against_the_old_profile() {
         let change = Change::new(&files(&profile), &files(&new));
         let (verdict, code, report) = change.verdict(&[], &[]);
         assert_eq!((verdict.as_str(), code), ("refused", 1), "{report:#}");
-        let refusal = report["refused"]
+        let rejection = report["refused"]
             .as_array()
             .unwrap()
             .iter()
@@ -613,12 +617,12 @@ fn prefixes_resolve_against_the_old_profile() {
             .unwrap();
         let output = format!("`{}` resolves to `{}` in the old profile", what[0], what[1]);
         assert!(
-            refusal["related"]
+            rejection["related"]
                 .as_array()
                 .unwrap()
                 .iter()
                 .any(|label| label["text"].as_str().unwrap().contains(&output)),
-            "{refusal:#}"
+            "{rejection:#}"
         );
         let lint = change
             .plain
@@ -656,7 +660,7 @@ fn removing_a_machine_type_in_use_fails() {
         .lines()
         .find(|line| line.contains("name: m5.large"))
         .unwrap();
-    let gone = PROFILE.replace(&format!("{line}\n"), "");
+    let removed = PROFILE.replace(&format!("{line}\n"), "");
     let moved = SHOOT
         .replace("m5.large", "m4.large")
         .replace("1877.2.0", "1592.9.0");
@@ -666,7 +670,7 @@ fn removing_a_machine_type_in_use_fails() {
             ("dev/web.yaml".to_owned(), shoot.to_owned()),
         ]
     };
-    let change = Change::new(&files(PROFILE, SHOOT), &files(&gone, SHOOT));
+    let change = Change::new(&files(PROFILE, SHOOT), &files(&removed, SHOOT));
     let lint = |change: &Change| {
         let ran = change.plain.run(&[
             "lint",
@@ -697,7 +701,7 @@ fn removing_a_machine_type_in_use_fails() {
         ("refused", 1, 0),
         "{report:#}"
     );
-    let change = Change::new(&files(PROFILE, &moved), &files(&gone, &moved));
+    let change = Change::new(&files(PROFILE, &moved), &files(&removed, &moved));
     let (verdict, _, report) = change.verdict(&[], &[]);
     assert_eq!(verdict, "accepted", "{report:#}");
     assert_eq!(lint(&change), (0, String::new()));
@@ -718,7 +722,7 @@ fn removing_a_machine_type_in_use_fails() {
     };
     let change = Change::new(
         &files(&legacy(PROFILE), SHOOT),
-        &files(&legacy(&gone), SHOOT),
+        &files(&legacy(&removed), SHOOT),
     );
     assert_eq!(lint(&change), (0, String::new()));
 }
@@ -792,8 +796,8 @@ fn newly_shadowed_entries_are_reported_per_landscape() {
         profile.replacen("  machineTypes:\n", types, 1)
     };
     for (late, early) in [("dev", "live"), ("live", "dev")] {
-        let side = |profile: &str, of_early: &str| -> Files {
-            let mut files = [landscape(late, profile), landscape(early, of_early)].concat();
+        let side = |profile: &str, for_early: &str| -> Files {
+            let mut files = [landscape(late, profile), landscape(early, for_early)].concat();
             files
                 .iter_mut()
                 .filter(|(at, _)| at.ends_with("shop.yaml"))
@@ -850,9 +854,10 @@ fn superseded_list_items_are_not_compared() {
             number,
             "{report:#}"
         );
-        let of_twin = |finding: &&Value| finding["field"].as_str().unwrap().starts_with("items[0]");
+        let for_twin =
+            |finding: &&Value| finding["field"].as_str().unwrap().starts_with("items[0]");
         assert_eq!(
-            report["refused"].as_array().unwrap().iter().find(of_twin),
+            report["refused"].as_array().unwrap().iter().find(for_twin),
             None,
             "{report:#}"
         );
@@ -931,9 +936,9 @@ fn unchanged_unreadable_documents_do_not_count() {
                 "{report:#}"
             );
         }
-        let mut gone = side(PROFILE);
-        gone.retain(|(at, _)| at != PARTS[0].0 && !at.ends_with("aws.yaml"));
-        let (output, _, report) = Change::new(&side(PROFILE), &gone).verdict(&[], &[]);
+        let mut missing = side(PROFILE);
+        missing.retain(|(at, _)| at != PARTS[0].0 && !at.ends_with("aws.yaml"));
+        let (output, _, report) = Change::new(&side(PROFILE), &missing).verdict(&[], &[]);
         assert_eq!(
             (output.as_str(), &report["objects"][0]["change"]),
             ("refused", &Value::from("removed")),

@@ -91,7 +91,7 @@ const REMOVALS: [(&[&str], &str, &str); 3] = [
 /// The relevant fields for each removal: its index, the original text and an unreadable
 /// replacement.
 fn relevant_fields() -> Vec<(usize, &'static str, &'static str)> {
-    let of_pool = "    - name: w
+    let pool_part = "    - name: w
       machine:
         type: small
         image: {name: gl, version: 1.0.0}
@@ -126,7 +126,7 @@ fn relevant_fields() -> Vec<(usize, &'static str, &'static str)> {
     }
     for removal in 1..REMOVALS.len() {
         all.push((removal, "    workers:\n", "    workers: ${V}\n"));
-        all.push((removal, of_pool, "    - ${V}\n"));
+        all.push((removal, pool_part, "    - ${V}\n"));
     }
     all
 }
@@ -664,8 +664,12 @@ fn an_unreadable_change_has_no_derived_impact() {
         assert_eq!(kinds(old, new), [""; 0]);
     }
     // A readable value does have an impact.
-    let refused = WEB.replace("type: small", "type: huge");
-    assert!(kinds(WEB, &refused).iter().any(|kind| kind == "impossible"));
+    let rejected = WEB.replace("type: small", "type: huge");
+    assert!(
+        kinds(WEB, &rejected)
+            .iter()
+            .any(|kind| kind == "impossible")
+    );
 }
 
 #[test]
@@ -709,7 +713,7 @@ fn a_placeholder_may_be_any_version() {
 
 #[test]
 fn templated_annotations_do_not_disable_update_checks() {
-    let gone = PROFILE.replace("    - version: 1.32.5\n", "");
+    let removed = PROFILE.replace("    - version: 1.32.5\n", "");
     let marked = |text: &str, name: &str| {
         let (bare, noted) = (
             format!("metadata: {{name: {name}"),
@@ -718,8 +722,8 @@ fn templated_annotations_do_not_disable_update_checks() {
         assert!(text.contains(&bare), "{text}");
         text.replace(&bare, &noted)
     };
-    let (old, new) = (marked(PROFILE, "example"), marked(&gone, "example"));
-    for (old, new) in [(&old, &new), (&old, &gone), (&PROFILE.to_owned(), &new)] {
+    let (old, new) = (marked(PROFILE, "example"), marked(&removed, "example"));
+    for (old, new) in [(&old, &new), (&old, &removed), (&PROFILE.to_owned(), &new)] {
         let dir = Dir::with(&[("o.yaml", old), ("n.yaml", new), ("s.yaml", WEB)]);
         let ran = dir.run(&["diff", "o.yaml", "n.yaml", "--with", "s.yaml"]);
         assert_eq!(ran.exit.code(), 1, "{}", ran.stdout);

@@ -7,8 +7,9 @@ use std::fs;
 use std::sync::Mutex;
 
 use crate::common::{Dir, parsed, recorded};
+use cpcap::base::yaml;
+use cpcap::base::yaml::{NodeId, NodeValue, Tree};
 use cpcap::cli::Cli;
-use cpcap::yaml::{self, NodeId, Tree, Value};
 
 /// A sampled run makes one in this many replacements.
 const SAMPLE: usize = 97;
@@ -35,7 +36,7 @@ impl Example {
 
 /// Adds the good example of each rule page: its YAML blocks and last command.
 fn add_rule_examples(all: &mut Vec<Example>) {
-    for rule in cpcap::rules::all() {
+    for rule in cpcap::check::rules::all() {
         let (mut files, mut args, mut heading) = (BTreeMap::new(), None, "");
         let mut lines = rule.docs.lines();
         while let Some(line) = lines.next() {
@@ -75,7 +76,7 @@ fn add_rule_examples(all: &mut Vec<Example>) {
 /// Adds recorded valid profiles and Shoots, with their parents and stored objects.
 fn add_recorded_examples(all: &mut Vec<Example>) {
     for name in recorded::names() {
-        let mut of_area: BTreeMap<String, usize> = BTreeMap::new();
+        let mut for_area: BTreeMap<String, usize> = BTreeMap::new();
         for case in recorded::cases(&name) {
             let (area, expect) = (case["area"].as_str().unwrap(), &case["expect"]);
             let empty = |name: &str| expect[name].as_array().is_none_or(Vec::is_empty);
@@ -83,14 +84,14 @@ fn add_recorded_examples(all: &mut Vec<Example>) {
                 area,
                 "provider-cloudprofile" | "provider-namespaced" | "shoot"
             );
-            let refused = ["errors", "static", "admission"]
+            let rejected = ["errors", "static", "admission"]
                 .iter()
                 .any(|name| !empty(name))
                 || ["refused", "mutation", "admissionError"]
                     .iter()
                     .any(|name| !expect[*name].is_null());
-            let count = of_area.entry(area.to_owned()).or_default();
-            if !wanted || refused || *count >= 4 {
+            let count = for_area.entry(area.to_owned()).or_default();
+            if !wanted || rejected || *count >= 4 {
                 continue;
             }
             *count += 1;
@@ -197,8 +198,8 @@ fn collect_replacements(
             continue;
         }
         let other: &[&str] = match tree.value(child) {
-            Value::Sequence => &["{q: 1}", "text"],
-            Value::Mapping => &["[1]", "text"],
+            NodeValue::Sequence => &["{q: 1}", "text"],
+            NodeValue::Mapping => &["[1]", "text"],
             _ => &["{q: 1}", "[1]"],
         };
         let unreadable = [
@@ -466,11 +467,11 @@ fn commands_draw_no_conclusions_from_unreadable_fields() {
         "resolve s.yaml --with p.yaml",
         "maintain s.yaml --profile p.yaml",
     ];
-    let of_profile = [
+    let profile_part = [
         "match --profile p.yaml --machine-type m --image i",
         "table p.yaml",
     ];
-    for command in commands.iter().chain(&of_profile) {
+    for command in commands.iter().chain(&profile_part) {
         assert_eq!(
             run(PROFILE, SHOOT, command).0,
             0,
@@ -555,7 +556,9 @@ fn an_unquoted_number_is_read_as_the_intended_string() {
 
 #[test]
 fn updates_compare_values_and_ignore_positions() {
-    let page = cpcap::rules::find("provider/changed-setting").unwrap().docs;
+    let page = cpcap::check::rules::find("provider/changed-setting")
+        .unwrap()
+        .docs;
     let good = page
         .split("## Good")
         .nth(1)

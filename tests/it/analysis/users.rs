@@ -51,11 +51,11 @@ const MISSING: &str = "kind: NamespacedCloudProfile, name: mine";
 const POOL: &str = "machine: {type: large, image: {name: gl, version: 2.1.0}}";
 
 /// A directory with the profile before and after a removal, and a Shoot.
-fn dir(gone: &str, shoot: &str) -> Dir {
-    assert!(PROFILE.contains(gone), "{gone}");
+fn dir(removed: &str, shoot: &str) -> Dir {
+    assert!(PROFILE.contains(removed), "{removed}");
     Dir::with(&[
         ("p.yaml", PROFILE),
-        ("q.yaml", &PROFILE.replace(gone, "")),
+        ("q.yaml", &PROFILE.replace(removed, "")),
         ("s.yaml", shoot),
     ])
 }
@@ -127,9 +127,9 @@ fn a_template_is_not_a_version_prefix() {
     let pool =
         format!("machine: {{type: \"{{{{ .m }}}}\", image: {{name: gl, version: \"{image}\"}}}}");
     let newest = "    - {version: 1.33.1}\n";
-    for gone in [newest, OLD_IMAGE] {
-        let dir = dir(gone, &shoot(OWN, version, &pool));
-        assert_eq!(verdict(&dir), "notKnown", "{gone}");
+    for removed in [newest, OLD_IMAGE] {
+        let dir = dir(removed, &shoot(OWN, version, &pool));
+        assert_eq!(verdict(&dir), "notKnown", "{removed}");
         let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "s.yaml"]);
         assert!(!lint.stdout.contains("removed-in-use"), "{}", lint.stdout);
         assert!(lint.stderr.contains("cannot determine"), "{}", lint.stderr);
@@ -154,9 +154,9 @@ spec:
   parent: {kind: CloudProfile, name: example}
   machineTypes: [{name: small, cpu: '4', gpu: '0', memory: 9Gi}]
 ";
-    let of_child = shoot(MISSING, "1.33.1", &POOL.replace("large", "small"));
+    let child_part = shoot(MISSING, "1.33.1", &POOL.replace("large", "small"));
     let small = "  - {name: small, cpu: '2', gpu: '0', memory: 8Gi}\n";
-    let dir = dir(small, &format!("{child}---\n{of_child}"));
+    let dir = dir(small, &format!("{child}---\n{child_part}"));
     let plan = retire(&dir, &["machine-type", "small"]);
     assert_eq!(plan["state"], "removable", "{plan}");
     assert_eq!(plan["namespacedCloudProfiles"], json!([]));
@@ -189,9 +189,9 @@ fn a_pool_uses_its_own_kubernetes_version() {
 
 #[test]
 fn shoots_of_missing_profiles_do_not_prove_an_entry_unused() {
-    let gone = "    - {version: 1.32.5}\n";
+    let removed = "    - {version: 1.32.5}\n";
     for reference in ["kind: CloudProfile, name: other", MISSING] {
-        let dir = dir(gone, &shoot(reference, "1.33.1", POOL));
+        let dir = dir(removed, &shoot(reference, "1.33.1", POOL));
         assert_eq!(verdict(&dir), "notKnown", "{reference}");
         assert_eq!(retire(&dir, &["kubernetes", "1.32.5"])["state"], "announce");
         let output = retire_text(&dir, &["kubernetes", "1.32.5"]);

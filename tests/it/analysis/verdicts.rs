@@ -56,7 +56,7 @@ fn cases() -> Vec<Case> {
             both(profile, PROFILE),
         )
     };
-    let gone = without(PROFILE, "  - {name: m5.large", "  - {name: m4.large");
+    let missing = without(PROFILE, "  - {name: m5.large", "  - {name: m4.large");
     let twins = |a: &str, b: &str| -> Files {
         let at = |name: &str, version: &str| {
             let profile = PROFILE.replace("version: 1.33.1", &format!("version: {version}"));
@@ -93,7 +93,7 @@ fn cases() -> Vec<Case> {
         (
             "a machine type goes under a pool",
             all(),
-            both(&gone, PROFILE),
+            both(&missing, PROFILE),
         ),
         (
             "no Shoots in either landscape",
@@ -332,7 +332,7 @@ fn the_first_migration_is_reported_consistently() {
     let with_flavors = &PROFILE[PROFILE.find("  providerConfig:\n").unwrap()..];
     let at = |text: String| vec![("dev/aws.yaml".to_owned(), text)];
     let change = Change::new(&at(old), &at(format!("{new}{with_flavors}")));
-    for (rules, refused) in [(&[][..], false), (&["--provider-rules", "off"], true)] {
+    for (rules, rejected) in [(&[][..], false), (&["--provider-rules", "off"], true)] {
         let diff = change
             .plain
             .run(&[&["diff", "old", "new"], rules].concat())
@@ -340,7 +340,7 @@ fn the_first_migration_is_reported_consistently() {
         let diff = diff.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(
             diff.contains("the profile from this file would fail because flavors are missing"),
-            refused,
+            rejected,
             "{diff}"
         );
         let only = [
@@ -356,12 +356,12 @@ fn the_first_migration_is_reported_consistently() {
         let lint = change.plain.run(&[&only[..], rules].concat()).stdout;
         assert_eq!(
             lint.contains("the profile from this file would fail because flavors are missing"),
-            refused,
+            rejected,
             "{lint}"
         );
         assert_eq!(
             diff.contains("the profile from this file would fail because flavors are missing"),
-            refused,
+            rejected,
             "{diff}"
         );
     }
@@ -663,7 +663,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
 #[test]
 fn unknown_verdicts_give_the_right_reason() {
     let cases = cases();
-    for (name, says, not) in [
+    for (name, message, not) in [
         (
             "a version goes with all Shoots",
             "the removed Shoots may still exist",
@@ -683,7 +683,7 @@ fn unknown_verdicts_give_the_right_reason() {
         let (_, old, new) = cases.iter().find(|(case, ..)| *case == name).unwrap();
         for output in reports(&Change::new(old, new), &[]) {
             assert!(
-                output.contains(says) && !output.contains(not),
+                output.contains(message) && !output.contains(not),
                 "{name}: {output}"
             );
         }
@@ -778,7 +778,7 @@ fn an_orphaned_shoot_makes_the_verdict_unknown() {
             ]
         }
     };
-    let (of_child, of_profile) = (alone(&child), alone(&referencing("CloudProfile")));
+    let (child_part, profile_part) = (alone(&child), alone(&referencing("CloudProfile")));
     for (before, after, more, expected) in [
         (
             both(PROFILE),
@@ -787,15 +787,15 @@ fn an_orphaned_shoot_makes_the_verdict_unknown() {
             &["missingProfiles"][..],
         ),
         (
-            of_child(PROFILE),
-            of_child(&without_unused_version()),
-            of_child(&added()),
+            child_part(PROFILE),
+            child_part(&without_unused_version()),
+            child_part(&added()),
             &["missingProfiles", "noShoots"],
         ),
         (
-            of_profile(PROFILE),
-            of_profile(&without_unused_version()),
-            of_profile(&added()),
+            profile_part(PROFILE),
+            profile_part(&without_unused_version()),
+            profile_part(&added()),
             &["noShoots"],
         ),
     ] {
@@ -862,17 +862,17 @@ fn blocking_all_shoot_updates_fails_the_run() {
         assert_eq!((output.as_str(), code), expected, "{name}: {report:#}");
         assert!(report["refused"].as_array().unwrap().is_empty());
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
-        let refuses: Vec<&str> = impacts
+        let rejects: Vec<&str> = impacts
             .iter()
             .filter(|impact| impact["kind"] == "impossible")
             .map(|impact| impact["refuses"].as_str().unwrap())
             .collect();
-        let refusal = if every.is_some() {
+        let rejection = if every.is_some() {
             "everyUpdate"
         } else {
             "newPools"
         };
-        assert_eq!(refuses, [refusal], "{name}: {report:#}");
+        assert_eq!(rejects, [rejection], "{name}: {report:#}");
         for output in reports(&change, &args) {
             assert_eq!(
                 output.contains("blocks all further updates of 1 Shoot"),

@@ -114,10 +114,10 @@ fn lint_reports_only_the_image_references_to_fill_in() {
             .as_array()
             .unwrap()
             .iter()
-            .map(|of| {
-                let number = |name: &str| of[name].as_u64().unwrap();
+            .map(|item| {
+                let number = |name: &str| item[name].as_u64().unwrap();
                 (
-                    of["path"].as_str().unwrap(),
+                    item["path"].as_str().unwrap(),
                     number("line"),
                     number("column"),
                 )
@@ -164,8 +164,8 @@ fn lint_reports_only_the_image_references_to_fill_in() {
 }
 
 /// The file that `add` writes for a `local` profile with the given versions.
-fn written(versions: &str, of_provider: &str, like: &str, more: &[&str]) -> String {
-    let dir = Dir::with(&[("profile.yaml", &profile(versions, of_provider))]);
+fn written(versions: &str, provider_part: &str, like: &str, more: &[&str]) -> String {
+    let dir = Dir::with(&[("profile.yaml", &profile(versions, provider_part))]);
     let args = [
         "add",
         "image",
@@ -187,7 +187,7 @@ fn written(versions: &str, of_provider: &str, like: &str, more: &[&str]) -> Stri
     text_of(&dir)
 }
 
-fn profile(versions: &str, of_provider: &str) -> String {
+fn profile(versions: &str, provider_part: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
@@ -210,7 +210,7 @@ spec:
     kind: CloudProfileConfig
     machineImages:
     - name: linux
-      versions:{of_provider}"
+      versions:{provider_part}"
     )
 }
 
@@ -252,9 +252,9 @@ fn copies_have_the_style_of_the_list() {
             "      - amd64\n    - version: 1.1.0\n      architectures:\n      - amd64\n    - version: 1.2.0\n      architectures: *all\n",
         ),
     ];
-    for (versions, says) in cases {
+    for (versions, message) in cases {
         let text = written(versions, two, "1.0.0", &[]);
-        assert!(text.contains(says), "{text}");
+        assert!(text.contains(message), "{text}");
         assert!(
             text.contains(" [{version: 1.2.0, image: a}, {version: 1.1.0, image: \"\"}, {version: 1.0.0, image: b}]\n"),
             "{text}"
@@ -317,9 +317,9 @@ fn rejects_leftover_provider_entries() {
     let dir = Dir::with(&[("profile.yaml", &profile)]);
     let ran = add(&dir, &["--write"]);
     assert_eq!(i32::from(ran.exit.code()), 2);
-    let said =
+    let output =
         "`providerConfig` of CloudProfile `local` already lists version `1.1.0` of image `linux`";
-    assert!(ran.stderr.contains(said), "{}", ran.stderr);
+    assert!(ran.stderr.contains(output), "{}", ran.stderr);
     assert_eq!(text_of(&dir), profile);
 }
 
@@ -352,7 +352,7 @@ fn json_keeps_its_layout() {
     let tree: Value =
         serde_json::from_str(&dir.run(&["render", "profile.yaml", "-f", "json"]).stdout)
             .unwrap_or_else(|_| {
-                let yaml = cpcap::yaml::read(&text);
+                let yaml = cpcap::base::yaml::read(&text);
                 let tree = &yaml[0].tree;
                 tree.to_json(tree.root().unwrap())
             });
@@ -474,11 +474,16 @@ fn impact_matches_diff_and_maintain() {
     let versions = maintain["shoots"][0]["windows"][0]["versions"]
         .as_array()
         .unwrap();
-    let of_pools: Vec<&Value> = versions.iter().filter(|of| of["what"] == "image").collect();
-    assert_eq!(of_pools.len(), 2);
+    let is_pool_field: Vec<&Value> = versions
+        .iter()
+        .filter(|item| item["what"] == "image")
+        .collect();
+    assert_eq!(is_pool_field.len(), 2);
     assert!(
-        of_pools.iter().all(|of| of["after"]["version"] == "1.1.0"),
-        "{of_pools:?}"
+        is_pool_field
+            .iter()
+            .all(|item| item["after"]["version"] == "1.1.0"),
+        "{is_pool_field:?}"
     );
     // Each machine type gets the flavor that `match` selects.
     let matched = json(&dir.run(&[
@@ -497,9 +502,9 @@ fn impact_matches_diff_and_maintain() {
         NOW,
     ]))
     .to_string();
-    for of in report["flavors"].as_array().unwrap() {
-        assert_eq!(of["fits"], true);
-        assert_eq!(of["machineTypes"].as_array().unwrap().len(), 1);
+    for item in report["flavors"].as_array().unwrap() {
+        assert_eq!(item["fits"], true);
+        assert_eq!(item["machineTypes"].as_array().unwrap().len(), 1);
     }
     assert!(matched.contains("1.1.0"), "{matched}");
     // A preview version is neither a default nor a maintenance target.
@@ -592,7 +597,7 @@ fn reports_invalid_requests() {
         profiles[1].replace("name: aws\n", "name: other\n")
     );
     let dir = Dir::with(&[("profile.yaml", &profiles[1]), ("both.yaml", &both)]);
-    for (args, said) in [
+    for (args, output) in [
         (
             &[
                 "image",
@@ -661,7 +666,7 @@ fn reports_invalid_requests() {
     ] {
         let ran = run(&dir, &[&["add"], args].concat());
         assert_eq!(i32::from(ran.exit.code()), 2, "{args:?} {}", ran.stdout);
-        assert!(ran.stderr.contains(said), "{said}: {}", ran.stderr);
+        assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
     }
     let second = [
         "add",
@@ -680,7 +685,7 @@ fn reports_invalid_requests() {
     let text = fs::read_to_string(dir.path().join("both.yaml")).unwrap();
     assert!(text.starts_with(&format!("{}---\n", profiles[1])), "{text}");
     // A change that the API server would reject is not written.
-    let refused = [
+    let rejected = [
         "add",
         "image",
         "linux",
@@ -691,7 +696,7 @@ fn reports_invalid_requests() {
         "profile.yaml",
     ];
     for flag in ["--write", "--diff"] {
-        let ran = run(&dir, &[&refused[..], &[flag]].concat());
+        let ran = run(&dir, &[&rejected[..], &[flag]].concat());
         assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stderr);
         assert!(
             ran.stderr.contains("`one` is not a version number"),
@@ -731,12 +736,12 @@ fn damaged_files_lose_no_content() {
                 } else {
                     // Ignore the two lines that `retire` edits.
                     let others = |text: &str| -> Vec<String> {
-                        let says = |line: &&str| {
+                        let message = |line: &&str| {
                             let line = line.trim_start();
                             !line.starts_with("classification: ")
                                 && !line.starts_with("expirationDate: ")
                         };
-                        text.lines().filter(says).map(str::to_owned).collect()
+                        text.lines().filter(message).map(str::to_owned).collect()
                     };
                     assert_eq!(others(&ran.stdout), others(&damaged), "{at}");
                     let date = "      expirationDate: \"2027-05-01T00:00:00Z\"";

@@ -57,14 +57,14 @@ fn warns(files: &[(&str, &str)]) -> Vec<(String, String, String)> {
     let report: Value = serde_json::from_str(&dir.run(&args).stdout).unwrap();
     let text =
         |finding: &Value, field: &str| finding[field].as_str().unwrap_or_default().to_owned();
-    let of = |finding: &Value| {
+    let item = |finding: &Value| {
         (
             text(finding, "severity"),
             text(finding, "rule"),
             text(finding, "field"),
         )
     };
-    let all = report["findings"].as_array().unwrap().iter().map(of);
+    let all = report["findings"].as_array().unwrap().iter().map(item);
     all.filter(|(_, rule, _)| rule.contains("bastion"))
         .collect()
 }

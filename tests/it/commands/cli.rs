@@ -417,7 +417,7 @@ fn a_closed_pipe_changes_no_exit_code() {
         .into_iter()
         .chain(tables.iter().map(|args| &args[..]))
     {
-        let now = cpcap::model::time::Time::from_unix(0);
+        let now = cpcap::base::model::time::Time::from_unix(0);
         let (exit, _) = run_to(dir.path(), args, &mut Closed, now);
         assert_eq!(exit.code(), u8::from(args[0] == "lint"), "{args:?}");
     }
@@ -964,7 +964,7 @@ fn now_accepts_dates_timestamps_and_durations() {
         json["now"].as_str().unwrap().to_owned()
     };
     assert_eq!(at("2027-01-31"), "2027-01-31T00:00:00Z");
-    let days = |text: &str| cpcap::model::time::Time::parse(text).unwrap().unix() / 3600;
+    let days = |text: &str| cpcap::base::model::time::Time::parse(text).unwrap().unix() / 3600;
     let now = days(&at("0h"));
     for (span, hours) in [("36h", 36), ("90d", 90 * 24), ("2w", 14 * 24)] {
         assert_eq!(days(&at(span)) - now, hours, "{span}");

@@ -221,10 +221,10 @@ fn revisions_of_the_repository_are_offered() {
         "no repository"
     );
     let git = |args: &[&str]| {
-        let who = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
+        let subject = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
         assert!(
             Command::new("git")
-                .args(who)
+                .args(subject)
                 .args(args)
                 .current_dir(dir.path())
                 .status()
@@ -296,7 +296,7 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
         let help = dir.run(&[&command, "--help"]).stdout;
         let short = dir.run(&[&command, "-h"]).stdout;
         let page = dir.run(&["man", &command]).stdout.replace("\\-", "-");
-        let offered = offered(&dir, &[&command, "--"], &[]);
+        let available = offered(&dir, &[&command, "--"], &[]);
         // The help shows all known names, and no others.
         let word = |line: &str| {
             line.split_whitespace()
@@ -324,8 +324,8 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
                 "the manual page of {command} does not show {flag}"
             );
             assert!(
-                offered.contains(flag),
-                "{command} {flag} is not offered: {offered:?}"
+                available.contains(flag),
+                "{command} {flag} is not offered: {available:?}"
             );
             count += 1;
         }
@@ -336,12 +336,12 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
 /// Every value listed in the help is also a completion candidate.
 #[test]
 fn completes_every_schema_name() {
-    let offered = offered(&Dir::new(), &["schema", ""], &[]);
-    let known = cpcap::editor::names()
+    let available = offered(&Dir::new(), &["schema", ""], &[]);
+    let known = cpcap::output::schemas::names()
         .into_iter()
         .map(|(name, _)| name)
         .chain(["lint".to_owned(), "config".to_owned()]);
-    known.for_each(|name| assert!(offered.contains(&name), "{name}: {offered:?}"));
+    known.for_each(|name| assert!(available.contains(&name), "{name}: {available:?}"));
 }
 
 /// Runs a real shell in a directory that contains a profile and the completion script.
@@ -506,13 +506,13 @@ fn completes_versions_of_the_selected_image() {
 #[test]
 fn every_completion_of_explain_has_an_explanation() {
     let dir = Dir::new();
-    let offers = offered(&dir, &["explain", ""], &[]);
+    let artifacts = offered(&dir, &["explain", ""], &[]);
     assert!(
-        offers.iter().any(|offer| offer == "lifecycle"),
-        "{offers:?}"
+        artifacts.iter().any(|catalog| catalog == "lifecycle"),
+        "{artifacts:?}"
     );
-    for offer in offers.iter().filter(|offer| !offer.starts_with('-')) {
-        assert_eq!(dir.run(&["explain", offer]).exit.code(), 0, "{offer}");
+    for catalog in artifacts.iter().filter(|catalog| !catalog.starts_with('-')) {
+        assert_eq!(dir.run(&["explain", catalog]).exit.code(), 0, "{catalog}");
     }
 }
 

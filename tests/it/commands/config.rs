@@ -94,8 +94,8 @@ fn warns_about_a_misnamed_file() {
             &[],
         )
     };
-    let said = "cpcap: warning: ignoring ../.cpcap.yml; rename it to .cpcap.yaml or pass it with --config\n";
-    assert_eq!(lint(&[]).stderr, said);
+    let output = "cpcap: warning: ignoring ../.cpcap.yml; rename it to .cpcap.yaml or pass it with --config\n";
+    assert_eq!(lint(&[]).stderr, output);
     assert_eq!(lint(&["--no-config"]).stderr, "");
     assert_eq!(lint(&["--config", "../.cpcap.yml"]).stderr, "");
     dir.write(".cpcap.yaml", "select: [lifecycle]\n");
@@ -235,7 +235,7 @@ fn the_configuration_file_selects_the_provider_rules() {
         .next()
         .unwrap();
     let dir = Dir::with(&[("profile.yaml", profile)]);
-    let judged = |config: &str, args: &[&str]| {
+    let validated = |config: &str, args: &[&str]| {
         dir.write(".cpcap.yaml", config);
         dir.run(
             &[
@@ -247,9 +247,9 @@ fn the_configuration_file_selects_the_provider_rules() {
         .stdout
         .contains("[provider/")
     };
-    assert!(judged("", &[]) && judged("provider-rules: own\n", &[]));
-    assert!(!judged("provider-rules: off\n", &[]) && !judged("provider-rules: 'off'\n", &[]));
-    assert!(judged(
+    assert!(validated("", &[]) && validated("provider-rules: own\n", &[]));
+    assert!(!validated("provider-rules: off\n", &[]) && !validated("provider-rules: 'off'\n", &[]));
+    assert!(validated(
         "provider-rules: off\n",
         &["--provider-rules", provider]
     ));
@@ -359,7 +359,7 @@ fn settings_are_shown_as_json() {
         assert!(errors.is_empty(), "{errors:?}");
         // JSON and YAML contain the same settings.
         let text = dir.run(&[&["config"], flags].concat()).stdout;
-        let documents = cpcap::yaml::read(&text);
+        let documents = cpcap::base::yaml::read(&text);
         let tree = &documents[0].tree;
         assert_eq!(tree.to_json(tree.root().unwrap()), printed["settings"]);
         assert_eq!(
@@ -378,7 +378,7 @@ fn settings_are_shown_as_json() {
             assert!(!at.is_null(), "{origin}");
         }
     }
-    let of = |path: Value| {
+    let item = |path: Value| {
         let printed = json(
             &dir.run(&[&["config", "--format", "json"], &flags[..]].concat())
                 .stdout,
@@ -392,15 +392,15 @@ fn settings_are_shown_as_json() {
             .unwrap()
     };
     assert_eq!(
-        of(serde_json::json!(["deny"])),
+        item(serde_json::json!(["deny"])),
         serde_json::json!({"path": ["deny"], "by": "flag", "flag": "--deny"})
     );
     assert_eq!(
-        of(serde_json::json!(["ignore", 0])),
+        item(serde_json::json!(["ignore", 0])),
         serde_json::json!({"path": ["ignore", 0], "by": "file", "line": 2, "column": 9})
     );
     assert_eq!(
-        of(serde_json::json!([
+        item(serde_json::json!([
             "feature-gates",
             "CloudProfileCapabilities"
         ]))["by"],
@@ -471,7 +471,7 @@ fn the_schema_describes_the_file() {
 fn assert_schema(text: &str, valid: bool) {
     let schema = json(&Dir::new().run(&["schema", "config"]).stdout);
     let validator = jsonschema::validator_for(&schema).unwrap();
-    let documents = cpcap::yaml::read(text);
+    let documents = cpcap::base::yaml::read(text);
     let tree = &documents[0].tree;
     let value = tree.to_json(tree.root().unwrap());
     let errors: Vec<String> = validator

@@ -14,7 +14,7 @@ fn printed(args: &[&str], width: usize) -> String {
 #[test]
 fn rule_pages_fit_the_terminal() {
     let (mut wrong, mut names) = (String::new(), Vec::new());
-    for rule in cpcap::rules::all() {
+    for rule in cpcap::check::rules::all() {
         names.extend([rule.name, rule.group()]);
     }
     names.sort_unstable();

@@ -62,14 +62,14 @@ fn sarif_is_valid_and_complete() {
         "where the files are on this machine is nobody's business"
     );
     let rules = run["tool"]["driver"]["rules"].as_array().unwrap();
-    assert_eq!(rules.len(), cpcap::rules::all().count());
+    assert_eq!(rules.len(), cpcap::check::rules::all().count());
     let found: BTreeSet<&str> = run["results"]
         .as_array()
         .unwrap()
         .iter()
         .map(|result| result["ruleId"].as_str().unwrap())
         .collect();
-    for (rule, listed) in cpcap::rules::all().zip(rules) {
+    for (rule, listed) in cpcap::check::rules::all().zip(rules) {
         assert_eq!(listed["id"], rule.name);
         // Only rules with findings include their documentation.
         assert_eq!(

@@ -177,7 +177,7 @@ schema/memory-without-unit                 1         warning   1 fixable with --
     let sum = |field: &str| {
         let counts = with["statistics"].as_array().unwrap().iter();
         counts
-            .map(|of| of.pointer(field).and_then(Value::as_u64).unwrap())
+            .map(|item| item.pointer(field).and_then(Value::as_u64).unwrap())
             .sum::<u64>()
     };
     let summary = &with["summary"];
@@ -188,10 +188,10 @@ schema/memory-without-unit                 1         warning   1 fixable with --
             .iter()
             .sum::<u64>()
     );
-    for of in ["safe", "unsafe"] {
+    for item in ["safe", "unsafe"] {
         assert_eq!(
-            summary["fixable"][of].as_u64(),
-            Some(sum(&format!("/fixable/{of}")))
+            summary["fixable"][item].as_u64(),
+            Some(sum(&format!("/fixable/{item}")))
         );
     }
     // The remaining findings have no fix.
@@ -200,9 +200,9 @@ schema/memory-without-unit                 1         warning   1 fixable with --
         fixed["summary"]["fixable"],
         serde_json::json!({"safe": 0, "unsafe": 0})
     );
-    let refused = dir.run(&["lint", "--statistics", "-f", "sarif", "."]);
+    let rejected = dir.run(&["lint", "--statistics", "-f", "sarif", "."]);
     assert_eq!(
-        (refused.exit.code(), &*refused.stderr),
+        (rejected.exit.code(), &*rejected.stderr),
         (2, "cpcap: --statistics requires the human or json format\n")
     );
 }

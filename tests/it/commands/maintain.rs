@@ -161,14 +161,14 @@ fn a_namespaced_cloud_profile_is_merged_into_its_parent() {
         {name: mine, namespace: garden-x}\nspec:\n  parent: \
         {kind: CloudProfile, name: example}\n  machineImages:\n  - name: gardenlinux\n    \
         versions:\n    - version: 1592.1.0\n      expirationDate: \"2027-01-01T00:00:00Z\"\n";
-    let of_child = shoot("1592.1.0", false).replace(
+    let child_part = shoot("1592.1.0", false).replace(
         "{name: example}",
         "{kind: NamespacedCloudProfile, name: mine}",
     );
     let dir = Dir::with(&[
         ("profile.yaml", &profile("minor", versions)),
         ("child.yaml", child),
-        ("shoot.yaml", &of_child),
+        ("shoot.yaml", &child_part),
     ]);
     let answer = image(
         &dir,
@@ -492,13 +492,13 @@ fn profile_report_lists_missing_upgrade_paths() {
     let json: Value = serde_json::from_str(&ran.stdout).unwrap();
     let profile = &json["profiles"][0];
     assert_eq!(profile["transitions"][0]["date"], "2027-01-01T00:00:00Z");
-    let stuck = &profile["stuck"][0];
+    let dead_ends = &profile["stuck"][0];
     assert_eq!(
         (
-            &stuck["version"],
-            &stuck["date"],
-            &stuck["fault"],
-            &stuck["machineTypes"][0]
+            &dead_ends["version"],
+            &dead_ends["date"],
+            &dead_ends["fault"],
+            &dead_ends["machineTypes"][0]
         ),
         (
             &"1592.1.0".into(),

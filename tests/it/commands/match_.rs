@@ -236,7 +236,7 @@ fn the_default_image() {
         )
         .stdout
     };
-    let says = |text: &str, wanted: &str| {
+    let message = |text: &str, wanted: &str| {
         assert!(
             text.split_whitespace()
                 .collect::<Vec<_>>()
@@ -246,24 +246,24 @@ fn the_default_image() {
         );
     };
     let all = ask(&["-m", "m5.large", "-i", "*"]);
-    says(&all, "A pool without an image gets gardenlinux 1592.9.0.");
-    says(
+    message(&all, "A pool without an image gets gardenlinux 1592.9.0.");
+    message(
         &all,
         "image `preview-only` and no version is rejected: only preview versions are compatible",
     );
-    says(
+    message(
         &all,
         "image `deprecated-only` and no version gets deprecated-only 3.1.0, which is deprecated",
     );
-    says(
+    message(
         &all,
         "image `expired-only` and no version gets expired-only 4.0.0, which is expired",
     );
-    says(
+    message(
         &ask(&["-m", "m5.large", "-i", "gardenlinux", "--version", "1443"]),
         "version 1443 gets gardenlinux 1443.5.0, which is deprecated",
     );
-    says(
+    message(
         &ask(&[
             "-m",
             "m5.large",
@@ -274,7 +274,7 @@ fn the_default_image() {
         ]),
         "version v1592.8 gets gardenlinux 1592.8.0.",
     );
-    says(
+    message(
         &ask(&["-m", "m6g.large", "-i", "deprecated-only"]),
         "is rejected: the image has no compatible version",
     );
@@ -362,7 +362,7 @@ fn quiet_output_for_scripts() {
 
 #[test]
 fn exit_codes_and_name_suggestions() {
-    let refused = |args: &[&str], wanted: &str| {
+    let rejected = |args: &[&str], wanted: &str| {
         let ran = matched(
             &[args, &["-p", "testdata/match/lifecycle.yaml"]].concat(),
             None,
@@ -370,15 +370,15 @@ fn exit_codes_and_name_suggestions() {
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{args:?}");
         assert!(ran.stderr.contains(wanted), "{args:?}: {}", ran.stderr);
     };
-    refused(
+    rejected(
         &["-m", "m5.larg", "-i", "gardenlinux"],
         "unknown machine type `m5.larg`; did you mean `m5.large`?",
     );
-    refused(
+    rejected(
         &["-m", "m5.large", "-i", "gardenlinx"],
         "unknown image `gardenlinx`; did you mean `gardenlinux`?",
     );
-    refused(
+    rejected(
         &[
             "-m",
             "m5.large",
@@ -390,7 +390,7 @@ fn exit_codes_and_name_suggestions() {
         "unknown version `v1592.9.0`; did you mean `1592.9.0`?",
     );
     // A different version number is not a misspelling.
-    refused(
+    rejected(
         &[
             "-m",
             "m5.large",
@@ -401,13 +401,13 @@ fn exit_codes_and_name_suggestions() {
         ],
         "unknown version `1592.9.1` (available: 1877.2.0, 1592.9.0",
     );
-    refused(
+    rejected(
         &["-m", "x*"],
         "no machine type matches `x*` (available: m5.large, m6g.large",
     );
-    refused(&["-m", "m5["], "`m5[` is not a glob");
-    refused(&[], "--machine-type");
-    let fits = |args: &[&str]| {
+    rejected(&["-m", "m5["], "`m5[` is not a glob");
+    rejected(&[], "--machine-type");
+    let compatible = |args: &[&str]| {
         matched(
             &[args, &["-p", "testdata/match/lifecycle.yaml"]].concat(),
             None,
@@ -415,11 +415,11 @@ fn exit_codes_and_name_suggestions() {
         .exit
         .code()
     };
-    assert_eq!(fits(&["-m", "m5.large", "-i", "deprecated-only"]), 0);
-    assert_eq!(fits(&["-m", "m6g.large", "-i", "deprecated-only"]), 1);
-    assert_eq!(fits(&["-m", "m6g.large", "-i", "expired-only"]), 1);
+    assert_eq!(compatible(&["-m", "m5.large", "-i", "deprecated-only"]), 0);
+    assert_eq!(compatible(&["-m", "m6g.large", "-i", "deprecated-only"]), 1);
+    assert_eq!(compatible(&["-m", "m6g.large", "-i", "expired-only"]), 1);
     assert_eq!(
-        fits(&[
+        compatible(&[
             "-m",
             "m6g.large",
             "-i",
@@ -430,7 +430,7 @@ fn exit_codes_and_name_suggestions() {
         0
     );
     assert_eq!(
-        fits(&["-m", "m6g.large", "-i", "expired-only", "--format", "json"]),
+        compatible(&["-m", "m6g.large", "-i", "expired-only", "--format", "json"]),
         1,
         "whatever the format"
     );
@@ -884,7 +884,7 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
     assert_eq!(ask("3.1.0", &[]).0, 0);
     assert_eq!(ask("3.1.0", &["eu-west-1"]).0, 1);
     // The text output agrees with the exit code.
-    let told = matched(
+    let findings = matched(
         &[
             "-m",
             "m7g.large",
@@ -901,10 +901,11 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
     )
     .stdout;
     assert!(
-        told.contains("m7g.large × gardenlinux: ✗ unavailable in us-east-1: no provider image\n"),
-        "{told}"
+        findings
+            .contains("m7g.large × gardenlinux: ✗ unavailable in us-east-1: no provider image\n"),
+        "{findings}"
     );
-    let told = matched(
+    let findings = matched(
         &[
             "-m",
             "m7g.large",
@@ -918,7 +919,7 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
         None,
     )
     .stdout;
-    assert!(!told.contains("✗ unavailable in"), "{told}");
+    assert!(!findings.contains("✗ unavailable in"), "{findings}");
     // Text and JSON output agree on each version.
     for region in ["eu-west-1", "us-east-1"] {
         let args = ["-m", "m7g.large", "-p", AWS, "-r", region];
@@ -932,20 +933,20 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
             answers.iter().any(|answer| answer["fits"] == true),
             "{json:#}"
         );
-        let offered: Vec<&str> = listed
+        let available: Vec<&str> = listed
             .lines()
             .filter(|line| line.starts_with("    ✓"))
             .collect();
         for version in ["2.1.0", "3.1.0"] {
-            let fits = ask(version, &[region]).0 == 0;
+            let compatible = ask(version, &[region]).0 == 0;
             assert_eq!(
-                offered.iter().any(|line| line.contains(version)),
-                fits,
+                available.iter().any(|line| line.contains(version)),
+                compatible,
                 "{version} in {region}: {listed}"
             );
         }
     }
-    let refused = |region: &str, wanted: &str| {
+    let rejected = |region: &str, wanted: &str| {
         let ran = matched(
             &[
                 "-m",
@@ -962,11 +963,11 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""));
         assert!(ran.stderr.contains(wanted), "{}", ran.stderr);
     };
-    refused(
+    rejected(
         "eu-wset-1",
         "unknown region `eu-wset-1`; did you mean `eu-west-1`?",
     );
-    refused("cn-north-1", "unknown region `cn-north-1` (available: ");
+    rejected("cn-north-1", "unknown region `cn-north-1` (available: ");
 }
 
 #[test]
@@ -1071,10 +1072,10 @@ fn a_child_has_its_own_and_inherited_provider_images() {
         code == 0 && own.contains("4.0.0 in us-east-1: ami-40a3"),
         "{own}"
     );
-    let (code, of_parent) = ask("2.1.0", "us-east-1");
+    let (code, parent_part) = ask("2.1.0", "us-east-1");
     assert!(
-        code == 0 && of_parent.contains("2.1.0 in us-east-1: ami-21a3"),
-        "{of_parent}"
+        code == 0 && parent_part.contains("2.1.0 in us-east-1: ami-21a3"),
+        "{parent_part}"
     );
     assert_eq!(ask("4.0.0", "eu-central-1").0, 1);
 }

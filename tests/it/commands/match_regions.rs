@@ -26,14 +26,14 @@ fn ask(dir: &Dir, args: &[&str]) -> (u8, bool, String, String) {
     let (human, quiet, json) = (run(&[]), run(&["-q"]), run(&["-f", "json"]));
     let report: Value = serde_json::from_str(&json.stdout)
         .unwrap_or_else(|_| panic!("{args:?}: {}{}", json.stdout, json.stderr));
-    let fits = report["fits"].as_bool().unwrap();
+    let compatible = report["fits"].as_bool().unwrap();
     let code = human.exit.code();
     assert_eq!(
         (code, code),
         (quiet.exit.code(), json.exit.code()),
         "{args:?}"
     );
-    assert_eq!(fits, code == 0, "{args:?}");
+    assert_eq!(compatible, code == 0, "{args:?}");
     assert_eq!(
         quiet.stdout.is_empty(),
         code != 0,
@@ -45,7 +45,7 @@ fn ask(dir: &Dir, args: &[&str]) -> (u8, bool, String, String) {
         .split_whitespace()
         .collect::<Vec<_>>()
         .join(" ");
-    (code, fits, human, quiet.stdout)
+    (code, compatible, human, quiet.stdout)
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn a_profile_without_the_region_has_no_matches() {
 #[test]
 fn a_machine_type_that_no_zone_offers_does_not_match() {
     let dir = Dir::with(&[("asia.yaml", &elsewhere())]);
-    for (machine, regions, code, says) in [
+    for (machine, regions, code, message) in [
         (
             "m5.large",
             &["eu"][..],
@@ -107,7 +107,7 @@ fn a_machine_type_that_no_zone_offers_does_not_match() {
             .for_each(|region| args.extend(["-r", region]));
         let (found, _, human, _) = ask(&dir, &args);
         assert_eq!(found, code, "{args:?}: {human}");
-        assert!(human.contains(says), "{args:?}: {human}");
+        assert!(human.contains(message), "{args:?}: {human}");
     }
     // Machine types that differ only in their zones are separate.
     let json = dir.run(&[

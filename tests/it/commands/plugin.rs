@@ -226,20 +226,20 @@ fn fields_that_the_server_adds_change_nothing() {
 fn completions_work_under_both_names() {
     let dir = installed();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-    let asked = |args: &[&str]| text(run(&dir, "kubectl_complete-cpcap", args).stdout);
-    assert_eq!(asked(&["match", "-m", "arm"]), "arm-medium\n:4\n");
+    let requested = |args: &[&str]| text(run(&dir, "kubectl_complete-cpcap", args).stdout);
+    assert_eq!(requested(&["match", "-m", "arm"]), "arm-medium\n:4\n");
     assert_eq!(
-        asked(&["lint", "--format=sar"])
+        requested(&["lint", "--format=sar"])
             .lines()
             .map(|line| line.split('\t').next().unwrap())
             .collect::<Vec<_>>(),
         ["sarif", ":4"]
     );
     assert!(
-        asked(&["lint", "--severity", "suppression/unu"]).ends_with("\n:6\n"),
+        requested(&["lint", "--severity", "suppression/unu"]).ends_with("\n:6\n"),
         "no space before a value"
     );
-    assert!(asked(&[""]).starts_with("lint\t") && asked(&[]) == asked(&[""]));
+    assert!(requested(&[""]).starts_with("lint\t") && requested(&[]) == requested(&[""]));
     for shell in ["bash", "zsh", "fish", "elvish", "powershell"] {
         let script = text(run(&dir, "kubectl-cpcap", &["completions", shell]).stdout);
         let plain = text(run(&dir, "cpcap", &["completions", shell]).stdout);

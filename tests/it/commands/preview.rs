@@ -2,10 +2,10 @@
 //! preview disabled.
 
 use crate::common::{Dir, Ran};
-use cpcap::capability::{Demand, Layout, Vocabulary, worker};
-use cpcap::model::cloudprofile::{Capabilities, Capability, CapabilityDefinition};
-use cpcap::model::cursor::Spanned;
-use cpcap::source::Span;
+use cpcap::base::model::cloudprofile::{Capabilities, Capability, CapabilityDefinition};
+use cpcap::base::model::cursor::Spanned;
+use cpcap::base::source::Span;
+use cpcap::gardener::capability::{BitLayout, Vocabulary, WorkerRequirements, worker};
 use serde_json::Value;
 
 const PROFILE: &str = "\
@@ -170,12 +170,12 @@ fn resolved(provider: &str, flavors: &str, shoot: &str) -> (Option<u64>, Vec<Str
         ("shoot.yaml", shoot),
     ];
     let json: Value = serde_json::from_str(&run(&files, &[&args[..], ON].concat()).stdout).unwrap();
-    let refusals = json["shoots"][0]["refusals"]
+    let rejections = json["shoots"][0]["refusals"]
         .as_array()
         .map_or_else(Vec::new, Clone::clone);
-    let rules = refusals
+    let rules = rejections
         .iter()
-        .map(|refusal| refusal["rule"].as_str().unwrap().to_owned())
+        .map(|rejection| rejection["rule"].as_str().unwrap().to_owned())
         .collect();
     (
         json["shoots"][0]["pools"][0]["flavor"]
@@ -252,10 +252,10 @@ fn reserved_capability_names_and_their_values() {
 #[test]
 fn worker_properties_to_capabilities() {
     let values = |secure_boot, in_place, gpu: Option<&str>| -> Vec<(&str, &str)> {
-        Demand {
+        WorkerRequirements {
             secure_boot,
             in_place,
-            gpu: gpu.map(Demand::gpu),
+            gpu: gpu.map(WorkerRequirements::gpu),
             trusted_launch: false,
         }
         .values()
@@ -342,12 +342,12 @@ fn spanned<T>(value: T) -> Spanned<T> {
     Spanned::new(value, Span::default())
 }
 
-fn map<'t>(of: &[(&'t str, &[&'t str])]) -> Capabilities<'t> {
+fn map<'t>(item: &[(&'t str, &[&'t str])]) -> Capabilities<'t> {
     let values = |values: &[&'t str]| spanned(values.iter().map(|value| spanned(*value)).collect());
-    of.iter()
-        .map(|(name, of)| Capability {
+    item.iter()
+        .map(|(name, item)| Capability {
             name: spanned(*name),
-            values: values(of),
+            values: values(item),
         })
         .collect()
 }
@@ -363,7 +363,7 @@ fn pairwise_compatibility_is_not_sufficient() {
         by_default: None,
     };
     let vocabulary = Vocabulary::new(&[definition]);
-    let layout = Layout::new(&vocabulary);
+    let layout = BitLayout::new(&vocabulary);
     let flavor = layout.row(&map(&[("a", &["x", "y"])]));
     let machine = layout.machine_row(&map(&[("a", &["y", "z"])]));
     let worker = layout.machine_row(&map(&[("a", &["x", "z"])]));
@@ -593,7 +593,7 @@ fn each_combination_of_requirements_has_a_unique_number() {
             Some("none"),
         ] {
             seen.insert(
-                Demand {
+                WorkerRequirements {
                     secure_boot,
                     in_place,
                     gpu,
@@ -603,6 +603,9 @@ fn each_combination_of_requirements_has_a_unique_number() {
             );
         }
     }
-    assert!(seen.iter().copied().eq(0..Demand::COUNT), "{seen:?}");
+    assert!(
+        seen.iter().copied().eq(0..WorkerRequirements::COUNT),
+        "{seen:?}"
+    );
     assert_eq!(worker::WORKER_CAPABILITIES.len(), 4);
 }

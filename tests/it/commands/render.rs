@@ -1,7 +1,7 @@
 //! `cpcap render` and `cpcap verbs`: golden files and invariants.
 
 use crate::common::{Dir, Ran, golden, root, run_in};
-use cpcap::yaml;
+use cpcap::base::yaml;
 use serde_json::{Value, json};
 
 const PARENT: &str = include_str!("../../../testdata/render/parent.yaml");
@@ -511,33 +511,33 @@ fn exit_codes() {
         ("foreign.yaml", "apiVersion: v1\nkind: ConfigMap\n"),
     ]);
     let run = |args: &[&str]| dir.run(&[&["render", "--with", "parent.yaml"], args].concat());
-    let (fine, refused) = (run(&["child.yaml"]), run(&["refused.yaml"]));
+    let (fine, rejected) = (run(&["child.yaml"]), run(&["refused.yaml"]));
     assert_eq!((fine.exit.code(), fine.stderr.as_str()), (0, ""));
-    assert_eq!(refused.exit.code(), 1);
+    assert_eq!(rejected.exit.code(), 1);
     assert!(
-        refused
+        rejected
             .stderr
             .contains("the API server would reject the object with"),
         "{}",
-        refused.stderr
+        rejected.stderr
     );
-    assert!(refused.stdout.contains("cloudProfileSpec"));
-    let says = |args: &[&str], wanted: &str| {
+    assert!(rejected.stdout.contains("cloudProfileSpec"));
+    let message = |args: &[&str], wanted: &str| {
         let ran = run(args);
         assert_eq!(ran.exit.code(), 2, "{args:?}");
         assert!(ran.stderr.contains(wanted), "{args:?}: {}", ran.stderr);
         ran.stdout
     };
     assert_eq!(
-        says(
+        message(
             &["child.yaml", "orphan.yaml"],
             "CloudProfile `exmple` is not in the input"
         ),
         fine.stdout
     );
-    says(&["orphan.yaml"], "did you mean `example`?");
+    message(&["orphan.yaml"], "did you mean `example`?");
     assert_eq!(
-        says(
+        message(
             &["child.yaml", "broken.yaml"],
             "broken.yaml:2:7: this bracket is never closed"
         ),
@@ -545,19 +545,19 @@ fn exit_codes() {
         "the others are printed"
     );
     assert_eq!(
-        says(
+        message(
             &["child.yaml", "nowhere.yaml"],
             "cannot read nowhere.yaml: no such file"
         ),
         fine.stdout
     );
     assert_eq!(
-        says(&["foreign.yaml"], "the input has no NamespacedCloudProfile"),
+        message(&["foreign.yaml"], "the input has no NamespacedCloudProfile"),
         ""
     );
-    assert_eq!(says(&["parent.yaml"], "only 1 CloudProfile"), "");
+    assert_eq!(message(&["parent.yaml"], "only 1 CloudProfile"), "");
     assert_eq!(
-        says(
+        message(
             &["--provenance", "-f", "json", "child.yaml"],
             "JSON has no comments"
         ),
@@ -819,20 +819,20 @@ fn truncated_input() {
 
 /// A parent of the given provider type, and a child that adds an image. Each has a
 /// `providerConfig`.
-fn family(of_type: &str, of_parent: &str, of_child: &str) -> Dir {
+fn family(with_type: &str, parent_part: &str, child_part: &str) -> Dir {
     let parent = format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
-         p}}\nspec:\n  type: {of_type}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n  \
+         p}}\nspec:\n  type: {with_type}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n  \
          machineImages: [{{name: gl, versions: [{{version: 1.0.0}}]}}]\n  machineTypes: [{{name: \
          a, cpu: '1', gpu: '0', memory: 1Gi}}]\n  regions: [{{name: eu}}]\n  providerConfig: \
-         {of_parent}\n"
+         {parent_part}\n"
     );
     let child = format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: {{name: \
          c, namespace: garden-x}}\nspec:\n  parent: {{kind: CloudProfile, name: p}}\n  \
          machineImages:\n  - name: own\n    updateStrategy: major\n    versions: [{{version: \
          1.0.0, cri: [{{name: containerd}}], architectures: [amd64]}}]\n  providerConfig: \
-         {of_child}\n"
+         {child_part}\n"
     );
     Dir::with(&[("parent.yaml", &parent), ("child.yaml", &child)])
 }

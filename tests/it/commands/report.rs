@@ -40,7 +40,7 @@ fn states(dir: &Dir, site: &str) -> BTreeMap<String, (String, String)> {
     )
     .unwrap();
     row.captures_iter(&index)
-        .map(|of| (text(&of[2]), (of[1].to_owned(), text(&of[3]))))
+        .map(|item| (text(&item[2]), (item[1].to_owned(), text(&item[3]))))
         .collect()
 }
 
@@ -185,13 +185,13 @@ fn findings_belong_to_the_correct_list_item() {
         .unwrap();
     let rows: Vec<(String, String)> = row
         .captures_iter(&index)
-        .map(|of| (of[1].to_owned(), text(&of[2])))
+        .map(|item| (item[1].to_owned(), text(&item[2])))
         .collect();
-    let [(bad, refused), (good, clean)] = &rows[..] else {
+    let [(bad, rejected), (good, clean)] = &rows[..] else {
         panic!("{rows:?}");
     };
     assert!(
-        refused.starts_with("✗ rejected") && clean.starts_with("✓ clean"),
+        rejected.starts_with("✗ rejected") && clean.starts_with("✓ clean"),
         "{rows:?}"
     );
     // The rejection belongs to the first item.
@@ -256,7 +256,7 @@ fn leftovers_of_an_interrupted_run_are_removed() {
     let dir = Dir::new();
     dir.write("in/a.yaml", named("a"));
     let halves = |number: u32| {
-        let [old, young] = ["4711", "4712"].map(|of| format!("site/.cpcap.{of}.{number}.tmp"));
+        let [old, young] = ["4711", "4712"].map(|item| format!("site/.cpcap.{item}.{number}.tmp"));
         dir.write(&old, "half");
         dir.write(&young, "half");
         let now = fs::metadata(dir.path().join(&young)).unwrap();

@@ -569,9 +569,9 @@ spec:
         let json: Value = serde_json::from_str(&ran.stdout).unwrap();
         (ran.exit.code(), ran.stderr, json["shoots"][0].clone())
     };
-    let (code, said, shoot) = run(text);
+    let (code, output, shoot) = run(text);
     assert_eq!(code, 2);
-    assert!(said.contains("cannot read spec.kubernetes"), "{said}");
+    assert!(output.contains("cannot read spec.kubernetes"), "{output}");
     let pools = shoot["pools"].as_array().unwrap();
     assert_eq!(pools[0]["version"]["value"], "1.0.0");
     assert_eq!(

@@ -121,10 +121,10 @@ fn names(list: &Value) -> Vec<&str> {
     list.as_array()
         .unwrap()
         .iter()
-        .map(|of| {
-            of["maintenance"]["name"]
+        .map(|item| {
+            item["maintenance"]["name"]
                 .as_str()
-                .or(of["name"].as_str())
+                .or(item["name"].as_str())
                 .unwrap()
         })
         .collect()
@@ -367,13 +367,13 @@ fn removal_requires_complete_usage_information() {
             "Cannot determine spec.kubernetes.version of Shoot garden-a/five (shoots.yaml:",
         ),
     ] {
-        let said = text(&format!("{other}---\n{open}"));
-        let all = said.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(all.contains("It may be in use."), "{said}");
-        assert!(all.contains(why), "{said}");
+        let output = text(&format!("{other}---\n{open}"));
+        let all = output.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(all.contains("It may be in use."), "{output}");
+        assert!(all.contains(why), "{output}");
     }
-    let said = text(&other);
-    assert!(!said.contains("may be in use"), "{said}");
+    let output = text(&other);
+    assert!(!output.contains("may be in use"), "{output}");
 }
 
 /// A Shoot's version is defaulted against the profile before the edit. A child's expiration date
@@ -547,7 +547,7 @@ fn a_removal_is_checked() {
     let own = "{kind: CloudProfile, name: local}";
     let shoots = shoot("one", own, "1.32.5", "1.0.1", false);
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("shoots.yaml", &*shoots)]);
-    for (entry, gone) in [
+    for (entry, removed) in [
         (&["kubernetes", "1.33.2"][..], "    - version: 1.33.2\n"),
         (
             &["image", "linux", "1.1.2"],
@@ -571,8 +571,8 @@ fn a_removal_is_checked() {
         ];
         let report = json(&dir.run(&[&args[..1], entry, &args[1..]].concat()));
         assert_eq!(report["state"], "removable", "{report}");
-        assert!(PROFILE.contains(gone));
-        dir.write("new.yaml", PROFILE.replace(gone, ""));
+        assert!(PROFILE.contains(removed));
+        dir.write("new.yaml", PROFILE.replace(removed, ""));
         let lint = [
             "lint",
             "--now",
@@ -658,7 +658,7 @@ fn edits_preserve_formatting() {
 #[test]
 fn reports_invalid_requests() {
     let dir = landscape();
-    for (args, said) in [
+    for (args, output) in [
         (
             &["machine-type", "othr"][..],
             "lists machine type `othr`; did you mean `other`?",
@@ -694,7 +694,7 @@ fn reports_invalid_requests() {
     ] {
         let ran = retire(&dir, args);
         assert_eq!(i32::from(ran.exit.code()), 2, "{args:?}");
-        assert!(ran.stderr.contains(said), "{said}: {}", ran.stderr);
+        assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
     }
     let child = dir.run(&["retire", "kubernetes", "1.32.3", "-p", "child.yaml"]);
     assert!(
@@ -754,7 +754,7 @@ fn reports_invalid_requests() {
 
 #[test]
 fn existing_errors_get_the_edit_rejected() {
-    let said = "so the API server would reject this edit; run `cpcap lint` to see it.";
+    let output = "so the API server would reject this edit; run `cpcap lint` to see it.";
     let stages = PROFILE.replace(
         "{version: 1.0.1, classification: supported}",
         "{version: 1.0.1, lifecycle: [{classification: supported}]}",
@@ -772,7 +772,7 @@ fn existing_errors_get_the_edit_rejected() {
         };
         let plan = run(&[]);
         let text = plan.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(text.contains(said), "{text}");
+        assert!(text.contains(output), "{text}");
         let report = run(&["-f", "json"]);
         let edit = &json(&report)["edit"];
         assert_eq!(
@@ -781,7 +781,7 @@ fn existing_errors_get_the_edit_rejected() {
         );
         let (diff, written) = (run(&["--diff"]), run(&["--write", "-q"]));
         for ran in [&diff, &written] {
-            assert!(ran.stderr.contains(said), "{}", ran.stderr);
+            assert!(ran.stderr.contains(output), "{}", ran.stderr);
             assert!(!ran.stderr.contains("changed"), "{}", ran.stderr);
         }
         assert!(
@@ -824,11 +824,11 @@ fn upgrade_step_matches_the_table() {
             &"2027-09-01T00:00:00Z".into()
         )
     );
-    let stuck = PROFILE.replace(
+    let dead_ends = PROFILE.replace(
         "{version: 1.1.2, classification: supported}",
         "{version: 1.1.2, expirationDate: \"2027-01-01T00:00:00Z\"}",
     );
-    dir.write("profile.yaml", stuck);
+    dir.write("profile.yaml", dead_ends);
     let args = ["image", "linux", "1.1.2", "--now", late, "-f", "json"];
     assert_eq!(
         step(&json(&retire(&dir, &args)), "move")["text"],
@@ -869,7 +869,7 @@ fn unused_entries_are_removable_immediately() {
     let own = "{kind: CloudProfile, name: local}";
     let shoots = shoot("one", own, "1.32.5", "1.0.1", false);
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("shoots.yaml", &*shoots)]);
-    for (entry, said) in [
+    for (entry, output) in [
         (
             &["image", "linux", "1.1.2"][..],
             "so it can be removed now. It is the highest supported version.\n",
@@ -891,7 +891,7 @@ fn unused_entries_are_removable_immediately() {
             "markdown",
         ];
         let ran = dir.run(&[&["retire"], entry, &args].concat());
-        assert!(ran.stdout.contains(said), "{}", ran.stdout);
+        assert!(ran.stdout.contains(output), "{}", ran.stdout);
     }
 }
 
@@ -930,7 +930,7 @@ fn reports_unknown_entries() {
         ),
     );
     let child = "; NamespacedCloudProfile `garden-a/child` lists it, but `cpcap retire` only supports CloudProfiles";
-    for (entry, said) in [
+    for (entry, output) in [
         (&["machine-type", "m2"][..], child),
         (&["image", "custom", "1.0.0"], child),
         (
@@ -940,7 +940,7 @@ fn reports_unknown_entries() {
     ] {
         let ran = retire(&dir, entry);
         assert_eq!(i32::from(ran.exit.code()), 2);
-        assert!(ran.stderr.contains(said), "{}", ran.stderr);
+        assert!(ran.stderr.contains(output), "{}", ran.stderr);
     }
 }
 
@@ -1044,22 +1044,22 @@ fn keeps_a_required_upgrade_target() {
     assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stdout);
     let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(!text.contains("can be removed now"), "{text}");
-    for said in [
+    for output in [
         "removing it would make maintenance fail for `garden-x/new`.",
         "1. First add a version to upgrade to (`cpcap add`). Then: remove version `1592.8.0`",
         "no upgrade path for image version gardenlinux 1592.3.0",
         "default image for machine types `m4.large`, `m5.large`, `m6g.large`",
         "maintenance no longer updates Shoots from image version gardenlinux 1592.3.0 to 1592.8.0",
     ] {
-        assert!(text.contains(said), "{said}\n{text}");
+        assert!(text.contains(output), "{output}\n{text}");
     }
     let report = json(&plan(&dir, &entry, &[&ALL[..], &["-f", "json"]].concat()));
     assert_eq!(report["fails"], true, "{report}");
     dir.write("old.yaml", text_of(&dir, "profile.yaml"));
     let ran = plan(&dir, &entry, &[&ALL[..], &["--write"]].concat());
     assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stderr);
-    let said = "removing it would make maintenance fail for `garden-x/new`\n  help: first add";
-    assert!(ran.stderr.contains(said), "{}", ran.stderr);
+    let output = "removing it would make maintenance fail for `garden-x/new`\n  help: first add";
+    assert!(ran.stderr.contains(output), "{}", ran.stderr);
     let old = text_of(&dir, "profile.yaml");
     assert_eq!(old, text_of(&dir, "old.yaml"));
     let version = "    - version: 1592.8.0\n      cri: *cri\n      capabilityFlavors: *flavors\n";
@@ -1075,7 +1075,10 @@ fn keeps_a_required_upgrade_target() {
     let diff = json(&dir.run(&[&["diff", "old.yaml", "profile.yaml"], &now[..]].concat()));
     let kinds = |report: &Value| -> Vec<String> {
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
-        impacts.iter().map(|of| of["kind"].to_string()).collect()
+        impacts
+            .iter()
+            .map(|impact| impact["kind"].to_string())
+            .collect()
     };
     assert_eq!(kinds(&report["diff"]), kinds(&diff));
     assert!(kinds(&diff).contains(&"\"stuck\"".to_owned()), "{diff}");
@@ -1086,7 +1089,7 @@ fn keeps_a_required_upgrade_target() {
 #[test]
 fn reports_shoots_without_an_upgrade_path() {
     let dir = maintained();
-    for (entry, files, said) in [
+    for (entry, files, output) in [
         (
             &["image", "suse-chost", "15.6.20250901"][..],
             &ALL[..],
@@ -1106,7 +1109,7 @@ fn reports_shoots_without_an_upgrade_path() {
         let ran = plan(&dir, entry, files);
         assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stdout);
         let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(text.contains(said), "{said}\n{text}");
+        assert!(text.contains(output), "{output}\n{text}");
         assert!(!text.contains("maintenance force-updates"), "{text}");
     }
 }
@@ -1174,12 +1177,12 @@ fn dates_omit_end_of_day_times() {
     dir.write("profile.yaml", midnight);
     let ran = plan(&dir, &["image", "suse-chost", "15.6.20250901"], &ALL);
     let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-    for said in [
+    for output in [
         "expires on 2027-02-28T00:00:00Z.",
         "After 2027-02-28T00:00:00Z, maintenance",
         "expired since 2027-02-28T00:00:00Z",
     ] {
-        assert!(text.contains(said), "{said}: {text}");
+        assert!(text.contains(output), "{output}: {text}");
     }
 }
 

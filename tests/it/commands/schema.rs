@@ -4,15 +4,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::editor;
-use cpcap::landscape::{Body, Input, Item, Landscape, read};
-use cpcap::model::cursor::Cursor;
-use cpcap::model::quantity::Quantity;
-use cpcap::model::schema::{Type, root};
-use cpcap::model::shape::{self, ShapeKind};
-use cpcap::provider::part::{Part, Webhook};
-use cpcap::provider::{self, Provider};
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::base::model::cursor::Cursor;
+use cpcap::base::model::quantity::Quantity;
+use cpcap::base::model::schema::{Type, root};
+use cpcap::base::model::shape;
+use cpcap::base::model::shape::ShapeKind;
+use cpcap::base::source::{Source, Sources};
+use cpcap::gardener::provider;
+use cpcap::gardener::provider::Provider;
+use cpcap::gardener::provider::part::{ProviderConfigSection, Webhook};
+use cpcap::output::schemas as editor;
 use jsonschema::Validator;
 use regex::Regex;
 use serde_json::{Value, json};
@@ -34,15 +36,15 @@ impl Schemas {
     }
 
     /// Returns the first error from the schema for the object's kind.
-    fn says(&self, object: &Value) -> Result<(), String> {
+    fn display_message(&self, object: &Value) -> Result<(), String> {
         let kind = object["kind"].as_str().unwrap().to_lowercase();
-        let said = self.0[&kind]
+        let output = self.0[&kind]
             .validate(object)
             .map_err(|error| format!("{}: {error}", error.instance_path()));
         // The combined schema must agree.
         let manifest = self.0["manifest"].is_valid(object);
-        assert_eq!(said.is_ok(), manifest, "{said:?}\n{object}");
-        said
+        assert_eq!(output.is_ok(), manifest, "{output:?}\n{object}");
+        output
     }
 }
 
@@ -53,7 +55,7 @@ struct Decoded {
 }
 
 /// The configurations of a Shoot in which an unknown field is an error, with their types.
-fn strict_shoot_configs<'t>(item: &Item<'t>) -> Vec<(Cursor<'t>, &'static Type)> {
+fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'static Type)> {
     let spec = item.cursor().field("spec");
     let (provider, networking) = (spec.field("provider"), spec.field("networking"));
     let name = *provider.field("type").string();
@@ -87,12 +89,12 @@ fn strict_shoot_configs<'t>(item: &Item<'t>) -> Vec<(Cursor<'t>, &'static Type)>
         .collect()
 }
 
-fn decoded(item: &Item<'_>, sources: &Sources) -> Decoded {
+fn decoded(item: &DecodedObject<'_>, sources: &Sources) -> Decoded {
     let tree = &item.document.tree;
     let kind = match item.body {
-        Body::CloudProfile(_) => "CloudProfile",
-        Body::NamespacedCloudProfile(_) => "NamespacedCloudProfile",
-        Body::Shoot(_) => "Shoot",
+        ObjectSpec::CloudProfile(_) => "CloudProfile",
+        ObjectSpec::NamespacedCloudProfile(_) => "NamespacedCloudProfile",
+        ObjectSpec::Shoot(_) => "Shoot",
     };
     let mut problems = shape::check(tree, item.object.node, root(kind).unwrap());
     for (config, schema) in strict_shoot_configs(item) {
@@ -100,12 +102,12 @@ fn decoded(item: &Item<'_>, sources: &Sources) -> Decoded {
             problems.extend(shape::check(tree, node, schema));
         }
     }
-    let mut refused = false;
+    let mut rejected = false;
     if let Some(provider) = provider_of(item) {
         let text = sources.get(item.file).text();
-        let part = Part::read(tree, text, item.object.node, provider);
+        let part = ProviderConfigSection::read(tree, text, item.object.node, provider);
         if let Some(part) = part {
-            refused = part.undecodable(Webhook::Validator).is_some();
+            rejected = part.undecodable(Webhook::Validator).is_some();
             // Without `apiVersion` and `kind`, a schema cannot identify the provider.
             let header = &tree.to_json(item.object.node)["spec"]["providerConfig"];
             if header["apiVersion"] == provider.api_version
@@ -122,17 +124,17 @@ fn decoded(item: &Item<'_>, sources: &Sources) -> Decoded {
         )
     };
     Decoded {
-        accepts: problems.is_empty() && !refused,
+        accepts: problems.is_empty() && !rejected,
         plain: problems.iter().any(|problem| plain(&problem.kind)),
     }
 }
 
 /// Finds the provider by `spec.type` or, for a NamespacedCloudProfile, by its `providerConfig`.
-fn provider_of(item: &Item<'_>) -> Option<&'static Provider> {
+fn provider_of(item: &DecodedObject<'_>) -> Option<&'static Provider> {
     let json = item.document.tree.to_json(item.object.node);
     match item.body {
-        Body::CloudProfile(_) => provider::find(json["spec"]["type"].as_str()?),
-        Body::NamespacedCloudProfile(_) => {
+        ObjectSpec::CloudProfile(_) => provider::find(json["spec"]["type"].as_str()?),
+        ObjectSpec::NamespacedCloudProfile(_) => {
             let name = json["spec"]["providerConfig"]["apiVersion"]
                 .as_str()?
                 .to_owned();
@@ -141,18 +143,18 @@ fn provider_of(item: &Item<'_>) -> Option<&'static Provider> {
                 .find(|provider| provider.api_version == name)
                 .copied()
         }
-        Body::Shoot(_) => None,
+        ObjectSpec::Shoot(_) => None,
     }
 }
 
 /// Compares schema and decoder on each object. Returns the total and the number that both reject.
 fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
     let mut sources = Sources::default();
-    let inputs = [Input {
+    let inputs = [InputFile {
         file: sources.add(Source::new("object.yaml", text)),
         fault: None,
     }];
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
     let mut counts = (0, 0);
     for item in &landscape.items {
@@ -161,10 +163,10 @@ fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
         if object["kind"].is_null() || object["apiVersion"].is_null() {
             continue;
         }
-        let said = schemas.says(&object);
+        let output = schemas.display_message(&object);
         let decoded = decoded(item, &sources);
         counts.0 += 1;
-        if let Err(error) = &said {
+        if let Err(error) = &output {
             assert!(
                 !decoded.accepts,
                 "{name}: the schema refuses what the decoder accepts: {error}\n{text}"
@@ -172,7 +174,7 @@ fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
             counts.1 += 1;
         }
         assert!(
-            !(decoded.plain && said.is_ok()),
+            !(decoded.plain && output.is_ok()),
             "{name}: the schema accepts a wrong type or an unknown field\n{text}"
         );
     }
@@ -199,8 +201,8 @@ fn recorded_objects() {
     let schemas = Schemas::new();
     let mut counts = (0, 0);
     for (id, text) in recorded_texts() {
-        let (all, refused) = compare(&schemas, &id, &text);
-        counts = (counts.0 + all, counts.1 + refused);
+        let (all, rejected) = compare(&schemas, &id, &text);
+        counts = (counts.0 + all, counts.1 + rejected);
     }
     println!(
         "recorded objects: {}, refused by both: {}",
@@ -213,11 +215,11 @@ fn recorded_objects() {
 fn schemas_agree_with_the_decoder_on_extension_configs() {
     let schemas = Schemas::new();
     let cases = recorded::cases("extension-configs");
-    let refused = cases.iter().step_by(3).map(|case| {
+    let rejected = cases.iter().step_by(3).map(|case| {
         let text = case["input"]["object"].as_str().unwrap();
         compare(&schemas, &case["id"].to_string(), text).1
     });
-    assert!(refused.sum::<usize>() > 10);
+    assert!(rejected.sum::<usize>() > 10);
 }
 
 #[test]
@@ -229,12 +231,12 @@ fn schemas_agree_with_the_decoder_on_public_files() {
     for case in recorded::cases("real") {
         let file = case["input"]["file"].as_str().unwrap();
         let file = directory.join(file.strip_prefix("real/").unwrap());
-        let (all, refused) = compare(
+        let (all, rejected) = compare(
             &schemas,
             &file.display().to_string(),
             &std::fs::read_to_string(&file).unwrap(),
         );
-        counts = (counts.0 + all, counts.1 + refused);
+        counts = (counts.0 + all, counts.1 + rejected);
     }
     println!(
         "objects of real files: {}, refused by both: {}",
@@ -260,11 +262,11 @@ fn mutated_objects() {
         let text = std::fs::read_to_string(crate::common::root().join("testdata/small").join(file))
             .unwrap();
         let mut sources = Sources::default();
-        let inputs = [Input {
+        let inputs = [InputFile {
             file: sources.add(Source::new(file, text)),
             fault: None,
         }];
-        let files = read(&sources, &inputs);
+        let files = parse_files(&sources, &inputs);
         let landscape = Landscape::new(&files);
         for item in &landscape.items {
             let object = item.document.tree.to_json(item.object.node);
@@ -278,9 +280,9 @@ fn mutated_objects() {
                 for value in mutants(object.pointer(path).unwrap()) {
                     let mut mutant = object.clone();
                     *mutant.pointer_mut(path).unwrap() = value;
-                    let (all, refused) =
+                    let (all, rejected) =
                         compare(&schemas, &format!("{file} {path}"), &mutant.to_string());
-                    counts = (counts.0 + all, counts.1 + refused);
+                    counts = (counts.0 + all, counts.1 + rejected);
                 }
             }
         }
@@ -369,10 +371,10 @@ fn formatted_strings() {
             "duration" => ("1", "2026-01-01T00:00:00Z", text),
             _ => continue,
         };
-        let said = schemas.says(&object(cpu, time, timeout));
+        let output = schemas.display_message(&object(cpu, time, timeout));
         let valid = case["expect"]["valid"].as_bool().unwrap();
-        assert!(!valid || said.is_ok(), "{what} {text:?}: {said:?}");
-        counts[usize::from(said.is_ok())] += 1;
+        assert!(!valid || output.is_ok(), "{what} {text:?}: {output:?}");
+        counts[usize::from(output.is_ok())] += 1;
     }
     assert!(counts[0] > 5 && counts[1] > 20, "{counts:?}");
 }
@@ -481,7 +483,7 @@ fn manifests() {
 #[test]
 fn enum_values_are_suggested() {
     let schema = editor::find("cloudprofile").unwrap();
-    let field = |of: &str, name: &str| schema["$defs"][of]["properties"][name].clone();
+    let field = |item: &str, name: &str| schema["$defs"][item]["properties"][name].clone();
     let classification = field("v1beta1.ExpirableVersion", "classification");
     assert_eq!(
         classification["anyOf"][0]["enum"],

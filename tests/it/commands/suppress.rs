@@ -144,7 +144,7 @@ fn annotations_suppress_findings_in_an_object() {
     let (findings, ignored) = found(&format!("{annotated}---\n{other}"), &[]);
     assert_eq!((findings.len(), ignored), (2, 2), "{findings:?}");
     // Annotations also work in JSON lists, where comments are not possible.
-    let documents = cpcap::yaml::read(&annotated);
+    let documents = cpcap::base::yaml::read(&annotated);
     let item = documents[0].tree.to_json(documents[0].tree.root().unwrap());
     let list = serde_json::json!({"apiVersion": "v1", "kind": "List", "items": [item]}).to_string();
     assert_eq!(found(&list, &[]), (vec![], 2));
@@ -176,7 +176,7 @@ fn strings_that_look_like_comments_suppress_nothing() {
 
 #[test]
 fn a_directive_without_effect_is_reported() {
-    let said = |comment: &str, args: &[&str]| {
+    let output = |comment: &str, args: &[&str]| {
         let (findings, _) = found(&with(&[(21, comment)]), args);
         findings
             .iter()
@@ -185,15 +185,15 @@ fn a_directive_without_effect_is_reported() {
             .collect::<Vec<_>>()
     };
     assert_eq!(
-        said(" # cpcap: ignore[design] x", &[]),
+        output(" # cpcap: ignore[design] x", &[]),
         ["21 suppression/unused"]
     );
     assert_eq!(
-        said(" # cpcap: ignore[design, desing] x", &[]),
+        output(" # cpcap: ignore[design, desing] x", &[]),
         ["21 suppression/unused"; 2]
     );
     assert_eq!(
-        said(" # cpcap: ignore[design]", &[]),
+        output(" # cpcap: ignore[design]", &[]),
         ["21 suppression/missing-reason", "21 suppression/unused"]
     );
     for malformed in [
@@ -205,50 +205,50 @@ fn a_directive_without_effect_is_reported() {
         "ingore[design] x",
     ] {
         assert_eq!(
-            said(&format!(" # cpcap: {malformed}"), &[]),
+            output(&format!(" # cpcap: {malformed}"), &[]),
             ["21 suppression/malformed-comment"],
             "{malformed}"
         );
     }
     for malformed in ["ignore x", "ignore[design] x", "ignore-file[design]"] {
         assert_eq!(
-            said(&format!(" # cpcap {malformed}"), &[]),
+            output(&format!(" # cpcap {malformed}"), &[]),
             ["21 suppression/malformed-comment"],
             "{malformed}"
         );
     }
     for other in [": see the rules", " ignores this", " is a tool", "-ignore"] {
         assert_eq!(
-            said(&format!(" # cpcap{other}"), &[]),
+            output(&format!(" # cpcap{other}"), &[]),
             Vec::<String>::new(),
             "{other}"
         );
     }
     // A suppression of a rule that did not run is not reported as unused.
     assert_eq!(
-        said(
+        output(
             " # cpcap: ignore[design] x",
             &["--select", "lifecycle,suppression"]
         ),
         Vec::<String>::new()
     );
     assert_eq!(
-        said(
+        output(
             " # cpcap: ignore[design] x",
             &["--ignore", "design/boolean-values"]
         ),
         Vec::<String>::new()
     );
     assert_eq!(
-        said(" # cpcap: ignore[change/immutable-metadata] x", &[]),
+        output(" # cpcap: ignore[change/immutable-metadata] x", &[]),
         Vec::<String>::new()
     );
     assert_eq!(
-        said(" # cpcap: ignore[namespaced/changed-parent] x", &[]),
+        output(" # cpcap: ignore[namespaced/changed-parent] x", &[]),
         Vec::<String>::new()
     );
     assert_eq!(
-        said(" # cpcap: ignore[cloudprofile/in-use] x", &[]),
+        output(" # cpcap: ignore[cloudprofile/in-use] x", &[]),
         Vec::<String>::new()
     );
     // A file-level comment can suppress findings about other suppressions.
@@ -428,15 +428,15 @@ fn a_baseline_suppresses_existing_findings_until_they_are_fixed() {
     );
 
     dir.write("sub/profile.yaml", PROFILE.replace("'-2'", "'2'"));
-    let gone = lint(&[]);
-    assert_eq!(gone.exit.code(), 0);
+    let removed = lint(&[]);
+    assert_eq!(removed.exit.code(), 0);
     assert!(
-        gone.stdout.starts_with("base.json:")
-            && gone
+        removed.stdout.starts_with("base.json:")
+            && removed
                 .stdout
                 .contains("warning[suppression/outdated-baseline]"),
         "{}",
-        gone.stdout
+        removed.stdout
     );
     assert_eq!(
         lint(&["--select", "lifecycle,suppression"]).stdout,
@@ -589,7 +589,7 @@ fn context_is_not_counted() {
 
 #[test]
 fn misspelt_rules_get_the_same_suggestion_as_on_the_command_line() {
-    for (wrong, meant) in [
+    for (wrong, intended) in [
         ("shoot/no-artefact", "shoot/no-artifact"),
         ("suppression/unsed", "suppression/unused"),
         ("lifecyle", "lifecycle"),
@@ -606,14 +606,14 @@ fn misspelt_rules_get_the_same_suggestion_as_on_the_command_line() {
             "profile.yaml",
         ]);
         assert!(
-            ran.stdout.contains(&format!("did you mean `{meant}`?")),
+            ran.stdout.contains(&format!("did you mean `{intended}`?")),
             "{}",
             ran.stdout
         );
         for flag in ["--select", "--ignore"] {
             let ran = dir.run(&["lint", "--level", "note", flag, wrong, "profile.yaml"]);
             assert!(
-                ran.stderr.contains(&format!("did you mean `{meant}`?")),
+                ran.stderr.contains(&format!("did you mean `{intended}`?")),
                 "{}",
                 ran.stderr
             );

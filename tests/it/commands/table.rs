@@ -333,63 +333,63 @@ fn filters_agree_with_match() {
 
 #[test]
 fn a_filter_that_matches_nothing_is_reported() {
-    let refused = |args: &[&str], wanted: &[&str]| {
+    let rejected = |args: &[&str], wanted: &[&str]| {
         let ran = table(None, FLAVORS, args);
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{args:?}");
         for text in wanted {
             assert!(ran.stderr.contains(text), "{args:?}: {}", ran.stderr);
         }
     };
-    refused(
+    rejected(
         &["--machine-type", "any.lagre"],
         &["unknown machine type `any.lagre`; did you mean `any.large`?"],
     );
-    refused(
+    rejected(
         &["--machine-type", "scsy.*"],
         &["did you mean `scsi.large`?"],
     );
-    refused(
+    rejected(
         &["--machine-type", "x"],
         &[
             "available machine types: `any.large`, `any.xlarge`, `retired.large`, `scsi.large`, \
              `slow.large`",
         ],
     );
-    refused(
+    rejected(
         &["--image", "gardenlinx"],
         &["unknown image `gardenlinx`; did you mean `gardenlinux`?"],
     );
-    refused(
+    rejected(
         &["--image", "trial", "--version", "3.0.0"],
         &["unknown version `3.0.0`; available versions: `0.1.0`"],
     );
-    refused(
+    rejected(
         &["--image", "trial", "--classification", "supported"],
         &[
             "nothing to show for CloudProfile `flavors`",
             "no image version matches --image 'trial' and --classification supported",
         ],
     );
-    refused(
+    rejected(
         &["--machine-type", "retired.*", "--usable"],
         &["no machine type matches --machine-type 'retired.*' and --usable"],
     );
-    refused(
+    rejected(
         &["--classification", "suported"],
         &["did you mean `supported`?"],
     );
-    refused(&["--architecture", "amd46"], &["amd64"]);
-    refused(&["--image", "[a"], &["`[a` is not a glob"]);
-    refused(
+    rejected(&["--architecture", "amd46"], &["amd64"]);
+    rejected(&["--image", "[a"], &["`[a` is not a glob"]);
+    rejected(
         &["--by", "image", "--version", "1.*"],
         &["--version has no effect here: --by image"],
     );
-    refused(
+    rejected(
         &["--availability", "--image", "trial"],
         &["--image has no effect here: availability does not depend on images"],
     );
-    refused(&["--availability", "--by", "flavor"], &["--by"]);
-    refused(&["--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
+    rejected(&["--availability", "--by", "flavor"], &["--by"]);
+    rejected(&["--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
 }
 
 /// An unmatched pattern is an error, but the other patterns' matches are still shown.
@@ -477,12 +477,12 @@ fn a_broken_profile_hides_no_other() {
     let ran = dir.run(&["table"]);
     assert_eq!(ran.exit.code(), 0);
     assert!(ran.stdout.contains("general-medium"), "{}", ran.stdout);
-    for said in [
+    for output in [
         "cpcap: broken.yaml:",
         "list.yaml:5:12: cannot show CloudProfile `x`: the API server cannot decode spec.regions; run `cpcap lint` for details",
         "old.yaml:1:13: unrecognized apiVersion or kind",
     ] {
-        assert!(ran.stderr.contains(said), "{}", ran.stderr);
+        assert!(ran.stderr.contains(output), "{}", ran.stderr);
     }
     let missing = dir.run(&["table", "valid.yaml", "missing.yaml"]);
     assert_eq!(missing.exit.code(), 2);
@@ -786,49 +786,49 @@ fn the_region_table_requires_a_readable_provider_config() {
         ),
         ("gcp.yaml", &gcp),
     ]);
-    let refused = |args: &[&str], wanted: &str| {
+    let rejected = |args: &[&str], wanted: &str| {
         let ran = dir.run(&[&["table", "--regions"], args].concat());
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{args:?}");
         assert!(ran.stderr.contains(wanted), "{args:?}: {}", ran.stderr);
     };
-    refused(
+    rejected(
         &["typo.yaml"],
         "nothing to show for CloudProfile `gcp` in typo.yaml: cannot read `providerConfig` of unknown provider `gpc`",
     );
-    refused(&["typo.yaml"], "did you mean `gcp`?");
-    refused(&["own.yaml"], "known providers: alicloud, aws,");
-    refused(
+    rejected(&["typo.yaml"], "did you mean `gcp`?");
+    rejected(&["own.yaml"], "known providers: alicloud, aws,");
+    rejected(
         &["metal.yaml"],
         "metal-stack profiles do not list provider images",
     );
-    refused(
+    rejected(
         &["none.yaml"],
         "it has no spec.providerConfig, which defines the provider images",
     );
-    refused(
+    rejected(
         &["strange.yaml"],
         "`providerConfig` contains the unknown field `machineImage`",
     );
-    refused(&["aws.yaml"], "it has no regions");
-    refused(
+    rejected(&["aws.yaml"], "it has no regions");
+    rejected(
         &["gcp.yaml", "--provider-rules", "off"],
         "--provider-rules is off",
     );
-    refused(
+    rejected(
         &["gcp.yaml", "--image", "gardenlinx"],
         "did you mean `gardenlinux`?",
     );
-    refused(
+    rejected(
         &["gcp.yaml", "--classification", "expired"],
         "no image version matches --classification expired",
     );
-    refused(
+    rejected(
         &["gcp.yaml", "--machine-type", "n2*"],
         "--machine-type has no effect here: the table shows image versions",
     );
-    refused(&["gcp.yaml", "--usable"], "--usable has no effect here");
-    refused(&["gcp.yaml", "--by", "image"], "--by");
-    refused(&["gcp.yaml", "--availability"], "--availability");
+    rejected(&["gcp.yaml", "--usable"], "--usable has no effect here");
+    rejected(&["gcp.yaml", "--by", "image"], "--by");
+    rejected(&["gcp.yaml", "--availability"], "--availability");
     // Global artifacts need no regions.
     assert_eq!(
         dir.run(&["table", "--regions", "empty.yaml"]).exit.code(),

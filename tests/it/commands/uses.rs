@@ -167,11 +167,11 @@ spec:
     let named = "machine: {type: m1, image: {name: linux, version: 1.0.1}}, volume: {type: slow}";
     let begun = "machine: {type: m2, image: {name: linux}}";
     let (child, other) = ("kind: NamespacedCloudProfile, name: mine", "name: other");
-    let of_named = [
+    let for_named = [
         "1.34.2", "1.34.0", "1.33.1", "linux", "1.0.1", "1.0.0", "m1", "slow",
     ];
     for (reference, version, worker, expected) in [
-        (child, "1.34.0", named, &of_named[..]),
+        (child, "1.34.0", named, &for_named[..]),
         (
             child,
             "\"1.34\"",
@@ -194,14 +194,14 @@ spec:
         assert!(
             entries
                 .iter()
-                .all(|of| of["users"] == serde_json::json!([]))
+                .all(|item| item["users"] == serde_json::json!([]))
         );
-        let open = entries.iter().filter(|of| of["mayBeUsed"] == true);
-        let open: Vec<&str> = open.map(|of| of["name"].as_str().unwrap()).collect();
+        let open = entries.iter().filter(|item| item["mayBeUsed"] == true);
+        let open: Vec<&str> = open.map(|item| item["name"].as_str().unwrap()).collect();
         assert_eq!(open, expected, "{shoot}");
         let remark = "may be used by Shoots whose NamespacedCloudProfile is not in the input";
         for format in formats("uses") {
-            let said = dir.run(&["uses", "-f", &format, "--unused"]).stdout;
+            let output = dir.run(&["uses", "-f", &format, "--unused"]).stdout;
             let (mark, lines) = match format.as_str() {
                 "json" => ("\"mayBeUsed\": true", expected.len()),
                 "csv" => (",true,", expected.len()),
@@ -211,10 +211,10 @@ spec:
                     usize::from(!expected.is_empty()),
                 ),
             };
-            assert_eq!(said.matches(mark).count(), lines, "{format}: {said}");
+            assert_eq!(output.matches(mark).count(), lines, "{format}: {output}");
             if matches!(format.as_str(), "table" | "markdown") {
-                let whole = said.contains("usage cannot be determined");
-                assert_eq!(whole, !expected.is_empty(), "{said}");
+                let whole = output.contains("usage cannot be determined");
+                assert_eq!(whole, !expected.is_empty(), "{output}");
             }
         }
     }
@@ -233,7 +233,7 @@ fn a_closed_pipe_is_success() {
     }
     for format in formats("uses") {
         let args = ["uses", "testdata/uses", "--format", &format];
-        let now = cpcap::model::time::Time::from_unix(0);
+        let now = cpcap::base::model::time::Time::from_unix(0);
         let (exit, stderr) = run_to(&root(), &args, &mut Closed, now);
         assert_eq!((exit.code(), stderr.len()), (0, 0), "{format}");
     }

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::base::config::{ProviderRules, Settings};
 use cpcap::base::deployment::ApplyMode;
+use cpcap::base::finding::Finding;
+use cpcap::base::model::time::Time;
+use cpcap::base::source::{Source, Sources};
 use cpcap::check::apply::{AppliedObject, ApplyRequest, ApplyStatus, Store, is_rejection};
-use cpcap::config::{ProviderRules, Settings};
-use cpcap::finding::Finding;
-use cpcap::landscape::{Input, Landscape, read};
-use cpcap::model::time::Time;
-use cpcap::source::{Source, Sources};
 use serde_json::{Value, json};
 
 use super::{Dir, recorded};
@@ -67,12 +67,12 @@ fn replay(case: &Value) -> Result<Value, String> {
         .iter()
         .chain([&input["old"], &input["new"]]);
     let inputs: Vec<_> = texts
-        .map(|text| Input {
+        .map(|text| InputFile {
             file: sources.add(Source::new("landscape.yaml", text.as_str().unwrap())),
             fault: None,
         })
         .collect();
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let landscapes: Vec<_> = files.chunks(1).map(Landscape::new).collect();
     let objects = landscapes.iter().flat_map(|landscape| &landscape.items);
     let names: BTreeSet<&str> = objects.map(|item| *item.object.meta.name).collect();

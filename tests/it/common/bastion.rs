@@ -1,10 +1,10 @@
 //! Conformance area `bastion`: the machine type and image that an extension selects for a bastion.
 
-use cpcap::config::Operation;
-use cpcap::effective;
-use cpcap::landscape::{Body, Input, Landscape, read};
-use cpcap::matching::{Matcher, NoBastion, bastion};
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::base::config::Operation;
+use cpcap::base::source::{Source, Sources};
+use cpcap::gardener::effective;
+use cpcap::gardener::matching::{Matcher, NoBastion, select_bastion};
 use serde_json::{Value, json};
 
 use super::errors::settings;
@@ -12,13 +12,13 @@ use super::errors::settings;
 pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
     let text = case["input"]["object"].as_str().unwrap();
-    let inputs = [Input {
+    let inputs = [InputFile {
         file: sources.add(Source::new("object.yaml", text)),
         fault: None,
     }];
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
-    let Body::CloudProfile(profile) = &landscape.items[0].body else {
+    let ObjectSpec::CloudProfile(profile) = &landscape.items[0].body else {
         panic!("not a CloudProfile")
     };
     // The object is already stored, so it is not migrated to capabilities.
@@ -26,7 +26,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     effective::default(&mut profile);
     effective::canonicalise(&mut profile, true);
     let matcher = Matcher::new(&profile);
-    let bastion = bastion(&matcher, settings(case, Operation::Update).now);
+    let bastion = select_bastion(&matcher, settings(case, Operation::Update).now);
     let got = match bastion.fault {
         Some(fault) => json!({"error": match fault {
             NoBastion::UnknownMachineType(_) | NoBastion::UnknownImage(_) | NoBastion::UnknownVersion(_) => "unknown",

@@ -1,8 +1,8 @@
 //! Compares findings with recorded API server errors.
 
-use cpcap::config::{Gates, Operation, ProviderRules, Settings};
-use cpcap::finding::Finding;
-use cpcap::model::time::Time;
+use cpcap::base::config::{Gates, Operation, ProviderRules, Settings};
+use cpcap::base::finding::Finding;
+use cpcap::base::model::time::Time;
 use serde_json::Value;
 
 pub fn settings(case: &Value, operation: Operation) -> Settings {

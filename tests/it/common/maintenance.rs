@@ -1,12 +1,12 @@
 //! Conformance area `maintenance`: image and Kubernetes updates in a Shoot's next maintenance
 //! window.
 
-use cpcap::config::Operation;
-use cpcap::effective;
-use cpcap::landscape::{Body, Input, Landscape, read};
-use cpcap::maintenance::{Cause, Cluster, Maintenance, Outcome, Plan};
-use cpcap::matching::Matcher;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::base::config::Operation;
+use cpcap::base::source::{Source, Sources};
+use cpcap::gardener::effective;
+use cpcap::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan, Outcome, UpdateCause};
+use cpcap::gardener::matching::Matcher;
 use serde_json::{Map, Value, json};
 
 use super::errors::settings;
@@ -15,15 +15,15 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
     let mut input = |name: &str| {
         let text = case["input"][name].as_str().unwrap();
-        Input {
+        InputFile {
             file: sources.add(Source::new(format!("{name}.yaml"), text)),
             fault: None,
         }
     };
     let inputs = ["profile", "object"].map(&mut input);
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
-    let Body::CloudProfile(profile) = &landscape.items[0].body else {
+    let ObjectSpec::CloudProfile(profile) = &landscape.items[0].body else {
         panic!("not a CloudProfile")
     };
     let shoot = landscape.items[1].shoot().expect("a Shoot");
@@ -42,7 +42,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     }
 }
 
-fn answer(cluster: &Cluster<'_>, plan: &Plan<'_>) -> Value {
+fn answer(cluster: &Cluster<'_>, plan: &MaintenancePlan<'_>) -> Value {
     let mut answer = Map::new();
     let mut images = Map::new();
     match &plan.images {
@@ -88,10 +88,10 @@ fn kubernetes(from: &str, outcome: &Outcome<'_>) -> Value {
     answer
 }
 
-fn word(cause: &Cause<'_>) -> &'static str {
+fn word(cause: &UpdateCause<'_>) -> &'static str {
     match cause {
-        Cause::Missing(_) => "missing",
-        Cause::Expired => "expired",
-        Cause::Automatic => "automatic",
+        UpdateCause::Missing(_) => "missing",
+        UpdateCause::Expired => "expired",
+        UpdateCause::Automatic => "automatic",
     }
 }

@@ -199,7 +199,7 @@ fn ran(
         stderr: &mut stderr,
         env,
         cwd: cwd.to_path_buf(),
-        now: cpcap::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
+        now: cpcap::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
         stdout_terminal: false,
         stderr_terminal: false,
         width,
@@ -217,7 +217,7 @@ pub fn run_to(
     cwd: &Path,
     args: &[&str],
     stdout: &mut dyn std::io::Write,
-    now: cpcap::model::time::Time,
+    now: cpcap::base::model::time::Time,
 ) -> (cpcap::cli::Exit, String) {
     let mut stderr = Vec::new();
     let exit = cpcap::cli::run(

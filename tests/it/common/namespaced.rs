@@ -3,18 +3,20 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::capability::Vocabulary;
-use cpcap::config::Operation;
-use cpcap::effective;
-use cpcap::finding::Finding;
-use cpcap::landscape::{Body, Input, Item, Landscape, read};
-use cpcap::lint::lint;
-use cpcap::lint::namespaced::{Stage, judge};
-use cpcap::merge::{self, Raw};
-use cpcap::resolution::parents::{Parent, Parents, namespaced};
-use cpcap::rules::namespaced::view::{NamespacedView, StoredNamespaced};
-use cpcap::rules::{self, Check, ObjectView, Part, ProfileView};
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
+use cpcap::base::config::Operation;
+use cpcap::base::finding::Finding;
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::lint;
+use cpcap::check::lint::namespaced::{ChildAdmissionStep, validate_child};
+use cpcap::check::rules;
+use cpcap::check::rules::namespaced::view::{NamespacedView, StoredNamespaced};
+use cpcap::check::rules::{ObjectView, ProfileView, RuleCheck, ValidatedPart};
+use cpcap::gardener::capability::Vocabulary;
+use cpcap::gardener::effective;
+use cpcap::gardener::merge;
+use cpcap::gardener::merge::RawObject;
 use serde_json::Value;
 
 use super::errors::{compare, server_errors, settings, star};
@@ -23,14 +25,16 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
     let mut input = |name: &str| {
         let text = case["input"][name].as_str()?;
-        Some(Input {
+        Some(InputFile {
             file: sources.add(Source::new(format!("{name}.yaml"), text)),
             fault: None,
         })
     };
     let inputs =
         ["parent", "object", "old"].map(|name| input(name).into_iter().collect::<Vec<_>>());
-    let files = inputs.each_ref().map(|inputs| read(&sources, inputs));
+    let files = inputs
+        .each_ref()
+        .map(|inputs| parse_files(&sources, inputs));
     let [context, landscape, stored] = files.each_ref().map(|files| Landscape::new(files));
     let item = &landscape.items[0];
     let old = stored.items.first();
@@ -55,9 +59,9 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     compare(&expect["parentErrors"], &server_errors(&own_errors), true)
         .map_err(|error| format!("parent: {error}"))?;
 
-    let parents = Parents::new(&landscape, &context, &settings.provider_rules);
-    let child = namespaced(item).unwrap();
-    let judged = judge(
+    let parents = ParentIndex::new(&landscape, &context, &settings.provider_rules);
+    let child = as_namespaced(item).unwrap();
+    let validated = validate_child(
         item,
         child,
         None,
@@ -67,12 +71,21 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     );
     let stored = old.map(|item| StoredNamespaced {
         item,
-        child: namespaced(item).unwrap(),
+        child: as_namespaced(item).unwrap(),
     });
     let view = NamespacedView::new(item, child, child.spec.clone(), stored, &settings);
-    admission(&expect["admission"], judged.stage, &judged.admission, &view)?;
+    admission(
+        &expect["admission"],
+        validated.stage,
+        &validated.admission,
+        &view,
+    )?;
     match expect.get("merged") {
-        Some(wanted) => merged(wanted, &Parent::new(&context.items[0]).unwrap(), &view),
+        Some(wanted) => merged(
+            wanted,
+            &ParentProfile::new(&context.items[0]).unwrap(),
+            &view,
+        ),
         None => Ok(()),
     }
 }
@@ -94,7 +107,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
     );
     let mut sources = Sources::default();
     let mut input = |name: &str, text: Option<&str>| {
-        let file = text.map(|text| Input {
+        let file = text.map(|text| InputFile {
             file: sources.add(Source::new(format!("{name}.yaml"), text)),
             fault: None,
         });
@@ -105,7 +118,9 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
         input("object", Some(&broken)),
         input("old", case["input"]["old"].as_str()),
     ];
-    let files = inputs.each_ref().map(|inputs| read(&sources, inputs));
+    let files = inputs
+        .each_ref()
+        .map(|inputs| parse_files(&sources, inputs));
     let [context, landscape, stored] = files.each_ref().map(|files| Landscape::new(files));
     let (item, old) = (&landscape.items[0], stored.items.first());
     let settings = settings(
@@ -116,9 +131,9 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
             Operation::Create
         },
     );
-    let parents = Parents::new(&landscape, &context, &settings.provider_rules);
-    let child = namespaced(item).unwrap();
-    let judged = judge(
+    let parents = ParentIndex::new(&landscape, &context, &settings.provider_rules);
+    let child = as_namespaced(item).unwrap();
+    let validated = validate_child(
         item,
         child,
         None,
@@ -126,10 +141,10 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
         (parents.find(item, child, &sources), &parents),
         &settings,
     );
-    if judged.stage != Some(Stage::Kubernetes) {
-        return Some(Err(format!("the server ends at {:?}", judged.stage)));
+    if validated.stage != Some(ChildAdmissionStep::Kubernetes) {
+        return Some(Err(format!("the server ends at {:?}", validated.stage)));
     }
-    let got: BTreeSet<(String, String)> = judged
+    let got: BTreeSet<(String, String)> = validated
         .afterwards
         .iter()
         .filter_map(|finding| {
@@ -150,8 +165,9 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
         })
         .collect();
     // The injected error changes how the Kubernetes versions merge.
-    let untouched = |of: BTreeSet<(String, String)>| -> BTreeSet<(String, String)> {
-        of.into_iter()
+    let untouched = |string: BTreeSet<(String, String)>| -> BTreeSet<(String, String)> {
+        string
+            .into_iter()
             .filter(|(_, field)| !field.contains("cloudProfileSpec.kubernetes"))
             .collect()
     };
@@ -169,8 +185,11 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
 }
 
 /// The validation errors of the stored parent.
-fn parent_errors(item: &Item<'_>, settings: &cpcap::config::Settings) -> Vec<Finding> {
-    let Body::CloudProfile(written) = &item.body else {
+fn parent_errors(
+    item: &DecodedObject<'_>,
+    settings: &cpcap::base::config::Settings,
+) -> Vec<Finding> {
+    let ObjectSpec::CloudProfile(written) = &item.body else {
         panic!("not a CloudProfile")
     };
     let profile = effective::stored(written);
@@ -184,15 +203,15 @@ fn parent_errors(item: &Item<'_>, settings: &cpcap::config::Settings) -> Vec<Fin
         vocabulary: &vocabulary,
         matcher: None,
         old: None,
-        part: Part::CloudProfile,
+        part: ValidatedPart::CloudProfile,
         settings,
     };
     let mut found = Vec::new();
     for rule in rules::all() {
         let mut reporter = rule.reporter_of(item, &mut found);
         match rule.check {
-            Check::CloudProfile(check) | Check::Spec(check) => check(&view, &mut reporter),
-            Check::Object(check) => check(
+            RuleCheck::CloudProfile(check) | RuleCheck::Spec(check) => check(&view, &mut reporter),
+            RuleCheck::Object(check) => check(
                 &ObjectView {
                     item,
                     old: None,
@@ -210,15 +229,15 @@ fn parent_errors(item: &Item<'_>, settings: &cpcap::config::Settings) -> Vec<Fin
 
 fn admission(
     wanted: &Value,
-    stage: Option<Stage>,
+    stage: Option<ChildAdmissionStep>,
     findings: &[Finding],
     view: &NamespacedView<'_>,
 ) -> Result<(), String> {
     let name = stage.map(|stage| match stage {
-        Stage::Parent => "parent",
-        Stage::Kubernetes => "kubernetes",
-        Stage::Overrides => "overrides",
-        Stage::Merged => "merged",
+        ChildAdmissionStep::Parent => "parent",
+        ChildAdmissionStep::Kubernetes => "kubernetes",
+        ChildAdmissionStep::Overrides => "overrides",
+        ChildAdmissionStep::Merged => "merged",
     });
     let errors = server_errors(findings);
     if wanted.get("stage").and_then(Value::as_str) != name {
@@ -265,16 +284,20 @@ fn admission(
     }
 }
 
-fn merged(wanted: &Value, parent: &Parent<'_>, view: &NamespacedView<'_>) -> Result<(), String> {
+fn merged(
+    wanted: &Value,
+    parent: &ParentProfile<'_>,
+    view: &NamespacedView<'_>,
+) -> Result<(), String> {
     let together = view.prepared.merge(parent);
-    let raw = |item: &Item<'_>| item.object.node;
+    let raw = |item: &DecodedObject<'_>| item.object.node;
     let got = merge::render(
         &together.merged,
-        Raw {
+        RawObject {
             tree: &parent.item.document.tree,
             node: raw(parent.item),
         },
-        Raw {
+        RawObject {
             tree: &view.item.document.tree,
             node: raw(view.item),
         },
@@ -326,7 +349,7 @@ fn difference(path: &str, wanted: &Value, got: &Value) -> String {
 /// A running API server looks up the parent first, and fails without a field error. The recordings
 /// skipped that step, so this converts findings to what validation alone reports.
 fn without_parent_lookup(mut findings: Vec<Finding>) -> Vec<Finding> {
-    use cpcap::finding::{ErrorType, Stage};
+    use cpcap::base::finding::{ErrorType, Stage};
     let lookup_fails = findings
         .iter()
         .any(|finding| finding.stage == Some(Stage::Mutation));

@@ -2,22 +2,25 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::capability::Vocabulary;
-use cpcap::config::{Operation, ProviderRules, Settings};
-use cpcap::effective;
-use cpcap::finding::{Finding, Origin, Severity};
-use cpcap::landscape::{Body, Input, Item, Landscape, read};
-use cpcap::lint::{Outcome, lint_among};
-use cpcap::model::cloudprofile::{Capabilities, CloudProfile, MachineImage, MachineImageVersion};
-use cpcap::model::cursor::Cursor;
-use cpcap::model::namespaced::NamespacedCloudProfile;
-use cpcap::provider::Provider;
-use cpcap::provider::config::Config;
-use cpcap::provider::fault::Fault;
-use cpcap::provider::lookup::{Artifact, Catalog, NoArtifact};
-use cpcap::provider::part::{Part, Undecodable, Webhook};
-use cpcap::resolution::parents::{self, Parent};
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::analysis::resolution::parents;
+use cpcap::analysis::resolution::parents::ParentProfile;
+use cpcap::base::config::{Operation, ProviderRules, Settings};
+use cpcap::base::finding::{Finding, Origin, Severity};
+use cpcap::base::model::cloudprofile::{
+    Capabilities, CloudProfile, MachineImage, MachineImageVersion,
+};
+use cpcap::base::model::cursor::Cursor;
+use cpcap::base::model::namespaced::NamespacedCloudProfile;
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::{LintOutcome, lint_with_context};
+use cpcap::gardener::capability::Vocabulary;
+use cpcap::gardener::effective;
+use cpcap::gardener::provider::Provider;
+use cpcap::gardener::provider::config::ProviderImages;
+use cpcap::gardener::provider::fault::WebhookError;
+use cpcap::gardener::provider::lookup::{Artifact, Catalog, NoArtifact};
+use cpcap::gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
 use serde_json::{Value, json};
 
 /// Whether an object in the case has a duplicate name outside `providerConfig`. The API server
@@ -28,16 +31,16 @@ pub fn repeats_a_name(case: &Value) -> bool {
         .filter_map(|name| case["input"][*name].as_str())
         .any(|text| {
             let mut sources = Sources::default();
-            let inputs = [Input {
+            let inputs = [InputFile {
                 file: sources.add(Source::new("object.yaml", text)),
                 fault: None,
             }];
-            let files = read(&sources, &inputs);
+            let files = parse_files(&sources, &inputs);
             let landscape = Landscape::new(&files);
             landscape.items.iter().any(|item| match &item.body {
-                Body::CloudProfile(profile) => repeats_in(profile),
-                Body::NamespacedCloudProfile(child) => repeats_in(&child.spec),
-                Body::Shoot(_) => false,
+                ObjectSpec::CloudProfile(profile) => repeats_in(profile),
+                ObjectSpec::NamespacedCloudProfile(child) => repeats_in(&child.spec),
+                ObjectSpec::Shoot(_) => false,
             })
         })
 }
@@ -54,7 +57,7 @@ fn repeats_in(profile: &CloudProfile<'_>) -> bool {
             .machine_images
             .iter()
             .any(|image| twice(image.versions.iter().map(|version| *version.version())))
-        || twice(profile.machine_types.iter().map(|of| *of.name))
+        || twice(profile.machine_types.iter().map(|item| *item.name))
         || twice(
             profile
                 .machine_capabilities
@@ -104,7 +107,7 @@ pub fn namespaced_validator(case: &Value) -> Result<(), String> {
 pub fn with_child<T>(
     case: &Value,
     rules: &ProviderRules,
-    then: impl FnOnce(&Item<'_>, &NamespacedCloudProfile<'_>, &Parent<'_>) -> T,
+    then: impl FnOnce(&DecodedObject<'_>, &NamespacedCloudProfile<'_>, &ParentProfile<'_>) -> T,
 ) -> T {
     let mut sources = Sources::default();
     let inputs = ["parent", "object"].map(|name| {
@@ -114,31 +117,33 @@ pub fn with_child<T>(
             case["input"][name].as_str().unwrap(),
         )]
     });
-    let files = inputs.each_ref().map(|inputs| read(&sources, inputs));
+    let files = inputs
+        .each_ref()
+        .map(|inputs| parse_files(&sources, inputs));
     let [context, landscape] = files.each_ref().map(|files| Landscape::new(files));
     let item = &landscape.items[0];
-    let parent = Parent::with_provider(&context.items[0], rules).unwrap();
-    then(item, parents::namespaced(item).unwrap(), &parent)
+    let parent = ParentProfile::with_provider(&context.items[0], rules).unwrap();
+    then(item, parents::as_namespaced(item).unwrap(), &parent)
 }
 
-fn input(sources: &mut Sources, name: &str, text: &str) -> Input {
-    Input {
+fn input(sources: &mut Sources, name: &str, text: &str) -> InputFile {
+    InputFile {
         file: sources.add(Source::new(name, text)),
         fault: None,
     }
 }
 
 /// Lints the case's object, or `object` if given.
-pub fn lint(case: &Value, object: Option<&str>, settings: &Settings) -> Outcome {
+pub fn lint(case: &Value, object: Option<&str>, settings: &Settings) -> LintOutcome {
     let mut sources = Sources::default();
     let object = object.or(case["input"]["object"].as_str()).unwrap();
     let object = [input(&mut sources, "object", object)];
     let parent = case["input"]["parent"].as_str();
-    let parent: Vec<Input> = parent
+    let parent: Vec<InputFile> = parent
         .map(|text| input(&mut sources, "parent", text))
         .into_iter()
         .collect();
-    lint_among(&sources, &object, &parent, &[], settings)
+    lint_with_context(&sources, &object, &parent, &[], settings)
 }
 
 fn on_child(case: &Value, mutator: bool) -> Result<(), String> {
@@ -150,12 +155,12 @@ fn on_child(case: &Value, mutator: bool) -> Result<(), String> {
 fn judge_child(
     case: &Value,
     mutator: bool,
-    item: &Item<'_>,
+    item: &DecodedObject<'_>,
     child: &NamespacedCloudProfile<'_>,
-    parent: &Parent<'_>,
+    parent: &ParentProfile<'_>,
 ) -> Result<(), String> {
     let expect = &case["expect"];
-    let provider = cpcap::provider::find(*parent.profile.provider_type).unwrap();
+    let provider = cpcap::gardener::provider::find(*parent.profile.provider_type).unwrap();
     let part = part(item, provider);
     let mut profile = child.spec.clone();
     let refers_to_parent = *child.parent.kind == "CloudProfile"
@@ -169,11 +174,11 @@ fn judge_child(
     {
         same_images(expect, &child.spec, &profile)?;
     }
-    cpcap::merge::default(&mut profile);
-    cpcap::merge::uniform(&mut profile, &parent.vocabulary);
-    let judged =
+    cpcap::gardener::merge::apply_defaults(&mut profile);
+    cpcap::gardener::merge::convert_to_parent_format(&mut profile, &parent.vocabulary);
+    let validated =
         provider.validate_child(&profile, &parent.profile, &parent.vocabulary, part.as_ref());
-    match judged {
+    match validated {
         Err(why) => return refused(expect, "validator", &why),
         Ok(_) if !refers_to_parent => {
             let got = json!({"by": "validator", "why": "parent"});
@@ -189,14 +194,15 @@ fn judge_child(
         return Ok(());
     };
     let object = &parent.item.object;
-    let of_parent =
+    let parent_part =
         Cursor::new(&parent.item.document.tree, parent.item.text, object.node).elsewhere();
-    let of_parent = Part::at(of_parent, provider).unwrap();
+    let parent_part = ProviderConfigSection::at(parent_part, provider).unwrap();
     let Some(part) = part else {
         return Err(format!("merged without a part: {wanted}"));
     };
-    let merged = provider.merged(&of_parent.config, &part.config, &parent.vocabulary);
-    let got = cpcap::provider::merge::render(provider, &merged, &of_parent, &part).unwrap();
+    let merged = provider.merged(&parent_part.config, &part.config, &parent.vocabulary);
+    let got =
+        cpcap::gardener::provider::merge::render(provider, &merged, &parent_part, &part).unwrap();
     let (wanted, got) = (sorted(wanted), sorted(&got));
     if wanted == got {
         Ok(())
@@ -227,7 +233,7 @@ pub fn image(case: &Value) -> Result<(), String> {
     on_profile(case, |provider, item, written| {
         let profile = effective::stored(written);
         let part = part(item, provider);
-        let empty = Config::default();
+        let empty = ProviderImages::default();
         let catalog = Catalog::new(
             provider,
             &profile,
@@ -294,8 +300,8 @@ fn answer(found: &Result<Artifact<'_>, NoArtifact>) -> Value {
     Value::Object(answer)
 }
 
-fn capabilities(of: &Capabilities<'_>) -> Value {
-    let entries = of.iter().map(|capability| {
+fn capabilities(capabilities: &Capabilities<'_>) -> Value {
+    let entries = capabilities.iter().map(|capability| {
         let values: Vec<Value> = capability
             .values
             .iter()
@@ -308,36 +314,42 @@ fn capabilities(of: &Capabilities<'_>) -> Value {
 
 fn on_profile(
     case: &Value,
-    compare: impl FnOnce(&'static Provider, &Item<'_>, &CloudProfile<'_>) -> Result<(), String>,
+    compare: impl FnOnce(&'static Provider, &DecodedObject<'_>, &CloudProfile<'_>) -> Result<(), String>,
 ) -> Result<(), String> {
     with_profile(case, |item, written| {
-        let provider = cpcap::provider::find(*written.provider_type).unwrap();
+        let provider = cpcap::gardener::provider::find(*written.provider_type).unwrap();
         compare(provider, item, written)
     })
 }
 
 /// Calls `then` with the case's CloudProfile.
-pub fn with_profile<T>(case: &Value, then: impl FnOnce(&Item<'_>, &CloudProfile<'_>) -> T) -> T {
+pub fn with_profile<T>(
+    case: &Value,
+    then: impl FnOnce(&DecodedObject<'_>, &CloudProfile<'_>) -> T,
+) -> T {
     let mut sources = Sources::default();
     let text = case["input"]["object"].as_str().unwrap();
     let inputs = [input(&mut sources, "object.yaml", text)];
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
     let item = &landscape.items[0];
-    let Body::CloudProfile(written) = &item.body else {
+    let ObjectSpec::CloudProfile(written) = &item.body else {
         panic!("not a CloudProfile")
     };
     then(item, written)
 }
 
-fn part<'t>(item: &'t Item<'t>, provider: &'static Provider) -> Option<Part<'t>> {
-    Part::read(&item.document.tree, item.text, item.object.node, provider)
+fn part<'t>(
+    item: &'t DecodedObject<'t>,
+    provider: &'static Provider,
+) -> Option<ProviderConfigSection<'t>> {
+    ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider)
 }
 
 fn judge(
     provider: &Provider,
     profile: &CloudProfile<'_>,
-    part: Option<&Part<'_>>,
+    part: Option<&ProviderConfigSection<'_>>,
     expect: &Value,
 ) -> Result<(), String> {
     let mut profile = profile.clone();
@@ -368,7 +380,7 @@ fn refused(expect: &Value, by: &str, why: &Undecodable) -> Result<(), String> {
     }
 }
 
-fn same_errors(expect: &Value, faults: &[Fault<'_>]) -> Result<(), String> {
+fn same_errors(expect: &Value, faults: &[WebhookError<'_>]) -> Result<(), String> {
     let Some(wanted) = expect.get("errors").and_then(Value::as_array) else {
         return Err(format!(
             "expected {expect}, got {:?}",
@@ -509,7 +521,7 @@ fn behind(case: &Value, area: &str, at: &str, fault: Value) -> Option<Result<(),
     {
         return None;
     }
-    let documents = cpcap::yaml::read(case["input"]["object"].as_str()?);
+    let documents = cpcap::base::yaml::read(case["input"]["object"].as_str()?);
     let tree = &documents.first()?.tree;
     let whole = tree.to_json(tree.root()?);
     let (parent, key) = at.rsplit_once('/')?;
@@ -527,9 +539,9 @@ fn behind(case: &Value, area: &str, at: &str, fault: Value) -> Option<Result<(),
         found.retain(|finding| finding.stage.is_some() && finding.severity == Severity::Error);
         found
     };
-    let of_extension = |finding: &&Finding| finding.origin == Origin::Provider;
-    let told = |found: &[Finding], late: bool| -> BTreeSet<(String, String)> {
-        let here = found.iter().filter(of_extension);
+    let extension_errors = |finding: &&Finding| finding.origin == Origin::Provider;
+    let findings = |found: &[Finding], late: bool| -> BTreeSet<(String, String)> {
+        let here = found.iter().filter(extension_errors);
         here.filter(|finding| finding.afterwards == late)
             .filter_map(|finding| {
                 let error = finding.error_type?.as_str().to_owned();
@@ -539,21 +551,24 @@ fn behind(case: &Value, area: &str, at: &str, fault: Value) -> Option<Result<(),
     };
     // An existing core error may overlap with the extension's errors.
     let before = lint(&whole);
-    if before.iter().any(|finding| !of_extension(&finding)) {
+    if before.iter().any(|finding| !extension_errors(&finding)) {
         return None;
     }
     let after = lint(&broken);
     let (core, extension): (Vec<&Finding>, Vec<&Finding>) =
-        after.iter().partition(|finding| !of_extension(finding));
+        after.iter().partition(|finding| !extension_errors(finding));
     let is_first = |found: &[&Finding]| found.iter().any(|finding| !finding.afterwards);
     let answer = match (wanted, by) {
         (Some(wanted), _) => {
-            let (now, late) = (told(&after, false), told(&after, true));
-            (told(&before, false) == wanted && late == wanted && now.is_empty() && is_first(&core))
-                .then_some(())
-                .ok_or(format!(
-                    "expected {wanted:?} afterwards, got {late:?}; now {now:?}"
-                ))
+            let (now, late) = (findings(&after, false), findings(&after, true));
+            (findings(&before, false) == wanted
+                && late == wanted
+                && now.is_empty()
+                && is_first(&core))
+            .then_some(())
+            .ok_or(format!(
+                "expected {wanted:?} afterwards, got {late:?}; now {now:?}"
+            ))
         }
         (None, Some(by)) => {
             let first = if is_first(&extension) {

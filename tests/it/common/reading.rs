@@ -1,6 +1,7 @@
 //! Compares what cpcap reads with what kubectl sent: the conformance area `reading`.
 
-use cpcap::yaml::{self, Value};
+use cpcap::base::yaml;
+use cpcap::base::yaml::NodeValue;
 use serde_json::Value as Json;
 
 /// Whether cpcap reads a case as kubectl did.
@@ -44,7 +45,7 @@ fn sent(text: &str) -> Vec<Option<Json>> {
         }
         // kubectl skips null documents.
         match document.tree.root() {
-            Some(root) if document.tree.value(root) != Value::Null => {
+            Some(root) if document.tree.value(root) != NodeValue::Null => {
                 sent.push(Some(document.tree.to_json(root)));
             }
             _ => {}

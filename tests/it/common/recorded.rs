@@ -168,9 +168,9 @@ pub fn all_cases() -> bool {
     !cfg!(debug_assertions) || std::env::var_os("CPCAP_ALL_CASES").is_some()
 }
 
-/// The sampling interval: 1 when all cases run, otherwise `of_slow_builds`.
-pub fn step(of_slow_builds: usize) -> usize {
-    if all_cases() { 1 } else { of_slow_builds }
+/// The sampling interval: 1 when all cases run, otherwise `slow_build_factor`.
+pub fn step(slow_build_factor: usize) -> usize {
+    if all_cases() { 1 } else { slow_build_factor }
 }
 
 /// The directory of third-party manifests named by `CPCAP_REAL`, for tests that can use more input.

@@ -1,7 +1,7 @@
 //! Conformance area `selection`: defaulting, compatibility and flavor selection.
 
-use cpcap::capability::{Layout, Selected, Vocabulary, choose, select};
-use cpcap::model::cloudprofile::{Capabilities, CloudProfile};
+use cpcap::base::model::cloudprofile::{Capabilities, CloudProfile};
+use cpcap::gardener::capability::{BitLayout, SelectionOutcome, Vocabulary, choose_flavor, select};
 use serde_json::{Map, Value, json};
 
 use crate::properties::corpus::targets::selection::with_profile;
@@ -25,7 +25,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
 
 fn answer(profile: &CloudProfile<'_>) -> Value {
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-    let layout = Layout::new(&vocabulary);
+    let layout = BitLayout::new(&vocabulary);
     let machine = &profile.machine_types[0].capabilities;
     let flavors: Vec<&Capabilities<'_>> = profile.machine_images[0].versions[0]
         .capability_flavors
@@ -40,8 +40,8 @@ fn answer(profile: &CloudProfile<'_>) -> Value {
         .collect();
     let selection = select(&layout, &row, &rows);
     // The fast path must agree with the full selection.
-    assert_eq!(choose(&layout, &row, &rows), selection.selected);
-    let selected = if let Selected::One(index) = selection.selected {
+    assert_eq!(choose_flavor(&layout, &row, &rows), selection.selected);
+    let selected = if let SelectionOutcome::One(index) = selection.selected {
         json!(index)
     } else {
         Value::Null

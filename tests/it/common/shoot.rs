@@ -3,20 +3,21 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::config::Operation;
-use cpcap::finding::{Finding, Severity, Stage};
-use cpcap::landscape::{Input, Landscape, read};
-use cpcap::lint::lint_among;
-use cpcap::matching::Matcher;
-use cpcap::model::object::ObjectKind;
-use cpcap::model::path::FieldPath;
-use cpcap::model::shoot::{ProfileReference, Shoot};
-use cpcap::resolution::parents::Parents;
-use cpcap::resolution::usable::Usable;
-use cpcap::shoot::{
-    Fault, Identity, ImageCause, Known, MachineTypeCause, Offer, Reason, Request, judge,
+use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap::analysis::resolution::parents::ParentIndex;
+use cpcap::base::config::Operation;
+use cpcap::base::finding::{Finding, Severity, Stage};
+use cpcap::base::model::object::ObjectKind;
+use cpcap::base::model::path::FieldPath;
+use cpcap::base::model::shoot::{ProfileReference, Shoot};
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::lint_with_context;
+use cpcap::gardener::matching::Matcher;
+use cpcap::gardener::shoot::{
+    CatalogIdentity, ImageCause, MachineTypeCause, ProfileAvailability, ProfileCatalog, ShootError,
+    ShootErrorReason, ShootRequest, admit_shoot,
 };
-use cpcap::source::{Source, Sources};
 use serde_json::{Value, json};
 
 use super::errors::settings;
@@ -43,18 +44,18 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
     let mut input = |name: &str| {
         let text = case["input"][name].as_str()?;
-        Some(Input {
+        Some(InputFile {
             file: sources.add(Source::new(format!("{name}.yaml"), text)),
             fault: None,
         })
     };
-    let profile_inputs: Vec<Input> = ["profile", "namespaced"]
+    let profile_inputs: Vec<InputFile> = ["profile", "namespaced"]
         .into_iter()
         .filter_map(&mut input)
         .collect();
     let [object, old_inputs] =
         ["object", "old"].map(|name| input(name).into_iter().collect::<Vec<_>>());
-    let files = [&profile_inputs, &object, &old_inputs].map(|inputs| read(&sources, inputs));
+    let files = [&profile_inputs, &object, &old_inputs].map(|inputs| parse_files(&sources, inputs));
     let [profiles, landscape, stored] = files.each_ref().map(|files| Landscape::new(files));
     let nothing = Landscape::default();
     let settings = settings(
@@ -65,33 +66,33 @@ pub fn agrees(case: &Value) -> Result<(), String> {
             Operation::Update
         },
     );
-    let parents = Parents::new(&profiles, &nothing, &settings.provider_rules);
-    let usable: Vec<Usable<'_>> = profiles
+    let parents = ParentIndex::new(&profiles, &nothing, &settings.provider_rules);
+    let usable: Vec<EffectiveProfile<'_>> = profiles
         .items
         .iter()
-        .filter_map(|item| Usable::new(item, &parents, &sources))
+        .filter_map(|item| EffectiveProfile::new(item, &parents, &sources))
         .map(Result::unwrap)
         .collect();
     let matchers: Vec<Matcher<'_, '_>> = usable
         .iter()
         .map(|usable| Matcher::new(&usable.profile))
         .collect();
-    let offers: Vec<Offer<'_>> = usable
+    let artifacts: Vec<ProfileCatalog<'_>> = usable
         .iter()
         .zip(&matchers)
         .map(|(usable, matcher)| {
             let name = usable.name();
-            let identity = Identity {
+            let identity = CatalogIdentity {
                 kind: name.kind,
                 name: name.name,
                 family: name.parent.unwrap_or(name.name),
             };
-            Offer::new(matcher, identity, settings.now)
+            ProfileCatalog::new(matcher, identity, settings.now)
         })
         .collect();
     let known = |reference: Option<ProfileReference<'_>>, namespace: &str| {
         let Some(reference) = reference else {
-            return Known::Nothing;
+            return ProfileAvailability::Nothing;
         };
         let found = usable.iter().position(|usable| {
             let name = usable.name();
@@ -99,18 +100,19 @@ pub fn agrees(case: &Value) -> Result<(), String> {
                 && name.name == *reference.name
                 && (name.kind == ObjectKind::CloudProfile || name.namespace == namespace)
         });
-        found.map_or(Known::Absent { family: None }, |at| {
-            Known::Offer(&offers[at])
+        found.map_or(ProfileAvailability::Absent { family: None }, |at| {
+            ProfileAvailability::Offer(&artifacts[at])
         })
     };
     let expect = &case["expect"];
-    let findings = lint_among(&sources, &object, &profile_inputs, &old_inputs, &settings).findings;
+    let findings =
+        lint_with_context(&sources, &object, &profile_inputs, &old_inputs, &settings).findings;
     said(expect, &findings)?;
     let item = &landscape.items[0];
     let shoot = item.shoot().expect("a Shoot");
     let namespace = *item.object.meta.namespace;
     let profile = known(shoot.profile(), namespace);
-    if matches!(profile, Known::Absent { .. }) {
+    if matches!(profile, ProfileAvailability::Absent { .. }) {
         // cpcap can only report that a nonexistent profile is missing from the input.
         return if expect["mutation"]["error"] == true {
             Ok(())
@@ -122,15 +124,15 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let old = before
         .as_ref()
         .map(|(item, old)| (old, known(old.profile(), *item.object.meta.namespace)));
-    let request = Request {
+    let request = ShootRequest {
         profile,
         old,
         create: old.is_none(),
         gates: settings.gates,
     };
-    let judged = judge(&shoot, request);
+    let validated = admit_shoot(&shoot, request);
 
-    if let (Some(old), Some(admitted)) = (&judged.old, expect.get("oldAdmitted")) {
+    if let (Some(old), Some(admitted)) = (&validated.old, expect.get("oldAdmitted")) {
         same("oldAdmitted", admitted, &json!(old.admitted))?;
         same(
             "oldKubernetes",
@@ -139,41 +141,49 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         )?;
         same("oldWorkers", &expect["oldWorkers"], &workers(&old.shoot))?;
     }
-    let refused = judged.mutation.iter().any(|fault| fault.error.is_none());
+    let rejected = validated.mutation.iter().any(|fault| fault.error.is_none());
     match &expect["mutation"] {
-        Value::Null if judged.mutation.is_empty() => {}
+        Value::Null if validated.mutation.is_empty() => {}
         Value::Null => {
             return Err(format!(
                 "mutation: expected nothing, got {:?}",
-                judged.mutation
+                validated.mutation
             ));
         }
         wanted if wanted["error"] == true => {
-            return if refused {
+            return if rejected {
                 Ok(())
             } else {
                 Err("mutation: expected a refusal without a field path".to_owned())
             };
         }
-        wanted => return compare("mutation", &wanted["errors"], &judged.mutation),
+        wanted => return compare("mutation", &wanted["errors"], &validated.mutation),
     }
     same(
         "kubernetes",
         &expect["kubernetes"],
-        &json!(*judged.shoot.kubernetes_version),
+        &json!(*validated.shoot.kubernetes_version),
     )?;
-    same("workers", &expect["workers"], &workers(&judged.shoot))?;
-    let looked_at = |fault: &&Fault<'_>| is_recorded_field(&fault.path);
-    let statics: Vec<Fault<'_>> = judged.statics.iter().filter(looked_at).cloned().collect();
+    same("workers", &expect["workers"], &workers(&validated.shoot))?;
+    let looked_at = |fault: &&ShootError<'_>| is_recorded_field(&fault.path);
+    let statics: Vec<ShootError<'_>> = validated
+        .statics
+        .iter()
+        .filter(looked_at)
+        .cloned()
+        .collect();
     compare("static", &expect["static"], &statics)?;
     if let Some(wanted) = expect.get("admission") {
-        return compare("admission", wanted, &judged.admission);
+        return compare("admission", wanted, &validated.admission);
     }
-    let refused = judged.admission.iter().any(|fault| fault.error.is_none());
-    if expect.get("admissionError").is_some() && !refused {
+    let rejected = validated
+        .admission
+        .iter()
+        .any(|fault| fault.error.is_none());
+    if expect.get("admissionError").is_some() && !rejected {
         return Err(format!(
             "admission: expected a refusal without a field path, got {:?}",
-            judged.admission
+            validated.admission
         ));
     }
     Ok(())
@@ -186,8 +196,8 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
     let text = case["input"]["object"].as_str()?;
     let lines: Vec<&str> = text.lines().collect();
     let start = lines.iter().position(|line| *line == "    workers:")?;
-    let of_list = |line: &&&str| line.starts_with("    - ") || line.starts_with("     ");
-    let end = start + 1 + lines[start + 1..].iter().take_while(of_list).count();
+    let list_items = |line: &&&str| line.starts_with("    - ") || line.starts_with("     ");
+    let end = start + 1 + lines[start + 1..].iter().take_while(list_items).count();
     if !expect["mutation"].is_null() || expect.get("admission").is_none() || end == start + 1 {
         return None;
     }
@@ -200,12 +210,12 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
     let broken = broken.join("\n");
     let mut sources = Sources::default();
     let mut input = |name: &str, text: Option<&str>| {
-        text.map(|text| Input {
+        text.map(|text| InputFile {
             file: sources.add(Source::new(format!("{name}.yaml"), text)),
             fault: None,
         })
     };
-    let profiles: Vec<Input> = ["profile", "namespaced"]
+    let profiles: Vec<InputFile> = ["profile", "namespaced"]
         .into_iter()
         .filter_map(|name| input(name, case["input"][name].as_str()))
         .collect();
@@ -221,9 +231,9 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
             Operation::Create
         },
     );
-    let (object, old): (Vec<Input>, Vec<Input>) =
+    let (object, old): (Vec<InputFile>, Vec<InputFile>) =
         (object.into_iter().collect(), old.into_iter().collect());
-    let findings = lint_among(&sources, &object, &profiles, &old, &settings).findings;
+    let findings = lint_with_context(&sources, &object, &profiles, &old, &settings).findings;
     let is_new = |field: &FieldPath| {
         let workers = text
             .lines()
@@ -234,7 +244,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
         let pool = field.after(["spec", "provider", "workers"]);
         pool.and_then(|below| below.first()?.position()) == Some(workers)
     };
-    let mut of_mutator = 0;
+    let mut for_mutator = 0;
     let mut got = BTreeSet::new();
     for finding in findings.iter().filter(|finding| {
         finding.rule.starts_with("shoot/")
@@ -242,7 +252,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
             && finding.severity == Severity::Error
     }) {
         if !finding.afterwards {
-            of_mutator +=
+            for_mutator +=
                 usize::from(finding.rule == "shoot/no-default-image" && is_new(&finding.field));
         } else if let Some(error) = finding.error_type.filter(|_| !is_new(&finding.field)) {
             got.insert((error.as_str().to_owned(), finding.field.to_string()));
@@ -260,7 +270,7 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
         })
         .collect();
     // The API server validates no pools if the profile has a different provider type.
-    let of_other = wanted
+    let for_other = wanted
         .iter()
         .any(|(_, field)| field == "spec.provider.type");
     // Within a pool, the API server stops at the first failing machine check.
@@ -275,10 +285,10 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
     };
     let more_is_known = || {
         got.difference(&wanted)
-            .all(|(_, field)| of_other || is_within(field))
+            .all(|(_, field)| for_other || is_within(field))
     };
     let agrees = got.is_superset(&wanted) && more_is_known();
-    Some(match (of_mutator, agrees) {
+    Some(match (for_mutator, agrees) {
         (1, true) => Ok(()),
         (1, false) => Err(format!("afterwards: expected {wanted:?}, got {got:?}")),
         (count, _) => Err(format!("the mutator refuses {count} times")),
@@ -294,7 +304,7 @@ pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
     }
     let filled = expect["workers"].as_array()?.first()?;
     let text = case["input"]["object"].as_str()?;
-    let documents = cpcap::yaml::read(text);
+    let documents = cpcap::base::yaml::read(text);
     let tree = &documents.first()?.tree;
     let mut object = tree.to_json(tree.root()?);
     let machine = object
@@ -307,24 +317,24 @@ pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
     let object = object.to_string();
     let mut sources = Sources::default();
     let mut input = |name: &str, text: Option<&str>| {
-        text.map(|text| Input {
+        text.map(|text| InputFile {
             file: sources.add(Source::new(format!("{name}.yaml"), text)),
             fault: None,
         })
     };
-    let profiles: Vec<Input> = ["profile", "namespaced"]
+    let profiles: Vec<InputFile> = ["profile", "namespaced"]
         .into_iter()
         .filter_map(|name| input(name, case["input"][name].as_str()))
         .collect();
-    let object: Vec<Input> = input("object", Some(&object)).into_iter().collect();
+    let object: Vec<InputFile> = input("object", Some(&object)).into_iter().collect();
     let settings = settings(case, Operation::Create);
-    let findings = lint_among(&sources, &object, &profiles, &[], &settings).findings;
+    let findings = lint_with_context(&sources, &object, &profiles, &[], &settings).findings;
     let pool = "spec.provider.workers[0]";
-    let is_refused =
+    let is_rejected =
         |finding: &Finding| finding.field.to_string() == format!("{pool}.machine.type");
-    let told: Vec<(&str, String)> = findings
+    let reported: Vec<(&str, String)> = findings
         .iter()
-        .filter(|finding| finding.afterwards && !is_refused(finding))
+        .filter(|finding| finding.afterwards && !is_rejected(finding))
         .filter(|finding| {
             finding
                 .field
@@ -337,21 +347,24 @@ pub fn behind_machine_type(case: &Value) -> Option<Result<(), String>> {
     let is_recorded = |(error, field): &(&str, String)| {
         recorded
             .iter()
-            .any(|of| of["type"] == *error && of["field"] == *field)
+            .any(|item| item["type"] == *error && item["field"] == *field)
     };
     // The API server skips the image if the machine type is invalid, and skips all pools if the
     // provider type differs or the version is unparsable.
-    let ended = recorded.iter().any(|of| {
-        let field = of["field"].as_str().unwrap();
+    let ended = recorded.iter().any(|item| {
+        let field = item["field"].as_str().unwrap();
         [".machine.type", ".machine.architecture"]
             .iter()
             .any(|end| field == format!("{pool}{end}"))
             || ["spec.provider.type", "spec.kubernetes.version"].contains(&field)
     });
-    if !findings.iter().any(is_refused) || told.is_empty() || ended {
+    if !findings.iter().any(is_rejected) || reported.is_empty() || ended {
         return None;
     }
-    let unknown: Vec<_> = told.iter().filter(|told| !is_recorded(told)).collect();
+    let unknown: Vec<_> = reported
+        .iter()
+        .filter(|reported| !is_recorded(reported))
+        .collect();
     Some(if unknown.is_empty() {
         Ok(())
     } else {
@@ -392,11 +405,11 @@ fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
             Vec::new(),
         ),
     };
-    let of_shoot =
+    let shoot_part =
         |finding: &&Finding| finding.rule.starts_with("shoot/") && !is_unrecorded(finding);
     let (late, now): (Vec<&Finding>, Vec<&Finding>) = findings
         .iter()
-        .filter(|finding| of_shoot(finding) && finding.error_type.is_some())
+        .filter(|finding| shoot_part(finding) && finding.error_type.is_some())
         .partition(|finding| finding.afterwards);
     super::errors::compare(&Value::Array(wanted.clone()), &now, false)
         .map_err(|error| format!("findings: {error}"))?;
@@ -434,7 +447,7 @@ fn same(what: &str, wanted: &Value, got: &Value) -> Result<(), String> {
 }
 
 fn workers(shoot: &Shoot<'_>) -> Value {
-    let worker = |worker: &cpcap::model::shoot::Worker<'_>| {
+    let worker = |worker: &cpcap::base::model::shoot::Worker<'_>| {
         let mut value = json!({"name": *worker.name, "type": *worker.machine_type});
         if let Some(architecture) = *worker.architecture {
             value["architecture"] = json!(architecture);
@@ -452,7 +465,7 @@ fn workers(shoot: &Shoot<'_>) -> Value {
 }
 
 /// Compares as multisets of type, field, supported values and causes.
-fn compare(stage: &str, wanted: &Value, faults: &[Fault<'_>]) -> Result<(), String> {
+fn compare(stage: &str, wanted: &Value, faults: &[ShootError<'_>]) -> Result<(), String> {
     let mut wanted: Vec<Value> = wanted.as_array().unwrap().clone();
     let mut got: Vec<Value> = faults.iter().map(shown).collect();
     let key = |value: &Value| value.to_string();
@@ -478,7 +491,7 @@ fn compare(stage: &str, wanted: &Value, faults: &[Fault<'_>]) -> Result<(), Stri
     ))
 }
 
-fn shown(fault: &Fault<'_>) -> Value {
+fn shown(fault: &ShootError<'_>) -> Value {
     let mut value =
         json!({"type": fault.error.map_or("none", |error| error.as_str()), "field": fault.path});
     let mut supported = supported(&fault.reason);
@@ -494,11 +507,11 @@ fn shown(fault: &Fault<'_>) -> Value {
     value
 }
 
-fn supported(reason: &Reason<'_>) -> Vec<String> {
+fn supported(reason: &ShootErrorReason<'_>) -> Vec<String> {
     let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
     match reason {
-        Reason::UnknownWord { supported, .. } => owned(supported),
-        Reason::KubernetesVersion {
+        ShootErrorReason::UnknownWord { supported, .. } => owned(supported),
+        ShootErrorReason::KubernetesVersion {
             supported, preview, ..
         } => {
             let shown = |name: &&str| {
@@ -510,12 +523,12 @@ fn supported(reason: &Reason<'_>) -> Vec<String> {
             };
             supported.iter().map(shown).collect()
         }
-        Reason::UnknownRegion(names)
-        | Reason::UnknownRestriction(names)
-        | Reason::UnknownMachineType(names)
-        | Reason::UnknownVolumeType(names) => owned(names),
-        Reason::UnknownZone { zones, .. } => owned(zones),
-        Reason::UnknownImage {
+        ShootErrorReason::UnknownRegion(names)
+        | ShootErrorReason::UnknownRestriction(names)
+        | ShootErrorReason::UnknownMachineType(names)
+        | ShootErrorReason::UnknownVolumeType(names) => owned(names),
+        ShootErrorReason::UnknownZone { zones, .. } => owned(zones),
+        ShootErrorReason::UnknownImage {
             image, supported, ..
         } => supported
             .iter()
@@ -525,9 +538,9 @@ fn supported(reason: &Reason<'_>) -> Vec<String> {
     }
 }
 
-fn causes(reason: &Reason<'_>) -> Vec<&'static str> {
+fn causes(reason: &ShootErrorReason<'_>) -> Vec<&'static str> {
     match reason {
-        Reason::UnfitMachineType(causes) => {
+        ShootErrorReason::UnfitMachineType(causes) => {
             let cause = |cause: &MachineTypeCause<'_>| match cause {
                 MachineTypeCause::Architecture { .. } => "architecture",
                 MachineTypeCause::Unusable(_) => "unusable",
@@ -535,7 +548,7 @@ fn causes(reason: &Reason<'_>) -> Vec<&'static str> {
             };
             causes.iter().map(cause).collect()
         }
-        Reason::UnfitImage { causes, .. } => {
+        ShootErrorReason::UnfitImage { causes, .. } => {
             let cause = |cause: &ImageCause<'_>| match cause {
                 ImageCause::Inactive(_) => "expired",
                 ImageCause::Architecture { .. } => "architecture",
@@ -543,8 +556,8 @@ fn causes(reason: &Reason<'_>) -> Vec<&'static str> {
             };
             causes.iter().map(cause).collect()
         }
-        Reason::IncompatibleImage { .. } => vec!["capabilities"],
-        Reason::KubeletConstraint { .. } => vec!["kubelet"],
+        ShootErrorReason::IncompatibleImage { .. } => vec!["capabilities"],
+        ShootErrorReason::KubeletConstraint { .. } => vec!["kubelet"],
         _ => Vec::new(),
     }
 }

@@ -138,12 +138,12 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     });
     if let Some(reason) = expect.get("refused") {
         let reason = reason.as_str().unwrap();
-        let is_refused = rejections.any(|finding| {
+        let is_rejected = rejections.any(|finding| {
             finding["origin"] == "provider"
                 && finding.get("type").is_none()
                 && explains(finding, reason)
         });
-        return is_refused
+        return is_rejected
             .then_some(())
             .ok_or(format!("expected a rejection: {reason}"));
     }

@@ -2,6 +2,7 @@
 //! rule names and JSON Schemas, and `testdata/cases/compat` the files that they stored.
 
 mod interfaces;
+#[allow(deprecated, reason = "released programs use the old names")]
 mod library;
 #[macro_use]
 mod public_items;

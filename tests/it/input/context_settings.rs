@@ -126,11 +126,11 @@ fn named_files_are_not_context() {
     let file = dir.path().join("landscape/aws.yaml");
     for path in ["landscape/aws.yaml", "landscape", file.to_str().unwrap()] {
         let ran = dir.run(&["table", path, "-f", "json"]);
-        let told: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
+        let findings: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
         assert_eq!(
-            told["tables"].as_array().unwrap().len(),
+            findings["tables"].as_array().unwrap().len(),
             1,
-            "{path}: {told:#}"
+            "{path}: {findings:#}"
         );
         let ran = dir.run(&["match", "-m", "m5.large", "-q", "-p", path]);
         assert_eq!(
@@ -198,15 +198,15 @@ fn every_command_reports_a_missing_separator() {
         &["diff", "aws.yaml", "-"],
     ] {
         let lost = dir.run_with(args, &both, &[]);
-        let said = [lost.stdout.as_str(), &lost.stderr].concat();
-        let said = said.split_whitespace().collect::<Vec<_>>().join(" ");
+        let output = [lost.stdout.as_str(), &lost.stderr].concat();
+        let output = output.split_whitespace().collect::<Vec<_>>().join(" ");
         let code = if args[0] == "lint" { 1 } else { 2 };
-        assert_eq!(lost.exit.code(), code, "{args:?}: {said}");
+        assert_eq!(lost.exit.code(), code, "{args:?}: {output}");
         let reports_it = |text: &str| text.contains("`---`") || text.contains("separator");
-        assert!(reports_it(&said), "{args:?}: {said}");
+        assert!(reports_it(&output), "{args:?}: {output}");
         let whole = dir.run_with(args, &split, &[]);
-        let told = [whole.stdout.as_str(), &whole.stderr].concat();
-        assert!(!reports_it(&told), "{args:?}: {told}");
+        let findings = [whole.stdout.as_str(), &whole.stderr].concat();
+        assert!(!reports_it(&findings), "{args:?}: {findings}");
     }
 }
 
@@ -249,11 +249,11 @@ fn missing_inputs_are_reported_with_the_reason() {
             ),
         ] {
             let ran = run_in(&at, &[command, &[path]].concat(), "", &[]);
-            let said = ran.stderr.split_whitespace().collect::<Vec<_>>().join(" ");
+            let output = ran.stderr.split_whitespace().collect::<Vec<_>>().join(" ");
             let start = format!("cannot read {path}: ");
             assert!(
-                said.contains(&start) && said.contains(why),
-                "{command:?} {path}: {said}"
+                output.contains(&start) && output.contains(why),
+                "{command:?} {path}: {output}"
             );
             assert_eq!(ran.exit.code(), 2, "{command:?} {path}");
         }

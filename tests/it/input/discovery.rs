@@ -440,9 +440,9 @@ fn documents_without_kind_are_reported() {
     ] {
         let dir = Dir::with(&[("x.yaml", &text)]);
         for path in [".", "x.yaml"] {
-            let mut told = found(&dir, &[path]);
-            told.retain(|(_, rule)| !rule.starts_with("design/"));
-            assert_eq!(told, missing, "{name}: {path}");
+            let mut findings = found(&dir, &[path]);
+            findings.retain(|(_, rule)| !rule.starts_with("design/"));
+            assert_eq!(findings, missing, "{name}: {path}");
             let summary = json(&dir.run(&["lint", path, "-f", "json"]).stdout)["summary"].clone();
             assert_eq!(
                 (summary["documents"].as_u64(), summary["skipped"].as_u64()),

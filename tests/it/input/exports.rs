@@ -16,7 +16,7 @@ fn fixture(name: &str) -> String {
 /// A Shoot for the profile in `testdata/check`, which blocks the upgrade to Kubernetes 1.34.
 pub(super) fn shoot(namespace: &str, name: &str, version: &str) -> Value {
     let text = fixture("shoot.yaml").replace("credentialsBindingName", "secretBindingName");
-    let tree = &cpcap::yaml::read(&text)[0].tree;
+    let tree = &cpcap::base::yaml::read(&text)[0].tree;
     let mut shoot = tree.to_json(tree.root().unwrap());
     shoot["metadata"] = json!({"name": name, "namespace": namespace});
     shoot["spec"]["kubernetes"]["version"] = version.into();
@@ -64,7 +64,7 @@ fn export() -> Value {
 }
 
 fn to_yaml(value: &Value) -> String {
-    cpcap::yaml::write(value).unwrap()
+    cpcap::base::yaml::write(value).unwrap()
 }
 
 /// A repository whose work tree lets Kubernetes 1.32.9 expire and removes 1.31.7.

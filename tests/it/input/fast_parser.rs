@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use cpcap::yaml::read;
+use cpcap::base::yaml::read;
 use fastrand::Rng;
 use serde_json::Value;
 

@@ -162,7 +162,7 @@ fn many_findings_of_one_kind() {
 /// linear.
 #[test]
 fn pairs_of_many_supported_versions_are_one_finding_for_each_version() {
-    let told = |count: usize| {
+    let reported = |count: usize| {
         let versions = lines(count, |n| {
             format!("    - {{version: 1.31.{n}, classification: supported}}\n")
         });
@@ -178,18 +178,18 @@ fn pairs_of_many_supported_versions_are_one_finding_for_each_version() {
         ];
         let report: serde_json::Value = serde_json::from_str(&dir.run(&args).stdout).unwrap();
         let findings = report["findings"].as_array().unwrap().clone();
-        let of_many = |of: &&serde_json::Value| {
-            let message = of["message"].as_str().unwrap();
+        let for_many = |value: &&serde_json::Value| {
+            let message = value["message"].as_str().unwrap();
             message.contains(&format!(
                 "and {} other versions: only one version per minor",
                 count - 2
             ))
         };
-        (findings.len(), findings.iter().filter(of_many).count())
+        (findings.len(), findings.iter().filter(for_many).count())
     };
-    assert_eq!(told(21), (21 * 20, 0));
-    assert_eq!(told(22), (22, 22));
-    assert_eq!(told(1_000), (1_000, 1_000));
+    assert_eq!(reported(21), (21 * 20, 0));
+    assert_eq!(reported(22), (22, 22));
+    assert_eq!(reported(1_000), (1_000, 1_000));
 }
 
 /// Stored objects are found by their names.
@@ -244,9 +244,9 @@ fn many_unknown_fields() {
 #[test]
 #[ignore = "slow sweep"]
 fn large_provider_configs() {
-    let header = |of_type: &str| {
+    let header = |with_type: &str| {
         format!(
-            "    apiVersion: {of_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
+            "    apiVersion: {with_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
              CloudProfileConfig\n    machineImages:\n"
         )
     };

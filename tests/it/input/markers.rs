@@ -42,23 +42,23 @@ fn template_markers_are_counted_and_hide_no_other_findings() {
     ] {
         let dir = Dir::with(&[("p.yaml", profile), ("s.yaml", &text)]);
         let ran = dir.run(&["lint", "s.yaml", "--with", "p.yaml", "-f", "json"]);
-        let said = json(&ran.stdout);
-        let findings = said["findings"].as_array().unwrap();
-        let of = |is_marker: bool| -> Vec<&Value> {
-            let is = |of: &&Value| (of["rule"] == "yaml/unrendered-template") == is_marker;
+        let output = json(&ran.stdout);
+        let findings = output["findings"].as_array().unwrap();
+        let item = |is_marker: bool| -> Vec<&Value> {
+            let is = |item: &&Value| (item["rule"] == "yaml/unrendered-template") == is_marker;
             findings.iter().filter(is).collect()
         };
-        let mut found: Vec<&str> = of(false)
+        let mut found: Vec<&str> = item(false)
             .iter()
-            .map(|of| of["rule"].as_str().unwrap())
+            .map(|item| item["rule"].as_str().unwrap())
             .collect();
         let mut rules = rules;
         found.sort_unstable();
         rules.sort_unstable();
         assert_eq!(found, rules, "{text}");
-        let markers: Vec<&str> = of(true)
+        let markers: Vec<&str> = item(true)
             .iter()
-            .map(|of| of["message"].as_str().unwrap())
+            .map(|item| item["message"].as_str().unwrap())
             .collect();
         let expected = more.map(|more| format!("did not check this value{more}"));
         assert!(
@@ -79,9 +79,11 @@ fn template_markers_are_counted_and_hide_no_other_findings() {
             "{version: \"${I}\", classification: suported}",
         );
     let ran = Dir::with(&[("x.yaml", &marked)]).run(&["lint", "x.yaml", "-f", "json"]);
-    let said = json(&ran.stdout);
-    let findings = said["findings"].as_array().unwrap().iter();
-    let rules: Vec<&str> = findings.map(|of| of["rule"].as_str().unwrap()).collect();
+    let output = json(&ran.stdout);
+    let findings = output["findings"].as_array().unwrap().iter();
+    let rules: Vec<&str> = findings
+        .map(|item| item["rule"].as_str().unwrap())
+        .collect();
     for rule in [
         "cloudprofile/negative-quantity",
         "lifecycle/unknown-classification",
@@ -107,8 +109,8 @@ fn malformed_lists_are_reported() {
         ] {
             let dir = Dir::with(&[("x.yaml", &format!("{kind}items: {items}\n"))]);
             let ran = dir.run(&["lint", "x.yaml", "-f", "json"]);
-            let said = json(&ran.stdout);
-            let one = &said["findings"][0];
+            let output = json(&ran.stdout);
+            let one = &output["findings"][0];
             assert_eq!(one["rule"], "schema/malformed-list", "{kind}{items}");
             assert_eq!(one["severity"], severity);
             assert_eq!(ran.exit.code(), u8::from(severity == "error"));

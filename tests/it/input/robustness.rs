@@ -2,12 +2,12 @@
 //! the files in `testdata/small`, and runs the other commands on a sample. Pathological inputs are
 //! in `tests/it/input/hostile.rs`, and `fuzz/main.rs` generates random ones.
 
-use cpcap::config::{Gates, Settings};
-use cpcap::landscape::Input;
-use cpcap::lint::lint;
-use cpcap::model::time::Time;
-use cpcap::source::{Source, Sources};
-use cpcap::yaml;
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::{Gates, Settings};
+use cpcap::base::model::time::Time;
+use cpcap::base::source::{Source, Sources};
+use cpcap::base::yaml;
+use cpcap::check::lint::lint;
 
 use crate::common::{Dir, parsed, recorded};
 
@@ -16,11 +16,11 @@ const SHOOT: &[u8] = b"kind: Shoot";
 fn judge(bytes: &[u8]) {
     let mut sources = Sources::default();
     let input = match yaml::decode_text(bytes.to_vec()) {
-        Ok(text) => Input {
+        Ok(text) => InputFile {
             file: sources.add(Source::new("input.yaml", text)),
             fault: None,
         },
-        Err((fault, text)) => Input {
+        Err((fault, text)) => InputFile {
             file: sources.add(Source::new("input.yaml", text)),
             fault: Some(fault),
         },

@@ -251,7 +251,7 @@ fn partial_input_yields_a_subset_of_the_full_output() {
                         "`spec.parent.name` is missing",
                         " lists ",
                     ];
-                    if invented.iter().any(|said| ran.stderr.contains(said)) {
+                    if invented.iter().any(|output| ran.stderr.contains(output)) {
                         wrong.push(format!("{command}, {file}:{at}: {}", ran.stderr));
                     }
                 }
@@ -270,7 +270,7 @@ fn partial_input_yields_a_subset_of_the_full_output() {
 
 #[test]
 fn queries_about_unreadable_parts_have_no_result() {
-    let asked = |parts: [&str; 2], line: &str, command: &str| {
+    let requested = |parts: [&str; 2], line: &str, command: &str| {
         let profile = [HEAD, &parts.concat(), "\n"].concat();
         let regions = profile.lines().position(|line| line == "  regions:");
         let broken = broken(&profile, regions.unwrap() + 4, line);
@@ -290,7 +290,7 @@ fn queries_about_unreadable_parts_have_no_result() {
             "maintain s.yaml -p p.yaml",
             "resolve s.yaml -p p.yaml",
         ] {
-            let ran = asked([LISTS, ARTIFACTS], line, command);
+            let ran = requested([LISTS, ARTIFACTS], line, command);
             assert_eq!(
                 (ran.stdout.as_str(), ran.exit.code()),
                 ("", 2),
@@ -309,7 +309,7 @@ fn queries_about_unreadable_parts_have_no_result() {
         // The webhook derives flavors from `providerConfig`, so compatibility is known once that
         // has been read.
         let command = "match -p p.yaml -m m5.large -i gardenlinux";
-        let ran = asked([ARTIFACTS, LISTS], line, command);
+        let ran = requested([ARTIFACTS, LISTS], line, command);
         assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
         assert!(
             ran.stdout.contains("✓ compatible") && !ran.stdout.contains("ami"),
@@ -322,7 +322,7 @@ fn queries_about_unreadable_parts_have_no_result() {
             "{}",
             ran.stderr
         );
-        let regional = asked([ARTIFACTS, LISTS], line, &format!("{command} --region x"));
+        let regional = requested([ARTIFACTS, LISTS], line, &format!("{command} --region x"));
         assert_eq!(
             (regional.stdout.as_str(), regional.exit.code()),
             ("", 2),
@@ -337,7 +337,7 @@ fn queries_about_unreadable_parts_have_no_result() {
 fn a_broken_file_next_to_a_valid_one_is_reported() {
     let profile = [HEAD, LISTS, ARTIFACTS, "\n"].concat();
     let half = broken(&profile, 30, BREAKS[0]).replace("name: aws", "name: half");
-    for (bad, is_asked) in [("a: b: c\n", false), (&*half, true)] {
+    for (bad, is_selected) in [("a: b: c\n", false), (&*half, true)] {
         let dir = Dir::with(&[("bad.yaml", bad), ("p.yaml", &profile), ("s.yaml", SHOOT)]);
         for command in [
             "match -p bad.yaml -p p.yaml -m m5.large",
@@ -349,7 +349,7 @@ fn a_broken_file_next_to_a_valid_one_is_reported() {
         ] {
             let ran = run(&dir, command);
             // `match` fails unless it can query every given profile.
-            let code = if is_asked && command.starts_with("match") {
+            let code = if is_selected && command.starts_with("match") {
                 2
             } else {
                 0
@@ -370,7 +370,7 @@ fn a_broken_file_next_to_a_valid_one_is_reported() {
 fn a_version_is_missing_if_its_list_was_fully_read() {
     let profile = [HEAD, LISTS, ARTIFACTS, "\n"].concat();
     let other = profile.replace("name: aws", "name: other");
-    for (command, refused) in [
+    for (command, rejected) in [
         ("retire -p p.yaml -p q.yaml", "machine-type huge"),
         ("retire -p p.yaml -p q.yaml", "kubernetes 1.30.9"),
         (
@@ -381,7 +381,7 @@ fn a_version_is_missing_if_its_list_was_fully_read() {
         for (line, is_known) in [("  caBundle: [1]\n", true), ("\t- x: y\n", false)] {
             let half = other.replacen("spec:\n", &format!("spec:\n{line}"), 1);
             let dir = Dir::with(&[("p.yaml", &profile), ("q.yaml", &half)]);
-            let ran = run(&dir, &format!("{command} {refused}"));
+            let ran = run(&dir, &format!("{command} {rejected}"));
             assert_eq!(ran.exit.code(), 2, "{}", ran.stderr);
             assert_eq!(ran.stderr.contains(" lists "), is_known, "{}", ran.stderr);
             let blames = ran.stderr.contains("`other` cannot be decoded");

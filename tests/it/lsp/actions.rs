@@ -20,7 +20,7 @@ fn actions(client: &mut Client, uri: &str, at: &Value, kind: u8) -> Vec<Value> {
 
 fn titled<'a>(all: &'a [Value], start: &str) -> Option<&'a Value> {
     all.iter()
-        .find(|of| of["title"].as_str().unwrap().starts_with(start))
+        .find(|item| item["title"].as_str().unwrap().starts_with(start))
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn shows_rule_documentation() {
     let action = titled(&all, "show documentation for schema/unknown-field").unwrap();
     let answer = client.ask("workspace/executeCommand", &action["command"]);
     assert_eq!(answer["result"], Value::Null, "{answer}");
-    let shown = client.asked("window/showDocument");
+    let shown = client.queried_side("window/showDocument");
     let page = dir.run(&["explain", "schema/unknown-field"]).stdout;
     let path = shown["params"]["uri"].as_str().unwrap();
     let path = path.strip_prefix("file://").unwrap();
@@ -152,7 +152,7 @@ fn the_expiration_action_matches_retire() {
             )
     });
     let (date, expired) = ("expirationDate: ", "classification: expired");
-    let mut offered = 0;
+    let mut available = 0;
     for (text, mark, what, form) in [
         (&text, "version: 1.31", &["kubernetes", "1.31.1"][..], date),
         (&text, "version: 1.32", &["kubernetes", "1.32.0"], date),
@@ -186,7 +186,7 @@ fn the_expiration_action_matches_retire() {
         let Some(action) = action else {
             continue;
         };
-        offered += 1;
+        available += 1;
         let title = action["title"].as_str().unwrap();
         assert!(title.contains("expire on 2027-02-25"), "{title}");
         let edited = applied(text, &action["edit"]["changes"][&uri]);
@@ -203,7 +203,7 @@ fn the_expiration_action_matches_retire() {
         let all = actions(&mut client, &uri, &after(&edited, mark), 1);
         assert_eq!(titled(&all, "deprecate "), None);
     }
-    assert!(offered >= 4, "{offered}");
+    assert!(available >= 4, "{available}");
 }
 
 /// An unsafe fix is labelled, never preferred, and excluded from "fix all".
@@ -226,7 +226,7 @@ fn unsafe_fixes_are_marked() {
         let all = answer["result"].as_array().unwrap();
         for action in all
             .iter()
-            .filter(|of| of["title"].as_str().unwrap().contains("unsafe"))
+            .filter(|item| item["title"].as_str().unwrap().contains("unsafe"))
         {
             assert_eq!(action["isPreferred"], false, "{action}");
             unsafe_fixes += 1;
@@ -265,14 +265,17 @@ fn actions_are_deduplicated() {
         json!({"textDocument": {"uri": uri}, "range": range, "context": {"diagnostics": []}});
     let answer = client.ask("textDocument/codeAction", &params);
     let all = answer["result"].as_array().unwrap();
-    let told: Vec<(&Value, &Value)> = all.iter().map(|of| (&of["title"], &of["edit"])).collect();
-    for (at, one) in told.iter().enumerate() {
-        assert!(!told[..at].contains(one), "{one:?}");
+    let findings: Vec<(&Value, &Value)> = all
+        .iter()
+        .map(|item| (&item["title"], &item["edit"]))
+        .collect();
+    for (at, one) in findings.iter().enumerate() {
+        assert!(!findings[..at].contains(one), "{one:?}");
     }
-    let several = |of: &&Value| {
-        of["diagnostics"]
+    let several = |item: &&Value| {
+        item["diagnostics"]
             .as_array()
             .is_some_and(|all| all.len() > 1)
     };
-    assert!(all.iter().any(|of| several(&of)), "{answer}");
+    assert!(all.iter().any(|item| several(&item)), "{answer}");
 }

@@ -79,13 +79,17 @@ fn check_reports_what_a_folder_lacks() {
         for width in [60, 100] {
             let ran = run_at(&work, &["lsp", "--check"], "", &[], Some(width));
             let shown = |text: &str| text.replace(dir.path().to_str().unwrap(), "");
-            let [said, complaints] = [&ran.stdout, &ran.stderr].map(|text| shown(text));
-            assert!(too_long(&said, width).is_empty(), "{said}");
+            let [output, complaints] = [&ran.stdout, &ran.stderr].map(|text| shown(text));
+            assert!(too_long(&output, width).is_empty(), "{output}");
             let complete = ran.exit == Exit::Success;
-            assert_eq!(complete, said.contains("features are available"), "{said}");
+            assert_eq!(
+                complete,
+                output.contains("features are available"),
+                "{output}"
+            );
             assert_eq!(complete, complaints.is_empty() && name != "nothing");
             if width == 100 {
-                writeln!(page, "# {name}: {:?}\n{said}{complaints}", ran.exit).unwrap();
+                writeln!(page, "# {name}: {:?}\n{output}{complaints}", ran.exit).unwrap();
             }
         }
     }

@@ -76,8 +76,8 @@ impl Client {
     }
 
     /// Waits for a request from the server.
-    pub fn asked(&mut self, method: &str) -> Value {
-        let known = self.heard.iter().position(|of| of["method"] == method);
+    pub fn queried_side(&mut self, method: &str) -> Value {
+        let known = self.heard.iter().position(|item| item["method"] == method);
         match known {
             Some(at) => self.heard.remove(at),
             None => self.hear(method),

@@ -47,9 +47,9 @@ fn of_lint(dir: &Dir) -> Vec<Told> {
     let findings = report["findings"].as_array().unwrap();
     let mut all: Vec<Told> = findings
         .iter()
-        .map(|of| {
+        .map(|finding| {
             let at = |side: &str, name: &str| {
-                usize::try_from(of["span"][side][name].as_u64().unwrap()).unwrap() - 1
+                usize::try_from(finding["span"][side][name].as_u64().unwrap()).unwrap() - 1
             };
             let places = [
                 at("start", "line"),
@@ -58,8 +58,8 @@ fn of_lint(dir: &Dir) -> Vec<Told> {
                 at("end", "column"),
             ];
             (
-                of["rule"].as_str().unwrap().to_owned(),
-                of["message"].as_str().unwrap().to_owned(),
+                finding["rule"].as_str().unwrap().to_owned(),
+                finding["message"].as_str().unwrap().to_owned(),
                 places,
             )
         })
@@ -79,9 +79,9 @@ fn of_server(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<Tol
         .unwrap_or_else(|| panic!("{answer}"));
     let mut all: Vec<Told> = items
         .iter()
-        .map(|of| {
+        .map(|item| {
             let at = |side: &str| {
-                let place = &of["range"][side];
+                let place = &item["range"][side];
                 let line = usize::try_from(place["line"].as_u64().unwrap()).unwrap();
                 let units = usize::try_from(place["character"].as_u64().unwrap()).unwrap();
                 let mut left = units;
@@ -93,13 +93,13 @@ fn of_server(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<Tol
                     left -= if bytes { c.len_utf8() } else { c.len_utf16() };
                     column += 1;
                 }
-                assert_eq!(left, 0, "{of}");
+                assert_eq!(left, 0, "{item}");
                 (line, column)
             };
             let ((a, b), (c, d)) = (at("start"), at("end"));
             (
-                of["code"].as_str().unwrap().to_owned(),
-                of["message"].as_str().unwrap().to_owned(),
+                item["code"].as_str().unwrap().to_owned(),
+                item["message"].as_str().unwrap().to_owned(),
                 [a, b, c, d],
             )
         })
@@ -231,10 +231,10 @@ fn diagnostics_match_lint() {
                     .collect()
             };
             assert_eq!(places(&server), places(&lint), "step {step}\n{text}");
-            for ((_, says, _), (_, message, _)) in server.iter().zip(&lint) {
+            for ((_, description, _), (_, message, _)) in server.iter().zip(&lint) {
                 assert!(
-                    plain(says).contains(&plain(message)),
-                    "step {step}: {says} / {message}"
+                    plain(description).contains(&plain(message)),
+                    "step {step}: {description} / {message}"
                 );
             }
         }

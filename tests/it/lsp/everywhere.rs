@@ -65,11 +65,11 @@ fn texts() -> Vec<String> {
 /// position of short documents.
 fn positions(text: &str, bytes: bool, rng: &mut Rng) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
-    for (line, of) in text.lines().enumerate() {
+    for (line, item) in text.lines().enumerate() {
         let end = if bytes {
-            of.len()
+            item.len()
         } else {
-            of.encode_utf16().count()
+            item.encode_utf16().count()
         };
         all.extend((0..=end + 1).map(|at| (line, at)));
     }
@@ -89,7 +89,7 @@ fn every_request_is_answered_at_every_position() {
     let all = texts();
     assert!(all.len() > 3);
     let mut rng = Rng::with_seed(7);
-    let mut asked = 0;
+    let mut requested = 0;
     for (number, text) in all.iter().enumerate() {
         let (encoding, bytes) = ENCODINGS[number % 2];
         let dir = Dir::with(&[("a.yaml", text)]);
@@ -138,9 +138,9 @@ fn every_request_is_answered_at_every_position() {
                 // An invalid rename may fail with `RequestFailed`.
                 let is_sound = code.is_none() || method.ends_with("rename") && code == Some(-32803);
                 assert!(is_sound, "{method} {params}\n{answer}\n{text}");
-                asked += 1;
+                requested += 1;
             }
         }
     }
-    assert!(asked > 2_000, "{asked}");
+    assert!(requested > 2_000, "{requested}");
 }

@@ -61,7 +61,7 @@ fn documents_without_a_file_are_distinct() {
     let is_unknown = |codes: &[String]| {
         codes
             .iter()
-            .filter(|of| *of == "schema/unknown-field")
+            .filter(|code| *code == "schema/unknown-field")
             .count()
     };
     for name in names {
@@ -159,7 +159,7 @@ fn invalid_configuration_hides_no_files() {
     let logged = |client: &Client| {
         let heard = client.heard.iter();
         heard
-            .filter(|of| of["method"] == "window/logMessage")
+            .filter(|item| item["method"] == "window/logMessage")
             .count()
     };
     assert_eq!(logged(&client), 1);

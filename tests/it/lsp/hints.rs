@@ -20,9 +20,9 @@ fn hints(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<(String
     let all = answer["result"]
         .as_array()
         .unwrap_or_else(|| panic!("{answer}"));
-    let hint = |of: &Value| {
-        let line = usize::try_from(of["position"]["line"].as_u64().unwrap()).unwrap();
-        let mut left = usize::try_from(of["position"]["character"].as_u64().unwrap()).unwrap();
+    let hint = |value: &Value| {
+        let line = usize::try_from(value["position"]["line"].as_u64().unwrap()).unwrap();
+        let mut left = usize::try_from(value["position"]["character"].as_u64().unwrap()).unwrap();
         let mut before = String::new();
         for c in text.lines().nth(line).unwrap().chars() {
             if left == 0 {
@@ -31,7 +31,7 @@ fn hints(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<(String
             left -= if bytes { c.len_utf8() } else { c.len_utf16() };
             before.push(c);
         }
-        (before, of["label"].as_str().unwrap().to_owned())
+        (before, value["label"].as_str().unwrap().to_owned())
     };
     all.iter().map(hint).collect()
 }
@@ -68,8 +68,8 @@ fn inlay_hints_show_defaulted_values() {
         );
         let mut page = String::new();
         let names = parts.iter().map(|(name, _)| (*name).to_owned());
-        let of_providers = PROVIDERS.iter().map(|(name, ..)| format!("of-{name}.yaml"));
-        for name in of_providers.chain(names) {
+        let provider_parts = PROVIDERS.iter().map(|(name, ..)| format!("of-{name}.yaml"));
+        for name in provider_parts.chain(names) {
             let path = dir.path().join(&name);
             let text = std::fs::read_to_string(&path).unwrap();
             let uri = client.open(&path, &text);
@@ -87,7 +87,11 @@ fn labels(client: &mut Client, dir: &Dir) -> Vec<String> {
     let mut all = Vec::new();
     for (name, text) in [("profile.yaml", PROFILE), ("web.yaml", SHOOT)] {
         let uri = uri(&dir.path().join(name));
-        all.extend(hints(client, &uri, text, false).into_iter().map(|of| of.1));
+        all.extend(
+            hints(client, &uri, text, false)
+                .into_iter()
+                .map(|item| item.1),
+        );
     }
     let document = json!({"textDocument": {"uri": uri(&dir.path().join("profile.yaml"))}});
     let lenses = client.ask("textDocument/codeLens", &document);
@@ -95,7 +99,7 @@ fn labels(client: &mut Client, dir: &Dir) -> Vec<String> {
     all.extend(
         titles
             .iter()
-            .map(|of| of["command"]["title"].as_str().unwrap().to_owned()),
+            .map(|item| item["command"]["title"].as_str().unwrap().to_owned()),
     );
     all.sort();
     all.dedup();
@@ -124,29 +128,32 @@ fn every_kind_of_hint_can_be_disabled() {
         client.open(&dir.path().join("web.yaml"), &shoot);
     };
     let docs = std::fs::read_to_string(root().join("docs/guide/editors.md")).unwrap();
-    for ([group, name], gone) in kinds {
+    for ([group, name], removed) in kinds {
         assert!(
             docs.contains(&format!("| `{group}.{name}` |")),
             "{group}.{name}"
         );
         let off = json!({group: {name: false}});
-        let rest: Vec<&str> = whole.into_iter().filter(|label| *label != gone).collect();
+        let rest: Vec<&str> = whole
+            .into_iter()
+            .filter(|label| *label != removed)
+            .collect();
         // Initialization options.
         let mut client = Client::start(dir.path());
         client.greet(dir.path(), &json!({}), &off);
         open(&mut client);
         assert_eq!(labels(&mut client, &dir), rest);
         // A client that pushes changes. Omitted settings keep their initial values.
-        let say = |client: &mut Client, settings: &Value| {
+        let describe = |client: &mut Client, settings: &Value| {
             let params = json!({"settings": settings});
             client.tell("workspace/didChangeConfiguration", &params);
         };
         let mut client = Client::new(dir.path(), &json!({}));
         open(&mut client);
         assert_eq!(labels(&mut client, &dir), whole);
-        say(&mut client, &json!({"cpcap": off}));
+        describe(&mut client, &json!({"cpcap": off}));
         assert_eq!(labels(&mut client, &dir), rest);
-        say(&mut client, &json!({"cpcap": {}}));
+        describe(&mut client, &json!({"cpcap": {}}));
         assert_eq!(labels(&mut client, &dir), whole);
         // A client that supports `workspace/configuration`.
         let can = json!({"workspace": {
@@ -157,15 +164,15 @@ fn every_kind_of_hint_can_be_disabled() {
         }});
         let mut client = Client::new(dir.path(), &can);
         open(&mut client);
-        let asked = client.asked("workspace/configuration");
-        assert_eq!(asked["params"]["items"], json!([{"section": "cpcap"}]));
-        client.respond(&asked, &json!([off]));
+        let requested = client.queried_side("workspace/configuration");
+        assert_eq!(requested["params"]["items"], json!([{"section": "cpcap"}]));
+        client.respond(&requested, &json!([off]));
         assert_eq!(labels(&mut client, &dir), rest);
-        client.asked("workspace/inlayHint/refresh");
-        client.asked("workspace/codeLens/refresh");
-        say(&mut client, &Value::Null);
-        let asked = client.asked("workspace/configuration");
-        client.respond(&asked, &json!([null]));
+        client.queried_side("workspace/inlayHint/refresh");
+        client.queried_side("workspace/codeLens/refresh");
+        describe(&mut client, &Value::Null);
+        let requested = client.queried_side("workspace/configuration");
+        client.respond(&requested, &json!([null]));
         assert_eq!(labels(&mut client, &dir), whole);
     }
 }
@@ -182,14 +189,14 @@ fn settings_of_the_wrong_type_are_ignored_and_logged() {
     let logged: Vec<&Value> = client
         .heard
         .iter()
-        .filter(|of| of["method"] == "window/logMessage")
+        .filter(|item| item["method"] == "window/logMessage")
         .collect();
-    let [told] = logged[..] else {
+    let [findings] = logged[..] else {
         panic!("{logged:?}");
     };
-    let told = told["params"]["message"].as_str().unwrap();
+    let findings = findings["params"]["message"].as_str().unwrap();
     assert!(
-        told.contains("`cpcap.inlayHints.dates` must be true or false"),
-        "{told}"
+        findings.contains("`cpcap.inlayHints.dates` must be true or false"),
+        "{findings}"
     );
 }

@@ -26,7 +26,7 @@ fn hovered(client: &mut Client, uri: &str, text: &str, mark: &str, bytes: bool) 
     let answer = client.ask("textDocument/hover", &params);
     match &answer["result"] {
         Value::Null => "nothing".to_owned(),
-        of => of["contents"]["value"].as_str().unwrap().to_owned(),
+        item => item["contents"]["value"].as_str().unwrap().to_owned(),
     }
 }
 
@@ -76,9 +76,9 @@ fn entries_are_explained_for_every_provider() {
             let text = std::fs::read_to_string(&path).unwrap();
             let uri = client.open(&path, &text);
             for mark in marks {
-                let told = hovered(&mut client, &uri, &text, mark, bytes);
+                let findings = hovered(&mut client, &uri, &text, mark, bytes);
                 let line = mark.rsplit('\n').next().unwrap().trim();
-                writeln!(page, "# {file}: {line}\n{told}\n").unwrap();
+                writeln!(page, "# {file}: {line}\n{findings}\n").unwrap();
             }
         };
         show(
@@ -127,11 +127,14 @@ fn worker_pool_hovers_match_resolve() {
         let path = dir.path().join(&file);
         let text = std::fs::read_to_string(&path).unwrap();
         let uri = client.open(&path, &text);
-        let told = hovered(&mut client, &uri, &text, "name: bl", false);
+        let findings = hovered(&mut client, &uri, &text, "name: bl", false);
         // Skip table rows, which wrap in a hover but not in a terminal.
         let is_row = |line: &str| line.trim_start().starts_with(['P', 'b']);
         for line in ran.stdout.lines().filter(|line| !is_row(line)) {
-            assert!(joined(&told).contains(&joined(line)), "{line}\n{told}");
+            assert!(
+                joined(&findings).contains(&joined(line)),
+                "{line}\n{findings}"
+            );
         }
     }
 }
@@ -165,15 +168,15 @@ fn valid_pools_point_to_the_invalid_one() {
     let dir = Dir::with(&[("profile.yaml", super::PROFILE), ("web.yaml", &text)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("web.yaml"), &text);
-    let told = joined(&hovered(&mut client, &uri, &text, "- name: bl", false));
+    let findings = joined(&hovered(&mut client, &uri, &text, "- name: bl", false));
     assert!(
-        told.contains("The API server would reject the Shoot."),
-        "{told}"
+        findings.contains("The API server would reject the Shoot."),
+        "{findings}"
     );
     let reason = "worker pool `red`: spec.provider.workers[1].machine.type: ";
-    assert!(told.contains(reason), "{told}");
-    let told = joined(&hovered(&mut client, &uri, &text, "{name: re", false));
-    assert_eq!(told.matches("machine.type: ").count(), 1, "{told}");
+    assert!(findings.contains(reason), "{findings}");
+    let findings = joined(&hovered(&mut client, &uri, &text, "{name: re", false));
+    assert_eq!(findings.matches("machine.type: ").count(), 1, "{findings}");
 }
 
 #[test]
@@ -187,19 +190,19 @@ fn a_flavor_that_loses_to_ambiguous_ones_is_never_selected() {
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("p.yaml"), text);
     let tie = "flavors 0 and 1 are ambiguous";
-    let told = joined(&hovered(&mut client, &uri, text, "- {disk: [slo", false));
+    let findings = joined(&hovered(&mut client, &uri, text, "- {disk: [slo", false));
     assert!(
-        told.contains(&format!(
+        findings.contains(&format!(
             "compatible with any, but other flavors are preferred: {tie}"
-        )) && told.contains(
+        )) && findings.contains(
             "is never selected: every compatible machine type prefers a different flavor"
         ),
-        "{told}"
+        "{findings}"
     );
-    let told = joined(&hovered(&mut client, &uri, text, "- {disk: [fas", false));
+    let findings = joined(&hovered(&mut client, &uri, text, "- {disk: [fas", false));
     assert!(
-        told.contains(&format!("for any: {tie}")) && !told.contains("never selected"),
-        "{told}"
+        findings.contains(&format!("for any: {tie}")) && !findings.contains("never selected"),
+        "{findings}"
     );
 }
 
@@ -209,7 +212,10 @@ fn counts_are_not_formatted_as_sizes() {
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("profile.yaml"), super::PROFILE);
     for (mark, example) in [("    cp", "`4`"), ("    gp", "`4`"), ("    memo", "`16Gi`")] {
-        let told = hovered(&mut client, &uri, super::PROFILE, mark, false);
-        assert!(told.contains(&format!("such as {example}")), "{told}");
+        let findings = hovered(&mut client, &uri, super::PROFILE, mark, false);
+        assert!(
+            findings.contains(&format!("such as {example}")),
+            "{findings}"
+        );
     }
 }

@@ -12,7 +12,7 @@ use std::fmt::Write as _;
 fn profiles_and_rules_are_linked() {
     let child = "# ü\napiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: {name: own, namespace: garden-a}\n\
                  spec:\n  parent: {kind: CloudProfile, name: shop} # cpcap: ignore[schema/unknown-field, namespaced, no/such]\n";
-    let of_child = SHOOT
+    let child_part = SHOOT
         .replace(
             "    kind: CloudProfile\n",
             "    kind: NamespacedCloudProfile\n",
@@ -27,7 +27,7 @@ fn profiles_and_rules_are_linked() {
         ("profile.yaml", PROFILE),
         ("shoots/child.yaml", child),
         ("shoots/web.yaml", SHOOT),
-        ("shoots/of-child.yaml", &of_child),
+        ("shoots/of-child.yaml", &child_part),
         ("shoots/legacy.yaml", &legacy),
         ("shoots/lost.yaml", &lost),
     ];
@@ -47,7 +47,8 @@ fn profiles_and_rules_are_linked() {
         {
             let [start, end] = ["start", "end"].map(|side| &link["range"][side]);
             let line = usize::try_from(start["line"].as_u64().unwrap()).unwrap();
-            let column = |of: &Value| usize::try_from(of["character"].as_u64().unwrap()).unwrap();
+            let column =
+                |value: &Value| usize::try_from(value["character"].as_u64().unwrap()).unwrap();
             let shown = &text.lines().nth(line).unwrap()[column(start)..column(end)];
             let target = link["target"]
                 .as_str()

@@ -149,8 +149,8 @@ fn every_request_is_answered() {
         .unwrap();
     };
     for _ in 0..2 {
-        let told = client.hear("textDocument/publishDiagnostics");
-        show("textDocument/publishDiagnostics", &told["params"]);
+        let findings = client.hear("textDocument/publishDiagnostics");
+        show("textDocument/publishDiagnostics", &findings["params"]);
     }
     let whole = |uri: &str| json!({"textDocument": {"uri": uri}});
     let at = |uri: &str, text: &str, mark: &str| json!({"textDocument": {"uri": uri}, "position": after(text, mark)});
@@ -229,8 +229,8 @@ fn every_request_is_answered() {
         );
         params["newName"] = json!(new);
         let answer = client.ask("textDocument/rename", &params);
-        let said = answer.get("result").unwrap_or(&answer["error"]);
-        show(&format!("textDocument/rename: {title}"), said);
+        let output = answer.get("result").unwrap_or(&answer["error"]);
+        show(&format!("textDocument/rename: {title}"), output);
     }
     for method in ["textDocument/documentSymbol", "textDocument/foldingRange"] {
         show(method, &client.ask(method, &whole(&shoot))["result"]);
@@ -319,7 +319,7 @@ fn suppression_actions_suppress_the_finding() {
         let findings = report["findings"].as_array().unwrap();
         let mut rules: Vec<String> = findings
             .iter()
-            .map(|of| of["rule"].as_str().unwrap().to_owned())
+            .map(|item| item["rule"].as_str().unwrap().to_owned())
             .filter(|rule| rule != "suppression/missing-reason")
             .collect();
         rules.sort();
@@ -329,7 +329,11 @@ fn suppression_actions_suppress_the_finding() {
     for action in silences {
         let rule = action["diagnostics"][0]["code"].as_str().unwrap();
         let after = rules(&client::applied(&profile, &action["edit"]["changes"][&uri]));
-        let others: Vec<String> = before.iter().filter(|of| *of != rule).cloned().collect();
+        let others: Vec<String> = before
+            .iter()
+            .filter(|item| *item != rule)
+            .cloned()
+            .collect();
         assert_eq!(after, others, "{rule}");
     }
 }

@@ -7,14 +7,14 @@ use super::{PROFILE, SHOOT, after};
 use crate::common::{Dir, root};
 
 /// Collects the user-visible strings of a message.
-fn shown(of: &Value, found: &mut Vec<String>) {
-    match of {
+fn shown(value: &Value, found: &mut Vec<String>) {
+    match value {
         Value::String(text) => found.push(text.clone()),
-        Value::Array(all) => all.iter().for_each(|of| shown(of, found)),
+        Value::Array(all) => all.iter().for_each(|value| shown(value, found)),
         Value::Object(all) => {
-            for (name, of) in all {
+            for (name, value) in all {
                 if !["newText", "uri", "data"].contains(&name.as_str()) {
-                    shown(of, found);
+                    shown(value, found);
                 }
             }
         }
@@ -99,9 +99,9 @@ fn labels(client: &mut Client, uri: &str, text: &str, mark: &str) -> Vec<(String
         .unwrap_or_else(|| panic!("{answer}"));
     items
         .iter()
-        .map(|of| {
-            let text = |of: &Value| of.as_str().unwrap().to_owned();
-            (text(&of["label"]), text(&of["textEdit"]["newText"]))
+        .map(|item| {
+            let text = |item: &Value| item.as_str().unwrap().to_owned();
+            (text(&item["label"]), text(&item["textEdit"]["newText"]))
         })
         .collect()
 }
@@ -133,7 +133,8 @@ fn every_document_and_every_layout_is_completed() {
     let dir = Dir::with(&[("all.yaml", &text)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("all.yaml"), &text);
-    let names = |found: Vec<(String, String)>| found.into_iter().map(|of| of.0).collect::<Vec<_>>();
+    let names =
+        |found: Vec<(String, String)>| found.into_iter().map(|item| item.0).collect::<Vec<_>>();
     assert_eq!(
         names(labels(&mut client, &uri, &text, "disk:\n      - ")),
         ["fast", "slow"]
@@ -207,7 +208,7 @@ fn renaming_to_an_empty_name_has_a_specific_error() {
         let position = after(PROFILE, "name: sma");
         let params = json!({"textDocument": {"uri": uri}, "position": position, "newName": new});
         let answer = client.ask("textDocument/rename", &params);
-        let said = answer["error"]["message"].as_str().unwrap();
-        assert_eq!(said, "the new name must not be empty");
+        let output = answer["error"]["message"].as_str().unwrap();
+        assert_eq!(output, "the new name must not be empty");
     }
 }

@@ -36,9 +36,9 @@ fn neovim_shows_fixes_completes_and_renames() {
         ("test.lua", include_str!("neovim.lua")),
     ]);
     let env = [("CPCAP", env!("CARGO_BIN_EXE_cpcap").to_owned())];
-    let said = script(&dir, &["profile.yaml"], env);
+    let output = script(&dir, &["profile.yaml"], env);
     assert_eq!(
-        said,
+        output,
         "44:7 schema/unknown-field\n\
          rename to `classification` (unsafe: review the result): classification: supported\n\
          values: fast, slow\n\

@@ -15,11 +15,11 @@ fn prefixes_resolve_to_full_versions() {
         .replace("version: 1.0.0", "version: \"1\"");
     let texts = [PROFILE, &shoot];
     let dir = Dir::with(&[(NAMES[0], PROFILE), (NAMES[1], &shoot)]);
-    let said = dir.run(&["uses", "."]);
+    let output = dir.run(&["uses", "."]);
     assert!(
-        said.stdout.contains("resolved from 1.32"),
+        output.stdout.contains("resolved from 1.32"),
         "{}",
-        said.stdout
+        output.stdout
     );
     let mut client = Client::new(dir.path(), &json!({}));
     for (name, text) in NAMES.iter().zip(texts) {
@@ -37,8 +37,11 @@ fn prefixes_resolve_to_full_versions() {
         };
         for (name, mark) in [(0, entry), (1, beginning)] {
             let hover = client.ask("textDocument/hover", &at(name, mark));
-            let told = hover["result"]["contents"]["value"].as_str().unwrap();
-            assert!(told.contains("Used by garden-a/web"), "{mark}: {told}");
+            let findings = hover["result"]["contents"]["value"].as_str().unwrap();
+            assert!(
+                findings.contains("Used by garden-a/web"),
+                "{mark}: {findings}"
+            );
             let defined = client.ask("textDocument/definition", &at(name, mark));
             let [place] = &defined["result"].as_array().unwrap()[..] else {
                 panic!("{mark}: {defined}");
@@ -50,8 +53,8 @@ fn prefixes_resolve_to_full_versions() {
             let used: Vec<&Value> = used["result"].as_array().unwrap().iter().collect();
             let lines = |name: usize| {
                 let document = uri(&dir.path().join(NAMES[name]));
-                let here = used.iter().filter(move |of| of["uri"] == document);
-                let lines = here.map(|of| of["range"]["start"]["line"].clone());
+                let here = used.iter().filter(move |item| item["uri"] == document);
+                let lines = here.map(|item| item["range"]["start"]["line"].clone());
                 lines.collect::<Vec<_>>()
             };
             assert_eq!(lines(0), [line(PROFILE, entry)], "{mark}");
@@ -59,7 +62,7 @@ fn prefixes_resolve_to_full_versions() {
         }
         let lenses = client.ask("textDocument/codeLens", &at(0, entry));
         let lenses = lenses["result"].as_array().unwrap();
-        let lens = |of: &&Value| of["range"]["start"]["line"] == line(PROFILE, entry);
+        let lens = |item: &&Value| item["range"]["start"]["line"] == line(PROFILE, entry);
         let lens = lenses.iter().find(lens).unwrap();
         assert_eq!(lens["command"]["title"], "used by 1 Shoot");
     }
@@ -70,11 +73,11 @@ fn a_preview_version_is_never_a_default() {
     let profile = PROFILE.replace("clasification: supported", "classification: preview");
     let shoot = SHOOT.replace("          version: 1.0.0\n", "");
     let dir = Dir::with(&[(NAMES[0], &profile), (NAMES[1], &shoot)]);
-    let said = dir.run(&["uses", ".", "--format", "json"]);
-    let report: Value = serde_json::from_str(&said.stdout).unwrap();
+    let output = dir.run(&["uses", ".", "--format", "json"]);
+    let report: Value = serde_json::from_str(&output.stdout).unwrap();
     let entries = report["profiles"][0]["entries"].as_array().unwrap();
     let may_be_used = |name: &str| {
-        let is = |of: &&Value| of["name"] == name && of["image"] == "linux";
+        let is = |value: &&Value| value["name"] == name && value["image"] == "linux";
         entries.iter().find(is).unwrap()["mayBeUsed"].clone()
     };
     assert_eq!(may_be_used("1.0.0"), true);

@@ -189,8 +189,8 @@ fn unrelated_files_are_ignored() {
     let dir = Dir::with(&[("config.yaml", text)]);
     let mut client = Client::new(dir.path(), &json!({}));
     client.open(&dir.path().join("config.yaml"), text);
-    let told = client.hear("textDocument/publishDiagnostics");
-    assert_eq!(told["params"]["diagnostics"], json!([]));
+    let findings = client.hear("textDocument/publishDiagnostics");
+    assert_eq!(findings["params"]["diagnostics"], json!([]));
 }
 
 /// Other documents also see the buffer contents. After closing, the saved file applies again.
@@ -438,8 +438,8 @@ fn open_documents_survive_folder_deletion() {
     let work = dir.path().join("work");
     let mut client = Client::new(&work, &json!({}));
     let uri = client.open(&work.join("a/profile.yaml"), PROFILE);
-    for gone in [work.join("a"), work.clone()] {
-        std::fs::remove_dir_all(gone).unwrap();
+    for removed in [work.join("a"), work.clone()] {
+        std::fs::remove_dir_all(removed).unwrap();
         assert_works(&mut client, &uri);
         client.tell(
             "workspace/didChangeWatchedFiles",

@@ -36,8 +36,8 @@ fn changes_in_other_files_trigger_all_refreshes() {
             }),
         );
         let heard = client.heard.drain(..);
-        let methods = heard.filter_map(|of| of["method"].as_str().map(str::to_owned));
-        let all: Vec<String> = methods.filter(|of| of.ends_with("/refresh")).collect();
+        let methods = heard.filter_map(|item| item["method"].as_str().map(str::to_owned));
+        let all: Vec<String> = methods.filter(|item| item.ends_with("/refresh")).collect();
         all
     };
     // The client needs no refresh for the document that it just changed.
@@ -51,13 +51,13 @@ fn changes_in_other_files_trigger_all_refreshes() {
         dir.write(name, text);
         client.tell("workspace/didChangeWatchedFiles", &changed);
         for method in REFRESHES {
-            client.asked(method);
+            client.queried_side(method);
         }
     }
     // With a second document open, opening and editing also trigger refreshes.
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     for method in REFRESHES {
-        client.asked(method);
+        client.queried_side(method);
     }
     client.tell(
         "textDocument/didChange",
@@ -67,7 +67,7 @@ fn changes_in_other_files_trigger_all_refreshes() {
         }),
     );
     for method in REFRESHES {
-        client.asked(method);
+        client.queried_side(method);
     }
 }
 
@@ -82,6 +82,6 @@ fn folders_without_open_documents_are_refreshed() {
     let mut client = Client::new(dir.path(), &can);
     dir.write("profile.yaml", "a: 1\n");
     client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
-    let asked = client.asked(REFRESHES[0]);
-    assert_eq!(asked["params"], Value::Null);
+    let requested = client.queried_side(REFRESHES[0]);
+    assert_eq!(requested["params"], Value::Null);
 }

@@ -56,6 +56,6 @@ fn neovim_accepts_the_documented_lua() {
     let program = std::path::Path::new(env!("CARGO_BIN_EXE_cpcap"));
     let path = std::env::var("PATH").unwrap_or_default();
     let path = format!("{}:{path}", program.parent().unwrap().display());
-    let said = neovim::script(&dir, &[], [("PATH", path)]);
-    assert_eq!(said, "sound\n");
+    let output = neovim::script(&dir, &[], [("PATH", path)]);
+    assert_eq!(output, "sound\n");
 }

@@ -22,7 +22,7 @@ fn new_entry(client: &mut Client, uri: &str, position: &Value) -> Option<Value> 
         .as_array()
         .unwrap_or_else(|| panic!("{answer}"));
     all.iter()
-        .find(|of| of["label"].as_str().unwrap().starts_with("new "))
+        .find(|item| item["label"].as_str().unwrap().starts_with("new "))
         .cloned()
 }
 

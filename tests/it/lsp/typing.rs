@@ -47,7 +47,9 @@ fn completed(name: &str, marked: &str) -> (String, Vec<Value>) {
 }
 
 fn labels(all: &[Value]) -> Vec<&str> {
-    all.iter().map(|of| of["label"].as_str().unwrap()).collect()
+    all.iter()
+        .map(|item| item["label"].as_str().unwrap())
+        .collect()
 }
 
 /// Replaces `old` with `new`, which contains the cursor marker `|`.
@@ -110,7 +112,7 @@ fn flow_collections_have_completions() {
 /// Applies the completion with the given label.
 fn chosen(name: &str, marked: &str, label: &str) -> String {
     let (text, all) = completed(name, marked);
-    let item = all.iter().find(|of| of["label"] == label);
+    let item = all.iter().find(|entry| entry["label"] == label);
     let item = item.unwrap_or_else(|| panic!("no {label}: {:?}", labels(&all)));
     applied(&text, &json!([item["textEdit"]]))
 }

@@ -20,13 +20,13 @@ fn run(program: &str, args: &[&str], cwd: &Path) -> String {
         .env("npm_config_logs_max", "0")
         .output()
         .unwrap_or_else(|error| panic!("{program}: {error}"));
-    let said = String::from_utf8_lossy(&ran.stdout).into_owned();
+    let output = String::from_utf8_lossy(&ran.stdout).into_owned();
     assert!(
         ran.status.success(),
-        "{program} {args:?}:\n{said}{}",
+        "{program} {args:?}:\n{output}{}",
         String::from_utf8_lossy(&ran.stderr)
     );
-    said
+    output
 }
 
 fn extension() -> PathBuf {
@@ -55,8 +55,8 @@ fn package() -> &'static Path {
 fn unpacked(package: &Path, to: &Dir) -> Vec<String> {
     let script = extension().join("out/unpack.js");
     let args = [script.to_str().unwrap(), package.to_str().unwrap()];
-    let said = run("node", &args, to.path());
-    let mut names: Vec<String> = said.lines().map(str::to_owned).collect();
+    let output = run("node", &args, to.path());
+    let mut names: Vec<String> = output.lines().map(str::to_owned).collect();
     names.sort();
     names
 }
@@ -79,33 +79,34 @@ fn the_package_contains_exactly_the_required_files() {
         ]
     );
     let read = |name: &str| std::fs::read_to_string(dir.path().join(name)).unwrap();
-    let told: serde_json::Value = serde_json::from_str(&read("extension/package.json")).unwrap();
-    assert_eq!(told["version"], env!("CARGO_PKG_VERSION"));
-    assert_eq!(told["license"], env!("CARGO_PKG_LICENSE"));
-    assert!(told["dependencies"].is_null(), "{told}");
+    let findings: serde_json::Value =
+        serde_json::from_str(&read("extension/package.json")).unwrap();
+    assert_eq!(findings["version"], env!("CARGO_PKG_VERSION"));
+    assert_eq!(findings["license"], env!("CARGO_PKG_LICENSE"));
+    assert!(findings["dependencies"].is_null(), "{findings}");
     let licence = std::fs::read_to_string(root().join("LICENSE")).unwrap();
     assert_eq!(read("extension/LICENSE.txt"), licence);
     // Other languages do not activate the extension.
     let manifest = read("extension.vsixmanifest");
     assert!(manifest.contains("<Categories>Linters,Programming Languages</Categories>"));
-    for event in told["activationEvents"].as_array().unwrap() {
+    for event in findings["activationEvents"].as_array().unwrap() {
         let event = event.as_str().unwrap();
         assert!(event.contains("yaml") || event.contains("json"), "{event}");
     }
     for language in ["yaml", "json", "jsonc"] {
         let event = format!("onLanguage:{language}");
-        let mut all = told["activationEvents"].as_array().unwrap().iter();
-        assert!(all.any(|of| *of == event), "{event}");
+        let mut all = findings["activationEvents"].as_array().unwrap().iter();
+        assert!(all.any(|value| *value == event), "{event}");
     }
     // Everything that the README and the extension's messages refer to exists.
-    let names = |of: &serde_json::Value| -> Vec<String> {
-        of.as_object().unwrap().keys().cloned().collect()
+    let names = |value: &serde_json::Value| -> Vec<String> {
+        value.as_object().unwrap().keys().cloned().collect()
     };
     let readme = read("extension/README.md");
-    for name in names(&told["contributes"]["configuration"]["properties"]) {
+    for name in names(&findings["contributes"]["configuration"]["properties"]) {
         assert!(readme.contains(&format!("| `{name}` |")), "{name}");
     }
-    for command in told["contributes"]["commands"].as_array().unwrap() {
+    for command in findings["contributes"]["commands"].as_array().unwrap() {
         let title = command["title"].as_str().unwrap();
         assert!(readme.contains(&format!("**cpcap: {title}**")), "{title}");
     }
@@ -122,13 +123,13 @@ fn the_extension_shows_fixes_completes_renames_and_restarts() {
     let main = dir.path().join("extension/dist/extension.js");
     let args = [&script, &main].map(|path| path.to_str().unwrap());
     let args = [args[0], args[1], env!("CARGO_BIN_EXE_cpcap")];
-    let said = run("node", &args, &dir.path().join("work"));
+    let output = run("node", &args, &dir.path().join("work"));
     let node = run("node", &["-p", "process.execPath"], dir.path());
-    let said = said
+    let output = output
         .replace(dir.path().to_str().unwrap(), "DIR")
         .replace(node.trim(), "node");
     assert_eq!(
-        said,
+        output,
         "starts that the editor waits for: 0\n\
          44:7 schema/unknown-field\n\
          restarts with other settings: 2\n\

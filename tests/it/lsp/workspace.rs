@@ -15,9 +15,12 @@ fn pull(client: &mut Client, dir: &Dir, known: &[Value]) -> (BTreeMap<String, Va
     let items = answer["result"]["items"].as_array();
     let items = items.unwrap_or_else(|| panic!("{answer}"));
     let folder = format!("{}/", uri(dir.path()));
-    let name = |of: &Value| of["uri"].as_str().unwrap().replace(&folder, "");
-    let all = items.iter().map(|of| (name(of), of.clone())).collect();
-    let id = |of: &Value| json!({"uri": of["uri"], "value": of["resultId"]});
+    let name = |value: &Value| value["uri"].as_str().unwrap().replace(&folder, "");
+    let all = items
+        .iter()
+        .map(|value| (name(value), value.clone()))
+        .collect();
+    let id = |value: &Value| json!({"uri": value["uri"], "value": value["resultId"]});
     (all, items.iter().map(id).collect())
 }
 
@@ -27,7 +30,7 @@ fn codes(report: &Value) -> Vec<&str> {
     let items = items.unwrap_or_else(|| panic!("{report}"));
     let mut codes: Vec<&str> = items
         .iter()
-        .map(|of| of["code"].as_str().unwrap())
+        .map(|item| item["code"].as_str().unwrap())
         .collect();
     codes.sort_unstable();
     codes
@@ -123,31 +126,31 @@ fn configuration_files_have_diagnostics() {
         let mut client = Client::new(dir.path(), &json!({}));
         // The buffer is validated, not the saved file.
         let file = client.open(&dir.path().join(".cpcap.yaml"), text);
-        let told = client.hear("textDocument/publishDiagnostics");
+        let findings = client.hear("textDocument/publishDiagnostics");
         let params = json!({"textDocument": {"uri": file}});
         let pulled = client.ask("textDocument/diagnostic", &params);
-        let found = told["params"]["diagnostics"].as_array().unwrap();
+        let found = findings["params"]["diagnostics"].as_array().unwrap();
         assert_eq!(pulled["result"]["items"].as_array().unwrap(), found);
         assert!(!found.is_empty(), "{text}");
-        let places: Vec<String> = found.iter().map(|of| cut(text, &of["range"])).collect();
+        let places: Vec<String> = found.iter().map(|item| cut(text, &item["range"])).collect();
         assert!(
             places.iter().any(|place| place.contains(at)),
             "{text}: {places:?}"
         );
         dir.write(".cpcap.yaml", text);
-        let said = joined(
+        let output = joined(
             &dir.run(&["lint", "."])
                 .stderr
                 .replace(['│', '╭', '╰', '─', '·'], " "),
         );
-        for of in found {
-            let message = of["message"].as_str().unwrap().lines().next().unwrap();
+        for item in found {
+            let message = item["message"].as_str().unwrap().lines().next().unwrap();
             let words = message
                 .split_once(": ")
                 .map_or(message, |(_, message)| message);
             assert!(
-                said.contains(&joined(words)) || said.contains(&joined(message)),
-                "{message}\n{said}"
+                output.contains(&joined(words)) || output.contains(&joined(message)),
+                "{message}\n{output}"
             );
         }
     }
@@ -155,19 +158,22 @@ fn configuration_files_have_diagnostics() {
     let dir = Dir::with(&[(".cpcap.yaml", "igno")]);
     let mut client = Client::new(dir.path(), &json!({}));
     client.open(&dir.path().join(".cpcap.yaml"), good);
-    let told = client.hear("textDocument/publishDiagnostics");
-    assert_eq!(told["params"]["diagnostics"], json!([]));
+    let findings = client.hear("textDocument/publishDiagnostics");
+    assert_eq!(findings["params"]["diagnostics"], json!([]));
 }
 
 /// The directories that a registration watches.
 fn watched(request: &Value) -> Vec<&str> {
     let all = &request["params"]["registrations"][0]["registerOptions"]["watchers"];
     let watchers = all.as_array().unwrap_or_else(|| panic!("{request}"));
-    let base = |of: &Value| of["globPattern"]["baseUri"].as_str().map(str::to_owned);
-    assert!(watchers.iter().all(|of| base(of).is_some()), "{request}");
+    let base = |value: &Value| value["globPattern"]["baseUri"].as_str().map(str::to_owned);
+    assert!(
+        watchers.iter().all(|value| base(value).is_some()),
+        "{request}"
+    );
     watchers
         .iter()
-        .map(|of| of["globPattern"]["baseUri"].as_str().unwrap())
+        .map(|value| value["globPattern"]["baseUri"].as_str().unwrap())
         .collect()
 }
 
@@ -188,9 +194,9 @@ fn context_outside_of_the_folder_is_watched() {
         "relativePatternSupport": true,
     }}});
     let mut client = Client::new(&here, &can);
-    let own = client.asked("client/registerCapability");
+    let own = client.queried_side("client/registerCapability");
     assert_eq!(own["params"]["registrations"][0]["id"], "files");
-    let around = client.asked("client/registerCapability");
+    let around = client.queried_side("client/registerCapability");
     assert_eq!(watched(&around), [uri(&dir.path().join("around"))]);
     let shoot = client.open(&here.join("web.yaml"), SHOOT);
     let found = |client: &mut Client| {
@@ -208,9 +214,12 @@ fn context_outside_of_the_folder_is_watched() {
     // The configuration switches to a different context directory.
     dir.write("here/.cpcap.yaml", "with: [../more/profile.yaml]\n");
     client.tell("workspace/didChangeWatchedFiles", &json!({"changes": []}));
-    let gone = client.asked("client/unregisterCapability");
-    assert_eq!(gone["params"]["unregisterations"][0]["id"], "files around");
-    let around = client.asked("client/registerCapability");
+    let removed = client.queried_side("client/unregisterCapability");
+    assert_eq!(
+        removed["params"]["unregisterations"][0]["id"],
+        "files around"
+    );
+    let around = client.queried_side("client/registerCapability");
     assert_eq!(watched(&around), [uri(&dir.path().join("more"))]);
     assert_eq!(found(&mut client), 0);
 }
@@ -221,7 +230,7 @@ fn renames_do_not_depend_on_files() {
     let one = format!("{PROFILE}---\n{SHOOT}");
     let together = Dir::with(&[("all.yaml", &one)]);
     let apart = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", SHOOT)]);
-    let mut refused = 0;
+    let mut rejected = 0;
     for (mark, new) in [
         ("name: lin", "other"),
         ("name: sma", "tiny"),
@@ -248,8 +257,8 @@ fn renames_do_not_depend_on_files() {
             let why = answer["error"]["message"].as_str().map(str::to_owned);
             answers.push((edits, why));
         }
-        refused += usize::from(answers[0].1.is_some());
+        rejected += usize::from(answers[0].1.is_some());
         assert_eq!(answers[0], answers[1], "{mark}");
     }
-    assert!((2..7).contains(&refused), "{refused}");
+    assert!((2..7).contains(&rejected), "{rejected}");
 }

@@ -493,18 +493,18 @@ fn yaml_output_escapes_hidden_characters() {
             let value = serde_json::json!({
                 format!("{text}{unseen}"): [format!("{unseen}{text}"), {"x": format!("{text}{all}")}],
             });
-            let written = cpcap::yaml::write(&value).unwrap();
+            let written = cpcap::base::yaml::write(&value).unwrap();
             let found: Vec<char> = written.chars().filter(|c| all.contains(*c)).collect();
             assert!(found.is_empty(), "{found:?} in {written}");
-            let documents = cpcap::yaml::read(&written);
+            let documents = cpcap::base::yaml::read(&written);
             let tree = &documents[0].tree;
             assert_eq!(tree.to_json(tree.root().unwrap()), value, "{written}");
         }
     }
     // Literal text that resembles an escape sequence.
     let value = serde_json::json!(["\\uFFFE0000202E", "\u{fffe}0000202E", "\u{202e}"]);
-    let written = cpcap::yaml::write(&value).unwrap();
-    let documents = cpcap::yaml::read(&written);
+    let written = cpcap::base::yaml::write(&value).unwrap();
+    let documents = cpcap::base::yaml::read(&written);
     let tree = &documents[0].tree;
     assert_eq!(tree.to_json(tree.root().unwrap()), value, "{written}");
 }

@@ -49,9 +49,10 @@ fn unescaped(text: &str) -> String {
 }
 
 /// Returns the class and text of each cell, by row.
-fn cells(page: &str, sheet: usize) -> Vec<Vec<(String, String)>> {
-    let table =
-        format!(r#"(?s)<table class="sheet" data-sheet="{sheet}"[^>]*>.*?<tbody>(.*?)</tbody>"#);
+fn cells(page: &str, profile_table: usize) -> Vec<Vec<(String, String)>> {
+    let table = format!(
+        r#"(?s)<table class="sheet" data-sheet="{profile_table}"[^>]*>.*?<tbody>(.*?)</tbody>"#
+    );
     let cell = Regex::new(r#"(?s)<td class="(yes|mixed|no|wrong|hole)"[^>]*>(.*?)</td>"#).unwrap();
     let label = Regex::new(r#"<span class="flavor">.*?</span>"#).unwrap();
     let row = |row: &str| {
@@ -62,7 +63,7 @@ fn cells(page: &str, sheet: usize) -> Vec<Vec<(String, String)>> {
             .collect()
     };
     let [body] = all(&table, page)[..] else {
-        panic!("one table {sheet}");
+        panic!("one table {profile_table}");
     };
     all("(?s)<tr>(.*?)</tr>", body)
         .into_iter()
@@ -89,11 +90,12 @@ fn fit(text: &str) -> Value {
                 .map_or((&text["✓ flavor ".len()..], ""), |(flavor, other)| {
                     (flavor, other)
                 });
-            let mut fit = json!({"compatible": true, "flavor": flavor.parse::<usize>().unwrap()});
+            let mut compatible =
+                json!({"compatible": true, "flavor": flavor.parse::<usize>().unwrap()});
             if !documented.is_empty() {
-                fit["documentedFlavors"] = json!(numbers(documented));
+                compatible["documentedFlavors"] = json!(numbers(documented));
             }
-            fit
+            compatible
         }
         _ => panic!("{text:?} is no sign"),
     }
@@ -185,10 +187,10 @@ fn cells_match_the_json() {
     }
 }
 
-fn compare(page: &str, json: &Value, sheet: usize, seen: &mut BTreeSet<(String, String)>) {
+fn compare(page: &str, json: &Value, profile_table: usize, seen: &mut BTreeSet<(String, String)>) {
     let table = &json["table"];
     let kind = table["kind"].as_str().unwrap();
-    let rows = cells(page, sheet);
+    let rows = cells(page, profile_table);
     let expected = table["rows"].as_array().unwrap();
     assert_eq!(rows.len(), expected.len());
     for (row, expected) in rows.iter().zip(expected) {
@@ -337,11 +339,11 @@ fn only_known_elements(page: &str) {
             elements.contains(&name) || drawn.contains(&name),
             "the element {name}: {near}"
         );
-        for of in attribute.captures_iter(&found[2]) {
+        for item in attribute.captures_iter(&found[2]) {
             assert!(
-                attributes.contains(&&of[1]) || drawing.contains(&&of[1]),
+                attributes.contains(&&item[1]) || drawing.contains(&&item[1]),
                 "the attribute {}: {near}",
-                &of[1]
+                &item[1]
             );
         }
     }
@@ -562,7 +564,7 @@ fn a_large_profile_has_a_small_page() {
     let names = |side: &str, field: &str| -> usize {
         let all = table[side].as_array().unwrap();
         all.iter()
-            .map(|of| of[field].as_array().unwrap().len())
+            .map(|item| item[field].as_array().unwrap().len())
             .sum()
     };
     assert_eq!(
@@ -571,7 +573,7 @@ fn a_large_profile_has_a_small_page() {
     );
     let reasons = &data["reasons"]["0"];
     let lengths = ["machineGroups", "versionGroups", "artifacts"]
-        .map(|of| reasons[of].as_array().unwrap().len());
+        .map(|item| reasons[item].as_array().unwrap().len());
     assert_eq!(lengths, [242, 248, 248]);
     assert_eq!(page.matches("ami-0").count(), 62 * 4 * 4 * 20);
     let again = dir.run(&["table", "--format", "html", "large.yaml"]);
@@ -583,8 +585,8 @@ fn a_large_profile_has_a_small_page() {
 fn too_many_pairs_are_left_to_match() {
     // Twelve binary capabilities make every machine type and version distinct.
     let bits: Vec<String> = (0..12).map(|at| format!("c{at}")).collect();
-    let differ = |of: usize| -> Value {
-        let value = |at: usize| match of >> at & 1 {
+    let differ = |item: usize| -> Value {
+        let value = |at: usize| match item >> at & 1 {
             0 => json!(["a"]),
             _ => json!(["a", "b"]),
         };
@@ -655,17 +657,21 @@ fn calendars_of_large_changes_stay_small() {
         .iter()
         .map(|section| {
             let section = section.split("</section>").next().unwrap();
-            let of = |text: &str| section.matches(text).count();
-            (of("\"cal-name\""), of("<tr>") - 1, of("id=\"cal-arrow\""))
+            let item = |text: &str| section.matches(text).count();
+            (
+                item("\"cal-name\""),
+                item("<tr>") - 1,
+                item("id=\"cal-arrow\""),
+            )
         })
         .collect();
     assert_eq!(found, [(80, 40, 1), (0, 400, 0), (80, 40, 0)]);
-    for (section, said) in sections.iter().zip([
+    for (section, output) in sections.iter().zip([
         "There are too many versions to draw, so only changed ones are shown.",
         "There are too many changed versions to draw.",
         "only changed ones",
     ]) {
-        assert!(section.contains(said), "{said}");
+        assert!(section.contains(output), "{output}");
     }
     assert!(page.len() < 1_000_000, "{} bytes", page.len());
 }
@@ -813,12 +819,12 @@ fn a_report_has_a_page_for_each_profile() {
         .into_iter()
         .map(unescaped)
         .collect();
-    let refused: Vec<bool> = states
+    let rejected: Vec<bool> = states
         .iter()
         .map(|row| row.contains("✗ rejected"))
         .collect();
     assert_eq!(
-        refused,
+        rejected,
         [true, true, false, false, false, false, false],
         "{states:?}"
     );
@@ -826,10 +832,10 @@ fn a_report_has_a_page_for_each_profile() {
         index.contains("many.yaml"),
         "findings without a profile stand on the index"
     );
-    let refused = page("refused.html");
+    let rejected = page("refused.html");
     assert!(
-        refused.contains("-2") && refused.contains("cpcap explain "),
-        "{refused}"
+        rejected.contains("-2") && rejected.contains("cpcap explain "),
+        "{rejected}"
     );
 }
 
@@ -860,7 +866,7 @@ fn a_report_includes_every_lint_finding() {
             (unescaped(title), squeezed(&unescaped(&page)))
         })
         .collect();
-    let (mut of_profiles, mut of_others) = (0, 0);
+    let (mut for_profiles, mut for_others) = (0, 0);
     for finding in lint["findings"].as_array().unwrap() {
         let text = |field: &str| finding[field].as_str().unwrap_or_default();
         let message = squeezed(finding["message"].as_str().unwrap());
@@ -873,23 +879,23 @@ fn a_report_includes_every_lint_finding() {
         let mut own = own.peekable();
         if own.peek().is_some() {
             assert!(own.any(|(_, text)| text.contains(&message)), "{finding:#}");
-            of_profiles += 1;
+            for_profiles += 1;
         } else if text("name").is_empty() {
             // A file-level finding belongs to the file's profile if there is exactly one.
             assert!(pages.iter().any(|(_, text)| text.contains(&message)));
-            of_others += 1;
+            for_others += 1;
         } else {
             let (_, index) = pages
                 .iter()
                 .find(|(title, _)| title == "Profile report")
                 .unwrap();
             assert!(index.contains(&message), "{finding:#}");
-            of_others += 1;
+            for_others += 1;
         }
     }
     assert!(
-        of_profiles > 20 && of_others > 5,
-        "{of_profiles} {of_others}"
+        for_profiles > 20 && for_others > 5,
+        "{for_profiles} {for_others}"
     );
 }
 

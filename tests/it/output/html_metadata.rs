@@ -21,10 +21,10 @@ fn a_calendar_ends_with_its_range_and_says_where_it_starts() {
     assert!(whole.contains(" now: "), "{}", text(&whole));
     let cut = run(&format!("{line} --from 2027-01-01 --until 2027-02-15"));
     assert!(whole.contains(">Mar<") && cut.contains(">Feb<") && !cut.contains(">Mar<"));
-    let said = text(&cut);
-    assert!(said.contains("start: 2027-01-01T00:00:00Z"), "{said}");
-    assert!(said.contains("start Kubernetes"), "{said}");
-    assert!(!said.contains("now "), "{said}");
+    let output = text(&cut);
+    assert!(output.contains("start: 2027-01-01T00:00:00Z"), "{output}");
+    assert!(output.contains("start Kubernetes"), "{output}");
+    assert!(!output.contains("now "), "{output}");
 }
 
 #[test]

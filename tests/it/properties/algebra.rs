@@ -1,10 +1,12 @@
 //! Compares the bitset implementation with a naive list-based one, and checks algebraic properties
 //! on random capability definitions.
 
-use cpcap::capability::{Layout, Row, Selected, Vocabulary, choose};
-use cpcap::matching::Matcher;
-use cpcap::model::cloudprofile::CloudProfile;
-use cpcap::model::cursor::Cursor;
+use cpcap::base::model::cloudprofile::CloudProfile;
+use cpcap::base::model::cursor::Cursor;
+use cpcap::gardener::capability::{
+    BitLayout, CapabilityRow, SelectionOutcome, Vocabulary, choose_flavor,
+};
+use cpcap::gardener::matching::Matcher;
 use fastrand::Rng;
 use serde_json::{Value, json};
 
@@ -65,7 +67,7 @@ fn bitsets_agree_with_lists() {
             .collect();
         with_profile(&vocabulary, &machine, &flavors, |profile| {
             let words = Vocabulary::new(&profile.machine_capabilities);
-            let layout = Layout::new(&words);
+            let layout = BitLayout::new(&words);
             let (machine_row, flavor_rows) = rows(profile, &layout);
             for (row, naive) in flavor_rows.iter().zip(&naive_flavors) {
                 assert_eq!(
@@ -83,8 +85,8 @@ fn bitsets_agree_with_lists() {
                     layout.compatible(&machine_row, row)
                 );
             }
-            let selected = choose(&layout, &machine_row, &flavor_rows);
-            let index = if let Selected::One(index) = selected {
+            let selected = choose_flavor(&layout, &machine_row, &flavor_rows);
+            let index = if let SelectionOutcome::One(index) = selected {
                 Some(index)
             } else {
                 None
@@ -119,7 +121,7 @@ fn defaulting_is_idempotent() {
             .collect();
         with_profile(&vocabulary, &machine, &json!([once]), |profile| {
             let words = Vocabulary::new(&profile.machine_capabilities);
-            let layout = Layout::new(&words);
+            let layout = BitLayout::new(&words);
             let (written, defaulted) = rows(profile, &layout);
             assert_eq!(written, defaulted[0]);
         });
@@ -137,17 +139,20 @@ fn the_order_of_flavors_never_matters() {
         );
         with_profile(&vocabulary, &machine, &flavors, |profile| {
             let words = Vocabulary::new(&profile.machine_capabilities);
-            let layout = Layout::new(&words);
+            let layout = BitLayout::new(&words);
             let (machine, rows) = rows(profile, &layout);
             let mut order: Vec<usize> = (0..rows.len()).collect();
             rng.shuffle(&mut order);
-            let shuffled: Vec<Row<'_>> = order.iter().map(|index| rows[*index].clone()).collect();
+            let shuffled: Vec<CapabilityRow<'_>> =
+                order.iter().map(|index| rows[*index].clone()).collect();
             match (
-                choose(&layout, &machine, &rows),
-                choose(&layout, &machine, &shuffled),
+                choose_flavor(&layout, &machine, &rows),
+                choose_flavor(&layout, &machine, &shuffled),
             ) {
-                (Selected::One(index), Selected::One(other)) => assert_eq!(index, order[other]),
-                (Selected::Ambiguous(ties), Selected::Ambiguous(others)) => {
+                (SelectionOutcome::One(index), SelectionOutcome::One(other)) => {
+                    assert_eq!(index, order[other])
+                }
+                (SelectionOutcome::Ambiguous(ties), SelectionOutcome::Ambiguous(others)) => {
                     assert_eq!(ties.len(), others.len());
                 }
                 (one, other) => assert_eq!(one, other),
@@ -165,17 +170,17 @@ fn adding_a_flavor_never_makes_a_version_incompatible() {
             capabilities(&mut rng),
             flavors(&mut rng),
         );
-        let fits = |flavors: &Value| {
+        let compatible = |flavors: &Value| {
             with_profile(&vocabulary, &machine, flavors, |profile| {
                 let words = Vocabulary::new(&profile.machine_capabilities);
-                let layout = Layout::new(&words);
+                let layout = BitLayout::new(&words);
                 let (machine, rows) = rows(profile, &layout);
-                choose(&layout, &machine, &rows) != Selected::Nothing
+                choose_flavor(&layout, &machine, &rows) != SelectionOutcome::Nothing
             })
         };
-        let before = fits(&flavors);
+        let before = compatible(&flavors);
         flavors.as_array_mut().unwrap().push(capabilities(&mut rng));
-        assert!(!before || fits(&flavors));
+        assert!(!before || compatible(&flavors));
     }
 }
 
@@ -186,7 +191,7 @@ fn the_joint_intersection_is_not_the_pairwise_one() {
     let flavors = json!([{"A": ["x", "y"]}, {"A": ["y", "z"]}, {"A": ["x", "z"]}]);
     with_profile(&vocabulary, &json!({}), &flavors, |profile| {
         let words = Vocabulary::new(&profile.machine_capabilities);
-        let layout = Layout::new(&words);
+        let layout = BitLayout::new(&words);
         let (_, rows) = rows(profile, &layout);
         for pair in [
             [&rows[0], &rows[1]],
@@ -207,12 +212,15 @@ fn a_flavor_with_more_values_wins_contrary_to_the_guide() {
     let flavors = json!([{"storage": ["NVMe"], "network": ["fast"]}, {"storage": ["NVMe", "SCSI"], "network": ["slow"]}]);
     with_profile(&vocabulary, &json!({}), &flavors, |profile| {
         let words = Vocabulary::new(&profile.machine_capabilities);
-        let layout = Layout::new(&words);
+        let layout = BitLayout::new(&words);
         let (machine, rows) = rows(profile, &layout);
-        assert_eq!(choose(&layout, &machine, &rows), Selected::One(1));
         assert_eq!(
-            cpcap::capability::documented(&layout, &machine, &rows),
-            Selected::One(0)
+            choose_flavor(&layout, &machine, &rows),
+            SelectionOutcome::One(1)
+        );
+        assert_eq!(
+            cpcap::gardener::capability::select_as_documented(&layout, &machine, &rows),
+            SelectionOutcome::One(0)
         );
     });
 }
@@ -235,10 +243,10 @@ spec:
       - {disk: [fast]}
       - {disk: [slow]}
 ";
-    let documents = cpcap::yaml::read(text);
+    let documents = cpcap::base::yaml::read(text);
     let tree = &documents[0].tree;
     let written = CloudProfile::read(Cursor::new(tree, text, tree.root().unwrap()));
-    let stored = cpcap::effective::stored(&written);
+    let stored = cpcap::gardener::effective::stored(&written);
     let matcher = Matcher::new(&stored);
     let found = matcher.flavor_use(&matcher.versions()[0], 2);
     assert_eq!(found.ties, [(vec![0, 1], vec![0])]);

@@ -31,11 +31,11 @@ fn each<T: Sync>(cases: &[T], ask: impl Fn(&T) + Sync) {
 }
 
 /// So many seeds; a slow build takes a part.
-fn seeds(all: u64, of_slow_builds: u64) -> Vec<u64> {
+fn seeds(all: u64, slow_build_factor: u64) -> Vec<u64> {
     (0..if recorded::all_cases() {
         all
     } else {
-        of_slow_builds
+        slow_build_factor
     })
         .collect()
 }
@@ -284,7 +284,7 @@ fn the_order_of_keys_changes_no_finding() {
         let [first, second] = ["one.yaml", "other.yaml"].map(|file| {
             said(&findings(&dir, &[file]))
                 .iter()
-                .map(|said| without_order(said))
+                .map(|output| without_order(output))
                 .collect::<Vec<_>>()
         });
         assert_eq!(first, second, "seed {seed}\n{one}\n{other}");
@@ -331,9 +331,9 @@ fn a_list_has_the_findings_of_its_items() {
         let list = json!({"apiVersion": "v1", "kind": "List", "items": objects}).to_string();
         let dir = Dir::with(&[("items.yaml", &lines(&objects)), ("list.yaml", &list)]);
         let items = said(&findings(&dir, &["items.yaml"]));
-        let mut of_list = findings(&dir, &["list.yaml"]);
+        let mut list_items = findings(&dir, &["list.yaml"]);
         // Paths begin at the list.
-        for finding in &mut of_list {
+        for finding in &mut list_items {
             let path = finding["field"].as_str().unwrap_or_default().to_owned();
             let below = path
                 .strip_prefix("items[")
@@ -347,7 +347,7 @@ fn a_list_has_the_findings_of_its_items() {
                 };
             }
         }
-        assert_eq!(items, said(&of_list), "seed {seed}\n{list}");
+        assert_eq!(items, said(&list_items), "seed {seed}\n{list}");
     });
 }
 
@@ -407,7 +407,7 @@ fn what_render_prints_is_what_it_means() {
         if yaml.is_empty() {
             return;
         }
-        let read = cpcap::yaml::read(&yaml);
+        let read = cpcap::base::yaml::read(&yaml);
         let values: Vec<Value> = read
             .iter()
             .map(|document| {

@@ -91,8 +91,8 @@ fn the_fuzzer_lock_file_lists_all_cpcap_dependencies() {
     let mut wanted: Vec<&str> = lines
         .filter(|line| !line.starts_with('#'))
         .filter_map(|line| {
-            let (name, of) = line.split_once(" = ")?;
-            let renamed = of.split_once("package = \"").map(|(_, rest)| rest);
+            let (name, item) = line.split_once(" = ")?;
+            let renamed = item.split_once("package = \"").map(|(_, rest)| rest);
             renamed.map_or(Some(name), |rest| rest.split('"').next())
         })
         .collect();

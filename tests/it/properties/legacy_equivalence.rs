@@ -1,11 +1,11 @@
 //! Equivalent legacy and capability profiles give workers the same provider image.
 
-use cpcap::effective;
-use cpcap::landscape::{Body, Input, Landscape, read};
-use cpcap::provider::Provider;
-use cpcap::provider::lookup::{Artifact, Catalog, NoArtifact};
-use cpcap::provider::part::Part;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::base::source::{Source, Sources};
+use cpcap::gardener::effective;
+use cpcap::gardener::provider::Provider;
+use cpcap::gardener::provider::lookup::{Artifact, Catalog, NoArtifact};
+use cpcap::gardener::provider::part::ProviderConfigSection;
 use fastrand::Rng;
 use serde_json::{Map, Value, json};
 
@@ -147,8 +147,8 @@ fn azure(rng: &mut Rng) -> Vec<Value> {
     (0..rng.usize(1..4)).map(|_| entry(rng)).collect()
 }
 
-fn architecture(of: &Value) -> &str {
-    of["architecture"].as_str().unwrap_or("amd64")
+fn architecture(value: &Value) -> &str {
+    value["architecture"].as_str().unwrap_or("amd64")
 }
 
 /// One flavor per regional architecture, including any global image name. A global name alone
@@ -289,21 +289,23 @@ fn answers(
     pool: fn(&'static str) -> &'static str,
 ) -> Vec<(String, Result<String, &'static str>)> {
     let mut sources = Sources::default();
-    let inputs = [Input {
+    let inputs = [InputFile {
         file: sources.add(Source::new("twin.json", profile.to_string())),
         fault: None,
     }];
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
     let item = &landscape.items[0];
     assert!(item.shape.is_empty());
-    let Body::CloudProfile(written) = &item.body else {
+    let ObjectSpec::CloudProfile(written) = &item.body else {
         panic!("not a CloudProfile")
     };
-    let provider: &'static Provider = cpcap::provider::find(form.provider).unwrap();
-    let part = Part::read(&item.document.tree, item.text, item.object.node, provider).unwrap();
+    let provider: &'static Provider = cpcap::gardener::provider::find(form.provider).unwrap();
+    let part =
+        ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider)
+            .unwrap();
     assert!(
-        part.undecodable(cpcap::provider::part::Webhook::Validator)
+        part.undecodable(cpcap::gardener::provider::part::Webhook::Validator)
             .is_none(),
         "{profile}"
     );

@@ -1,13 +1,15 @@
 //! Properties of merging a NamespacedCloudProfile into its parent, on the recorded inputs.
 
-use cpcap::config::ProviderRules;
-use cpcap::landscape::{Input, Item, Landscape, read};
-use cpcap::lint::namespaced::{Stage, judge};
-use cpcap::merge;
-use cpcap::model::cloudprofile::CloudProfile;
-use cpcap::resolution::parents::{Parent, Parents, Together, namespaced};
-use cpcap::rules::namespaced::view::{NamespacedView, StoredNamespaced};
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use cpcap::analysis::resolution::parents::{
+    MergedChild, ParentIndex, ParentProfile, as_namespaced,
+};
+use cpcap::base::config::ProviderRules;
+use cpcap::base::model::cloudprofile::CloudProfile;
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::namespaced::{ChildAdmissionStep, validate_child};
+use cpcap::check::rules::namespaced::view::{NamespacedView, StoredNamespaced};
+use cpcap::gardener::merge;
 use serde_json::{Value, json};
 
 use crate::properties::corpus::targets::objects::{self, EMPTY, beside_defaults, render};
@@ -17,13 +19,17 @@ fn cases() -> Vec<Value> {
 }
 
 /// Parses a parent and a child, and passes both to `act`.
-fn with_both<T>(parent: &str, child: &str, act: impl FnOnce(&Parent<'_>, &Item<'_>) -> T) -> T {
+fn with_both<T>(
+    parent: &str,
+    child: &str,
+    act: impl FnOnce(&ParentProfile<'_>, &DecodedObject<'_>) -> T,
+) -> T {
     objects::with_both(parent, child, act).unwrap()
 }
 
-fn defaulted<'a>(item: &'a Item<'a>) -> CloudProfile<'a> {
-    let mut profile = namespaced(item).unwrap().spec.clone();
-    merge::default(&mut profile);
+fn defaulted<'a>(item: &'a DecodedObject<'a>) -> CloudProfile<'a> {
+    let mut profile = as_namespaced(item).unwrap().spec.clone();
+    merge::apply_defaults(&mut profile);
     profile
 }
 
@@ -50,7 +56,7 @@ fn an_empty_child_fills_in_architectures_and_changes_nothing_else() {
             case["input"]["parent"].as_str().unwrap(),
             EMPTY,
             |parent, item| {
-                let merged = Together::new(&defaulted(item), parent).merged.profile;
+                let merged = MergedChild::new(&defaulted(item), parent).merged.profile;
                 let bare = |profile| format!("{:?}", without_architectures(profile));
                 assert_eq!(bare(&merged), bare(&parent.profile), "{}", case["id"]);
                 let filled = merged
@@ -97,11 +103,11 @@ fn the_order_of_unrelated_entries_does_not_matter() {
                     let types = profile
                         .machine_types
                         .iter()
-                        .map(|of| format!("t {}", *of.name));
+                        .map(|value| format!("t {}", *value.name));
                     let volumes = profile
                         .volume_types
                         .iter()
-                        .map(|of| format!("v {}", *of.name));
+                        .map(|value| format!("v {}", *value.name));
                     kubernetes
                         .chain(images)
                         .chain(types)
@@ -114,7 +120,7 @@ fn the_order_of_unrelated_entries_does_not_matter() {
                     return;
                 }
                 let entries = |child: &CloudProfile<'_>| {
-                    let merged = Together::new(child, parent).merged.profile;
+                    let merged = MergedChild::new(child, parent).merged.profile;
                     let mut entries: Vec<String> = merged
                         .kubernetes_versions
                         .iter()
@@ -138,7 +144,7 @@ fn the_order_of_unrelated_entries_does_not_matter() {
                 };
                 assert_eq!(entries(&child), entries(&reversed), "{}", case["id"]);
                 // The parent's order is kept.
-                let merged = names(&Together::new(&reversed, parent).merged.profile);
+                let merged = names(&MergedChild::new(&reversed, parent).merged.profile);
                 let mut at = merged.iter();
                 assert!(
                     names(&parent.profile)
@@ -188,9 +194,10 @@ fn an_update_that_changes_nothing_is_admitted() {
         if object.contains("[]") {
             continue;
         }
-        let settings = crate::common::errors::settings(&case, cpcap::config::Operation::Update);
+        let settings =
+            crate::common::errors::settings(&case, cpcap::base::config::Operation::Update);
         let stage = with_both(parent, object, |_, item| {
-            let child = namespaced(item).unwrap();
+            let child = as_namespaced(item).unwrap();
             let view = NamespacedView::new(
                 item,
                 child,
@@ -198,14 +205,14 @@ fn an_update_that_changes_nothing_is_admitted() {
                 Some(StoredNamespaced { item, child }),
                 &settings,
             );
-            let nothing_dropped = view.prepared.dropped == merge::Dropped::default();
+            let nothing_dropped = view.prepared.dropped == merge::DroppedVersions::default();
             nothing_dropped.then(|| {
-                judge(
+                validate_child(
                     item,
                     child,
                     None,
                     Some(item),
-                    (None, &Parents::default()),
+                    (None, &ParentIndex::default()),
                     &settings,
                 )
                 .stage
@@ -218,31 +225,32 @@ fn an_update_that_changes_nothing_is_admitted() {
     }
     assert!(count > 10);
     // Without a stored object, the missing parent is found.
-    let settings = crate::common::errors::settings(&cases()[0], cpcap::config::Operation::Create);
+    let settings =
+        crate::common::errors::settings(&cases()[0], cpcap::base::config::Operation::Create);
     let mut sources = Sources::default();
-    let input = Input {
+    let input = InputFile {
         file: sources.add(Source::new("child.yaml", EMPTY)),
         fault: None,
     };
-    let files = read(&sources, &[input]);
+    let files = parse_files(&sources, &[input]);
     let (landscape, none) = (Landscape::new(&files), Landscape::default());
     let item = &landscape.items[0];
-    let child = namespaced(item).unwrap();
-    let parent = Parents::new(&landscape, &none, &ProviderRules::Off)
+    let child = as_namespaced(item).unwrap();
+    let parent = ParentIndex::new(&landscape, &none, &ProviderRules::Off)
         .find(item, child, &sources)
         .map(|_| ());
     assert!(parent.is_none());
     assert_eq!(
-        judge(
+        validate_child(
             item,
             child,
             None,
             None,
-            (None, &Parents::default()),
+            (None, &ParentIndex::default()),
             &settings
         )
         .stage,
-        Some(Stage::Parent)
+        Some(ChildAdmissionStep::Parent)
     );
 }
 

@@ -36,8 +36,8 @@ fn profile(rng: &mut Rng) -> String {
                     versions:\n    - version: 1.33.2\n"
         .to_owned();
     for version in &KUBERNETES[1..] {
-        let life = life(rng);
-        writeln!(text, "    - {{version: {version}{life}}}").unwrap();
+        let timeline = life(rng);
+        writeln!(text, "    - {{version: {version}{timeline}}}").unwrap();
     }
     text += "  machineTypes:\n";
     for name in TYPES {
@@ -54,8 +54,8 @@ fn profile(rng: &mut Rng) -> String {
     )
     .unwrap();
     for version in IMAGES {
-        let life = life(rng);
-        writeln!(text, "    - {{version: {version}{life}}}").unwrap();
+        let timeline = life(rng);
+        writeln!(text, "    - {{version: {version}{timeline}}}").unwrap();
     }
     text += "  providerConfig:\n    apiVersion: local.provider.extensions.gardener.cloud/v1alpha1\n    \
              kind: CloudProfileConfig\n    machineImages:\n    - name: linux\n      versions:\n";
@@ -184,13 +184,13 @@ fn does(window: &Value) -> Vec<[String; 5]> {
         .as_array()
         .unwrap()
         .iter()
-        .map(|of| {
+        .map(|item| {
             [
-                text(&of["what"]),
-                text(&of["pool"]),
-                text(&of["before"]["version"]),
-                text(&of["after"]["version"]),
-                text(&of["outcome"]),
+                text(&item["what"]),
+                text(&item["pool"]),
+                text(&item["before"]["version"]),
+                text(&item["after"]["version"]),
+                text(&item["outcome"]),
             ]
         })
         .collect()
@@ -200,7 +200,7 @@ fn does(window: &Value) -> Vec<[String; 5]> {
 #[ignore = "slow sweep"]
 fn the_plan_matches_maintenance_on_each_date() {
     let mut rng = Rng::with_seed(41);
-    let (mut windows, mut moved, mut failed, mut of_child) = (0, 0, 0, 0);
+    let (mut windows, mut moved, mut failed, mut child_part) = (0, 0, 0, 0);
     // Windows in which the first edit matters.
     let mut differ = 0;
     let mut kinds = BTreeSet::new();
@@ -255,13 +255,13 @@ fn the_plan_matches_maintenance_on_each_date() {
         assert_eq!(planned.len(), users.len(), "{plan}");
         for (user, (name, pools)) in planned.iter().zip(users) {
             assert_eq!(user["maintenance"]["name"], name);
-            let told: Vec<&str> = user["pools"]
+            let findings: Vec<&str> = user["pools"]
                 .as_array()
                 .unwrap()
                 .iter()
                 .map(|pool| pool.as_str().unwrap())
                 .collect();
-            assert_eq!(told, if pools == [""] { vec![] } else { pools });
+            assert_eq!(findings, if pools == [""] { vec![] } else { pools });
             let mut shoot = shoots
                 .iter()
                 .find(|shoot| shoot.name == name)
@@ -287,8 +287,8 @@ fn the_plan_matches_maintenance_on_each_date() {
                 assert_eq!(does(now), does(window), "{what} {name} {at}\n{plan}");
                 assert_eq!(now["fails"], window["fails"]);
                 failed += usize::from(window["fails"] == true);
-                moved += does(window).iter().filter(|of| !of[3].is_empty()).count();
-                of_child += usize::from(shoot.profile.contains("Namespaced"));
+                moved += does(window).iter().filter(|doe| !doe[3].is_empty()).count();
+                child_part += usize::from(shoot.profile.contains("Namespaced"));
                 if edited {
                     let args = args.map(|arg| {
                         if arg == "profile.yaml" {
@@ -310,9 +310,9 @@ fn the_plan_matches_maintenance_on_each_date() {
         windows > 100
             && moved > 60
             && failed > 30
-            && of_child > 50
+            && child_part > 50
             && differ > 10
             && kinds.len() == 5,
-        "{windows} {moved} {failed} {of_child} {differ} {kinds:?}"
+        "{windows} {moved} {failed} {child_part} {differ} {kinds:?}"
     );
 }

@@ -89,7 +89,7 @@ fn has(capabilities: &Value, name: &str, value: &str) -> bool {
 
 /// The flavors that remain after naive selection.
 fn selected(machine: &Value, flavors: &[Value]) -> Vec<usize> {
-    let fits = |flavor: &Value| {
+    let compatible = |flavor: &Value| {
         VALUES.iter().all(|(name, values)| {
             values
                 .iter()
@@ -97,7 +97,7 @@ fn selected(machine: &Value, flavors: &[Value]) -> Vec<usize> {
         })
     };
     let mut left: Vec<usize> = (0..flavors.len())
-        .filter(|flavor| fits(&flavors[*flavor]))
+        .filter(|flavor| compatible(&flavors[*flavor]))
         .collect();
     for (name, values) in VALUES {
         for value in values {
@@ -131,12 +131,12 @@ fn a_naive_implementation_agrees() {
             .collect();
         // The fields at which each rule may report. Findings with the same cause are merged.
         let mut expected: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
-        let mut tell = |rule, field: String| {
+        let mut consume = |rule, field: String| {
             expected.entry(rule).or_default().insert(field);
         };
         for (version, flavors) in versions.iter().enumerate() {
             let version = format!("spec.machineImages[0].versions[{version}]");
-            let of = |flavor: usize| format!("{version}.capabilityFlavors[{flavor}]");
+            let item = |flavor: usize| format!("{version}.capabilityFlavors[{flavor}]");
             let chosen: Vec<Vec<usize>> = machines
                 .iter()
                 .map(|machine| selected(machine, flavors))
@@ -154,23 +154,23 @@ fn a_naive_implementation_agrees() {
                     .any(|other| other != flavor && same(&flavors[flavor], &flavors[other]))
             };
             for flavor in chosen.iter().filter(|chosen| chosen.len() > 1).flatten() {
-                tell("selection/ambiguous-flavors", of(*flavor));
+                consume("selection/ambiguous-flavors", item(*flavor));
             }
             if reached.is_empty() {
-                tell("selection/version-without-machine-type", version.clone());
+                consume("selection/version-without-machine-type", version.clone());
             }
             for flavor in (0..flavors.len()).filter(|flavor| !reached.contains(flavor)) {
                 if tied(flavor) {
-                    tell("selection/indistinguishable-flavors", of(flavor));
+                    consume("selection/indistinguishable-flavors", item(flavor));
                 } else if !reached.is_empty() {
-                    tell("selection/unreachable-flavor", of(flavor));
+                    consume("selection/unreachable-flavor", item(flavor));
                 }
             }
         }
         for (at, machine) in machines.iter().enumerate() {
-            let fits = |flavors: &Vec<Value>| !selected(machine, flavors).is_empty();
-            if !versions.iter().any(fits) {
-                tell(
+            let compatible = |flavors: &Vec<Value>| !selected(machine, flavors).is_empty();
+            if !versions.iter().any(compatible) {
+                consume(
                     "selection/machine-type-without-image",
                     format!("spec.machineTypes[{at}]"),
                 );
@@ -196,8 +196,8 @@ fn a_naive_implementation_agrees() {
         let select = "selection/ambiguous-flavors,selection/indistinguishable-flavors,selection/unreachable-flavor,\
                       selection/version-without-machine-type,selection/machine-type-without-image";
         let found = lint(&profile, select, &[]);
-        let told: BTreeSet<&str> = expected.keys().copied().collect();
-        assert_eq!(rules(&found), told, "{profile}");
+        let findings: BTreeSet<&str> = expected.keys().copied().collect();
+        assert_eq!(rules(&found), findings, "{profile}");
         for (rule, _, field) in &found {
             assert!(
                 expected[rule.as_str()].contains(field),

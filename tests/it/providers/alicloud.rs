@@ -1,6 +1,6 @@
 //! Alicloud extension rules.
 
-use cpcap::provider::part::Webhook;
+use cpcap::gardener::provider::part::Webhook;
 
 use crate::providers::run::{artifact, merged, mutated, pointed, undecodable};
 use crate::providers::{VOCABULARY, child_validator, validator};
@@ -42,7 +42,7 @@ fn capable(fields: &str) -> String {
 }
 
 #[test]
-fn ali_1_no_provider_images() {
+fn no_provider_images() {
     assert_eq!(
         validator("alicloud", "", "    machineImages: []\n"),
         ["FieldValueRequired spec.providerConfig.machineImages"]
@@ -55,7 +55,7 @@ fn ali_1_no_provider_images() {
 }
 
 #[test]
-fn ali_2_names_of_images_and_versions() {
+fn names_of_images_and_versions() {
     let images = |images: &str| {
         let found = validator("alicloud", "", &format!("    machineImages: [{images}]\n"));
         found
@@ -81,7 +81,7 @@ fn ali_2_names_of_images_and_versions() {
 }
 
 #[test]
-fn ali_3_both_formats() {
+fn both_formats() {
     // The contents of neither format are checked (T32).
     let both = "regions: [{name: eu}], capabilityFlavors: [{capabilities: {bogus: [x]}}]";
     assert_eq!(structure(VOCABULARY, both), ["Forbidden .regions"]);
@@ -89,7 +89,7 @@ fn ali_3_both_formats() {
 }
 
 #[test]
-fn ali_4_flavors_must_match_capability_definitions() {
+fn flavors_must_match_capability_definitions() {
     let flavor = |capabilities: &str| {
         structure(
             VOCABULARY,
@@ -115,7 +115,7 @@ fn ali_4_flavors_must_match_capability_definitions() {
 }
 
 #[test]
-fn ali_5_no_regions() {
+fn no_regions() {
     assert_eq!(structure("", ""), ["Required .regions"]);
     assert_eq!(structure(VOCABULARY, ""), ["Required .regions"]);
     let flavor = "capabilityFlavors: [{capabilities: {architecture: [amd64]}}]";
@@ -127,7 +127,7 @@ fn ali_5_no_regions() {
 }
 
 #[test]
-fn ali_6_region_without_a_name() {
+fn region_without_a_name() {
     assert_eq!(
         structure("", "regions: [{name: eu, id: a}, {id: a}]"),
         ["Required .regions[1].name"]
@@ -140,7 +140,7 @@ fn ali_6_region_without_a_name() {
 }
 
 #[test]
-fn ali_7_region_without_an_id() {
+fn region_without_an_id() {
     assert_eq!(
         structure("", "regions: [{name: eu, id: ''}]"),
         ["Required .regions[0].id"]
@@ -153,7 +153,7 @@ fn ali_7_region_without_an_id() {
 }
 
 #[test]
-fn ali_8_flavors_without_capabilities() {
+fn flavors_without_capabilities() {
     assert_eq!(
         structure("", &format!("{OLD}, {NEW_AMD64}")),
         ["Forbidden .capabilityFlavors"]
@@ -166,7 +166,7 @@ fn ali_8_flavors_without_capabilities() {
 }
 
 #[test]
-fn ali_9_image_not_in_provider_config() {
+fn image_not_in_provider_config() {
     let core = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}, \
         {name: empty, versions: []}]\n";
     assert_eq!(
@@ -177,7 +177,7 @@ fn ali_9_image_not_in_provider_config() {
 }
 
 #[test]
-fn ali_10_version_not_in_provider_config() {
+fn version_not_in_provider_config() {
     let found = |core: &str| validator("alicloud", core, &version(OLD));
     for core in [core(""), capable(AMD64)] {
         assert_eq!(found(&core.replace("1.0.0", "2.0.0")), OF_VERSION);
@@ -186,7 +186,7 @@ fn ali_10_version_not_in_provider_config() {
 }
 
 #[test]
-fn ali_11_flavor_without_a_matching_provider_flavor() {
+fn flavor_without_a_matching_provider_flavor() {
     let found = |core: &str| validator("alicloud", core, &version(NEW_AMD64));
     assert_eq!(
         found(&capable(
@@ -203,7 +203,7 @@ fn ali_11_flavor_without_a_matching_provider_flavor() {
 }
 
 #[test]
-fn ali_12_the_legacy_format_is_for_amd64() {
+fn the_legacy_format_is_for_amd64() {
     let found = |core: &str| validator("alicloud", core, &version(OLD));
     assert_eq!(
         found(&capable("capabilityFlavors: [{architecture: [arm64]}]")),
@@ -226,7 +226,7 @@ fn ali_12_the_legacy_format_is_for_amd64() {
 }
 
 #[test]
-fn ali_13_neither_format() {
+fn neither_format() {
     let found = validator("alicloud", &capable(AMD64), &version(""));
     assert_eq!(
         found,

@@ -1,7 +1,7 @@
 //! How extensions decode `apiVersion` and `kind` (`docs/gardener/providers/README.md#decoding`),
 //! and how a merged `providerConfig` gets them.
 
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 use crate::providers::run::{merged_part, on_profile, undecodable};
 
@@ -202,7 +202,7 @@ fn a_merged_config_has_the_header_of_the_parent() {
     for provider in STRICT {
         let group = format!("{provider}.provider.extensions.gardener.cloud/v1alpha1");
         let own = "    machineImages: []\n";
-        let of_parent = |header: &str| {
+        let parent_part = |header: &str| {
             let part = merged_part(
                 provider,
                 ["", ""],
@@ -212,17 +212,17 @@ fn a_merged_config_has_the_header_of_the_parent() {
         };
         let null = serde_json::Value::Null;
         assert_eq!(
-            of_parent("machineImages: []"),
+            parent_part("machineImages: []"),
             (null.clone(), null.clone()),
             "{provider}"
         );
         assert_eq!(
-            of_parent("apiVersion: /, kind: null"),
+            parent_part("apiVersion: /, kind: null"),
             ("/".into(), null.clone()),
             "{provider}"
         );
         assert_eq!(
-            of_parent(&format!("apiVersion: {group}")),
+            parent_part(&format!("apiVersion: {group}")),
             (group.as_str().into(), null.clone()),
             "{provider}"
         );
@@ -240,8 +240,8 @@ fn the_last_duplicate_image_is_merged_into_the_parent_image() {
                     all + &image(version)
                 })
         };
-        let merged = |of_parent: &[&str], own: &[&str]| -> Vec<String> {
-            let part = merged_part(provider, ["", ""], [&list(of_parent), &list(own)]);
+        let merged = |parent_part: &[&str], own: &[&str]| -> Vec<String> {
+            let part = merged_part(provider, ["", ""], [&list(parent_part), &list(own)]);
             let images = part["machineImages"].as_array().unwrap();
             assert_eq!(images.len(), 1, "{provider}");
             images[0]["versions"]

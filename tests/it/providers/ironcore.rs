@@ -1,6 +1,6 @@
 //! IronCore extension rules for CloudProfiles, NamespacedCloudProfiles and image lookup.
 
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, merged, on_profile, pointed, undecodable};
 use super::{VOCABULARY, child_validator, validator};
@@ -168,8 +168,8 @@ fn capability_profiles_use_the_defaulted_architectures() {
          capabilityFlavors: [{{architecture: [amd64]}}, {{architecture: [arm64]}}]}}]}}]\n"
     );
     let found = on_profile("ironcore", &core, MAPPED, |profile| {
-        let core = cpcap::effective::stored(profile.written);
-        let vocabulary = cpcap::capability::Vocabulary::new(&core.machine_capabilities);
+        let core = cpcap::gardener::effective::stored(profile.written);
+        let vocabulary = cpcap::gardener::capability::Vocabulary::new(&core.machine_capabilities);
         profile
             .provider
             .validate(&core, &vocabulary, profile.part)
@@ -183,9 +183,9 @@ fn capability_profiles_use_the_defaulted_architectures() {
 
 #[test]
 fn storage_class_names_are_labels() {
-    let classes = |of: &str| format!("{MAPPED}    storageClasses: {of}\n");
+    let classes = |item: &str| format!("{MAPPED}    storageClasses: {item}\n");
     let at = "spec.providerConfig.storageClasses";
-    let found = |of: &str| validator("ironcore", IMAGE, &classes(of));
+    let found = |item: &str| validator("ironcore", IMAGE, &classes(item));
     assert_eq!(
         found("{default: {name: Fast}}"),
         [format!("FieldValueInvalid {at}.defaultStorageClasses.name")]
@@ -214,7 +214,7 @@ fn second(fields: &str) -> String {
 }
 
 #[test]
-fn nc0_missing_config_is_treated_as_empty() {
+fn missing_config_is_treated_as_empty() {
     assert!(child("", "").is_empty());
 }
 
@@ -231,14 +231,14 @@ fn ncs_provider_images_are_validated() {
 }
 
 #[test]
-fn nc1_unmapped_image() {
+fn unmapped_image() {
     let core =
         "  machineImages: [{name: other, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
     assert_eq!(child(core, ""), [format!("FieldValueRequired {AT}")]);
 }
 
 #[test]
-fn nc2_version_and_architecture_are_nowhere() {
+fn version_and_architecture_are_nowhere() {
     let core = format!("  {}", second("architectures: [amd64, arm64]"));
     assert_eq!(child(&core, ""), [format!("FieldValueRequired {AT}")]);
     assert_eq!(
@@ -256,7 +256,7 @@ fn version_of_the_parent_needs_no_mapping() {
 }
 
 #[test]
-fn nc5_version_of_the_parent_in_the_provider_config() {
+fn version_of_the_parent_in_the_provider_config() {
     assert_eq!(
         child(IMAGE, MAPPED),
         [format!("FieldValueForbidden {AT}[0].versions[0]")]
@@ -264,7 +264,7 @@ fn nc5_version_of_the_parent_in_the_provider_config() {
 }
 
 #[test]
-fn nc6_image_not_in_the_child() {
+fn image_not_in_the_child() {
     assert_eq!(
         child("", &format!("    {}", second("image: i"))),
         [format!("FieldValueRequired {AT}[0]")]
@@ -272,7 +272,7 @@ fn nc6_image_not_in_the_child() {
 }
 
 #[test]
-fn nc7_version_not_in_the_child_is_also_extra() {
+fn version_not_in_the_child_is_also_extra() {
     let config = "    machineImages: [{name: gl, versions: [{version: 2.0.0, image: i}, \
         {version: 3.0.0, image: i}]}]\n";
     let found = child(&format!("  {}", second("architectures: [amd64]")), config);
@@ -339,7 +339,7 @@ fn lookup_compares_the_architecture_of_the_pool() {
 }
 
 #[test]
-fn trap_21_an_entry_without_an_architecture_matches_no_pool() {
+fn an_entry_without_an_architecture_matches_no_pool() {
     let silent = config("image: i");
     assert!(validator("ironcore", IMAGE, &silent).is_empty());
     assert_eq!(

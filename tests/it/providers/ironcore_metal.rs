@@ -1,6 +1,6 @@
 //! Differences between ironcore-metal and GCP. The GCP tests cover the shared code.
 
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, merged, mutated, pointed, undecodable};
 use super::{VOCABULARY, child_validator, validator};
@@ -139,7 +139,7 @@ fn mutator_concatenates_all_entries() {
 }
 
 #[test]
-fn trap_20_several_entries_with_flavors_fail_after_the_mutator() {
+fn several_entries_with_flavors_fail_after_the_mutator() {
     // The validator compares the mutated flavors with only the first entry that has flavors.
     let derived = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     let mixed = entries(&[&format!("capabilityFlavors: [{FLAVOR}]"), ARM64]);
@@ -161,7 +161,7 @@ fn trap_20_several_entries_with_flavors_fail_after_the_mutator() {
 }
 
 #[test]
-fn trap_15_merging_keeps_one_entry_of_a_version_and_fills_in_nothing() {
+fn merging_keeps_one_entry_of_a_version_and_fills_in_nothing() {
     let second = entries(&[OLD, ARM64]).replace("1.0.0", "2.0.0");
     assert_eq!(
         merged("ironcore-metal", [IMAGE, ""], [&entries(&[OLD]), &second]).to_string(),

@@ -1,6 +1,6 @@
 //! provider-local rules for CloudProfiles, NamespacedCloudProfiles and image lookup.
 
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, merged, mutated, pointed, undecodable};
 use super::{VOCABULARY, child_validator, validator};
@@ -55,7 +55,7 @@ fn decoding_is_strict() {
 }
 
 #[test]
-fn loc_1_no_provider_images() {
+fn no_provider_images() {
     assert_eq!(
         validator("local", IMAGE, "    machineImages: []\n"),
         [format!("FieldValueRequired {AT}")]
@@ -64,7 +64,7 @@ fn loc_1_no_provider_images() {
 }
 
 #[test]
-fn loc_2_name_empty() {
+fn name_empty() {
     let named = |name: &str| {
         format!(
             "    machineImages: [{{name: '{name}', versions: [{{version: 1.0.0, image: i}}]}}]\n"
@@ -78,7 +78,7 @@ fn loc_2_name_empty() {
 }
 
 #[test]
-fn loc_3_no_versions() {
+fn no_versions() {
     for list in ["[]", "null"] {
         let found = validator(
             "local",
@@ -91,7 +91,7 @@ fn loc_3_no_versions() {
 }
 
 #[test]
-fn loc_4_version_empty() {
+fn version_empty() {
     let version = |text: &str| {
         format!("    machineImages: [{{name: gl, versions: [{{version: '{text}', image: i}}]}}]\n")
     };
@@ -103,7 +103,7 @@ fn loc_4_version_empty() {
 }
 
 #[test]
-fn loc_5_image_with_capabilities() {
+fn image_with_capabilities() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     let found = validator(
         "local",
@@ -129,7 +129,7 @@ fn loc_5_image_with_capabilities() {
 }
 
 #[test]
-fn loc_6_flavor_without_image() {
+fn flavor_without_image() {
     let found = |image: &str| {
         validator(
             "local",
@@ -151,7 +151,7 @@ fn loc_6_flavor_without_image() {
 }
 
 #[test]
-fn loc_7_flavors_must_match_capability_definitions() {
+fn flavors_must_match_capability_definitions() {
     let at = format!("{AT}[0].versions[0].capabilityFlavors[0].capabilities");
     let found = |capabilities: &str| {
         validator(
@@ -178,7 +178,7 @@ fn loc_7_flavors_must_match_capability_definitions() {
 }
 
 #[test]
-fn loc_8_legacy_without_image() {
+fn legacy_without_image() {
     for nothing in ["image: ''", "image: null"] {
         assert_eq!(
             validator("local", "", &config(nothing)),
@@ -189,7 +189,7 @@ fn loc_8_legacy_without_image() {
 }
 
 #[test]
-fn loc_9_legacy_with_flavors() {
+fn legacy_with_flavors() {
     let found = validator(
         "local",
         "",
@@ -218,7 +218,7 @@ fn a_structural_error_skips_the_mapping_check() {
 }
 
 #[test]
-fn loc_10_image_not_in_provider_config() {
+fn image_not_in_provider_config() {
     let core = "  machineImages: [{name: none, versions: []}, \
         {name: gl, versions: [{version: 1.0.0}]}, {name: other, versions: [{version: 1.0.0}]}]\n";
     // The position is that of the core image.
@@ -231,7 +231,7 @@ fn loc_10_image_not_in_provider_config() {
 }
 
 #[test]
-fn loc_11_version_not_in_provider_config() {
+fn version_not_in_provider_config() {
     let core = |version| {
         format!(
             "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: 1.0.0, \
@@ -247,7 +247,7 @@ fn loc_11_version_not_in_provider_config() {
 }
 
 #[test]
-fn loc_12_flavor_without_a_matching_provider_flavor() {
+fn flavor_without_a_matching_provider_flavor() {
     let config = config(&format!("capabilityFlavors: [{FLAVOR}]"));
     let found = validator(
         "local",
@@ -275,7 +275,7 @@ fn loc_12_flavor_without_a_matching_provider_flavor() {
 }
 
 #[test]
-fn loc_12_a_version_with_neither_format_has_no_flavor() {
+fn a_version_with_neither_format_has_no_flavor() {
     let found = validator(
         "local",
         &core("[{architecture: [amd64]}]"),
@@ -306,7 +306,7 @@ fn nothing_overwrites_core_flavors() {
 }
 
 #[test]
-fn trap_23_flavors_cannot_be_combined_to_map_another() {
+fn flavors_cannot_be_combined_to_map_another() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}, \
         {name: foo, values: [a, b]}]\n\x20 machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
@@ -336,7 +336,7 @@ fn trap_23_flavors_cannot_be_combined_to_map_another() {
 }
 
 #[test]
-fn trap_8_legacy_versions_are_not_compared() {
+fn legacy_versions_are_not_compared() {
     let other = "    machineImages: [{name: gl, versions: [{version: 2.0.0, image: i}]}]\n";
     assert!(validator("local", IMAGE, other).is_empty());
 }
@@ -380,7 +380,7 @@ fn the_last_duplicate_entry_wins() {
 /// Validates a child under a parent with `gl@1.0.0`, optionally with `machineCapabilities`.
 #[track_caller]
 fn child(vocabulary: bool, core: &str, config: &str) -> Vec<String> {
-    let (parent, of_parent) = if vocabulary {
+    let (parent, parent_part) = if vocabulary {
         (
             self::core("[{architecture: [amd64]}]"),
             self::config(&format!("capabilityFlavors: [{FLAVOR}]")),
@@ -388,7 +388,7 @@ fn child(vocabulary: bool, core: &str, config: &str) -> Vec<String> {
     } else {
         (IMAGE.to_owned(), OLD.to_owned())
     };
-    child_validator("local", &parent, &of_parent, core, config)
+    child_validator("local", &parent, &parent_part, core, config)
 }
 
 const SECOND: &str =
@@ -400,13 +400,13 @@ fn second(fields: &str) -> String {
 }
 
 #[test]
-fn nc0_missing_config_is_treated_as_empty() {
+fn missing_config_is_treated_as_empty() {
     assert!(child(false, "", "").is_empty());
     assert!(child(true, "", "    machineImages: []\n").is_empty());
 }
 
 #[test]
-fn trap_9_nothing_else_of_a_childs_config_is_validated() {
+fn nothing_else_of_a_childs_config_is_validated() {
     // Names, images, capability values and flavor mappings are all unchecked.
     for fields in [
         "image: ''",
@@ -423,7 +423,7 @@ fn trap_9_nothing_else_of_a_childs_config_is_validated() {
 }
 
 #[test]
-fn nc1_unmapped_image() {
+fn unmapped_image() {
     let other =
         "  machineImages: [{name: other, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
     assert_eq!(
@@ -441,7 +441,7 @@ fn nc1_unmapped_image() {
 }
 
 #[test]
-fn nc2_unmapped_version() {
+fn unmapped_version() {
     assert_eq!(
         child(false, SECOND, ""),
         [format!("FieldValueRequired {AT}")]
@@ -450,7 +450,7 @@ fn nc2_unmapped_version() {
 }
 
 #[test]
-fn nc3_version_of_the_parent_needs_no_mapping() {
+fn version_of_the_parent_needs_no_mapping() {
     assert!(
         child(
             false,
@@ -462,7 +462,7 @@ fn nc3_version_of_the_parent_needs_no_mapping() {
 }
 
 #[test]
-fn nc5_version_of_the_parent_in_the_provider_config() {
+fn version_of_the_parent_in_the_provider_config() {
     assert_eq!(
         child(false, IMAGE, OLD),
         [format!("FieldValueForbidden {AT}[0].versions[0]")]
@@ -470,7 +470,7 @@ fn nc5_version_of_the_parent_in_the_provider_config() {
 }
 
 #[test]
-fn nc6_image_not_in_the_child() {
+fn image_not_in_the_child() {
     assert_eq!(
         child(false, "", &second("image: i")),
         [format!("FieldValueRequired {AT}[0]")]
@@ -478,7 +478,7 @@ fn nc6_image_not_in_the_child() {
 }
 
 #[test]
-fn nc7_version_not_in_the_child() {
+fn version_not_in_the_child() {
     let config = "    machineImages: [{name: gl, versions: [{version: 2.0.0, image: i}, \
         {version: 3.0.0, image: i}]}]\n";
     assert_eq!(
@@ -590,7 +590,7 @@ fn lookup_with_capabilities_chooses_among_the_flavors_of_the_first_entry() {
 }
 
 #[test]
-fn trap_28_machine_types_without_an_architecture_have_all() {
+fn machine_types_without_an_architecture_have_all() {
     let core = format!("{}{TYPES}", core("[]"));
     let flavor = |image: &str, architecture: &str| {
         format!("{{image: {image}, capabilities: {{architecture: [{architecture}]}}}}")

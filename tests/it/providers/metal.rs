@@ -2,7 +2,7 @@
 
 use super::run::{look_up, pointed, undecodable, updated};
 use super::validator;
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 const REGIONS: &str = "  regions: [{name: eu, zones: [{name: p2}, {name: p1}]}]\n";
 const AT: &str = "spec.providerConfig.metalControlPlanes.prod";
@@ -69,9 +69,9 @@ fn decoding_is_strict() {
 
 #[test]
 fn unknown_classification() {
-    let versions = |of: &str| {
+    let versions = |item: &str| {
         plane(&format!(
-            "firewallControllerVersions: [{{version: v1{of}}}]"
+            "firewallControllerVersions: [{{version: v1{item}}}]"
         ))
     };
     let found = validator("metal", "", &versions(", classification: expired"));
@@ -169,10 +169,10 @@ fn registry_mirrors() {
         piece("registryMirrors: []"),
         ["FieldValueInvalid registryMirrors"]
     );
-    let mirror = |name: &str, endpoint: &str, ip: &str, port: &str, of: &str| {
+    let mirror = |name: &str, endpoint: &str, ip: &str, port: &str, item: &str| {
         piece(&format!(
             "registryMirrors: [{{name: '{name}', endpoint: '{endpoint}', ip: '{ip}', port: \
-             {port}, mirrorOf: {of}}}]"
+             {port}, mirrorOf: {item}}}]"
         ))
     };
     let at = |field: &str| [format!("FieldValueInvalid registryMirrors[0].{field}")];

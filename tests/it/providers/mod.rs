@@ -21,7 +21,7 @@ pub(crate) mod settings;
 mod stackit;
 mod vsphere;
 
-use cpcap::provider::fault::Fault;
+use cpcap::gardener::provider::fault::WebhookError as Fault;
 
 /// The `machineCapabilities` that most tests use.
 pub const VOCABULARY: &str = "  machineCapabilities: \

@@ -1,20 +1,21 @@
 //! Builds profiles from a spec and a `providerConfig`, and formats webhook and lookup results as
 //! short strings.
 
-use cpcap::capability::Vocabulary;
-use cpcap::effective;
-use cpcap::landscape::{Body, Input, Landscape, read};
-use cpcap::merge;
-use cpcap::model::cloudprofile::{
+use cpcap::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::analysis::resolution::parents;
+use cpcap::analysis::resolution::parents::ParentProfile;
+use cpcap::base::model::cloudprofile::{
     Capabilities, Capability, CloudProfile, MachineImage, MachineImageVersion,
 };
-use cpcap::model::cursor::Cursor;
-use cpcap::provider::Provider;
-use cpcap::provider::fault::Fault;
-use cpcap::provider::lookup::{Absent, Catalog, NoArtifact};
-use cpcap::provider::part::{Part, Undecodable, Webhook};
-use cpcap::resolution::parents::{self, Parent};
-use cpcap::source::{Source, Sources};
+use cpcap::base::model::cursor::Cursor;
+use cpcap::base::source::{Source, Sources};
+use cpcap::gardener::capability::Vocabulary;
+use cpcap::gardener::effective;
+use cpcap::gardener::merge;
+use cpcap::gardener::provider::Provider;
+use cpcap::gardener::provider::fault::WebhookError;
+use cpcap::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
+use cpcap::gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
 use serde_json::Value;
 
 /// A CloudProfile as written, with its `providerConfig`.
@@ -22,7 +23,7 @@ pub struct Profile<'t> {
     pub provider: &'static Provider,
     pub text: &'t str,
     pub written: &'t CloudProfile<'t>,
-    pub part: Option<&'t Part<'t>>,
+    pub part: Option<&'t ProviderConfigSection<'t>>,
 }
 
 /// A NamespacedCloudProfile as written, with its `providerConfig` and its parent.
@@ -30,9 +31,9 @@ pub struct Child<'t> {
     pub provider: &'static Provider,
     pub text: &'t str,
     pub written: &'t CloudProfile<'t>,
-    pub part: Option<&'t Part<'t>>,
-    pub parent: &'t Parent<'t>,
-    pub of_parent: Option<&'t Part<'t>>,
+    pub part: Option<&'t ProviderConfigSection<'t>>,
+    pub parent: &'t ParentProfile<'t>,
+    pub of_parent: Option<&'t ProviderConfigSection<'t>>,
 }
 
 /// Calls `check` with a CloudProfile. `core` is the content of `spec`, and `config` that of
@@ -45,19 +46,20 @@ pub fn on_profile<R>(
     check: impl FnOnce(&Profile<'_>) -> R,
 ) -> R {
     let mut sources = Sources::default();
-    let inputs = [Input {
+    let inputs = [InputFile {
         file: sources.add(Source::new("p.yaml", profile(provider, core, config))),
         fault: None,
     }];
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
     let item = &landscape.items[0];
     assert!(item.shape.is_empty(), "{:?}", item.shape);
-    let Body::CloudProfile(written) = &item.body else {
+    let ObjectSpec::CloudProfile(written) = &item.body else {
         panic!("not a CloudProfile")
     };
-    let provider = cpcap::provider::find(provider).unwrap();
-    let part = Part::read(&item.document.tree, item.text, item.object.node, provider);
+    let provider = cpcap::gardener::provider::find(provider).unwrap();
+    let part =
+        ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider);
     check(&Profile {
         provider,
         text: item.text,
@@ -72,45 +74,49 @@ pub fn on_child<R>(
     provider: &str,
     core: [&str; 2],
     config: [&str; 2],
-    judge: impl FnOnce(&Child<'_>) -> R,
+    validate: impl FnOnce(&Child<'_>) -> R,
 ) -> R {
     let mut sources = Sources::default();
     let mut add = |name: &str, text: String| {
-        [Input {
+        [InputFile {
             file: sources.add(Source::new(name, text)),
             fault: None,
         }]
     };
     let parent = add("parent.yaml", profile(provider, core[0], config[0]));
     let child = add("child.yaml", child(provider, core[1], config[1]));
-    let (parent_files, files) = (read(&sources, &parent), read(&sources, &child));
+    let (parent_files, files) = (
+        parse_files(&sources, &parent),
+        parse_files(&sources, &child),
+    );
     let (context, landscape) = (Landscape::new(&parent_files), Landscape::new(&files));
     let item = &landscape.items[0];
     assert!(item.shape.is_empty(), "{:?}", item.shape);
-    let parent = Parent::new(&context.items[0]).unwrap();
-    let provider = cpcap::provider::find(provider).unwrap();
-    let part = Part::read(&item.document.tree, item.text, item.object.node, provider);
-    let of_parent = Cursor::new(
+    let parent = ParentProfile::new(&context.items[0]).unwrap();
+    let provider = cpcap::gardener::provider::find(provider).unwrap();
+    let part =
+        ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider);
+    let parent_part = Cursor::new(
         &parent.item.document.tree,
         parent.item.text,
         parent.item.object.node,
     )
     .elsewhere();
-    let of_parent = Part::at(of_parent, provider);
-    let written = &parents::namespaced(item).unwrap().spec;
-    judge(&Child {
+    let parent_part = ProviderConfigSection::at(parent_part, provider);
+    let written = &parents::as_namespaced(item).unwrap().spec;
+    validate(&Child {
         provider,
         text: item.text,
         written,
         part: part.as_ref(),
         parent: &parent,
-        of_parent: of_parent.as_ref(),
+        of_parent: parent_part.as_ref(),
     })
 }
 
 impl<'t> Profile<'t> {
     /// The validating webhook's errors.
-    pub fn faults(&self) -> Result<Vec<Fault<'t>>, Undecodable> {
+    pub fn faults(&self) -> Result<Vec<WebhookError<'t>>, Undecodable> {
         let mut core = self.written.clone();
         effective::default(&mut core);
         self.provider.validate(
@@ -123,10 +129,10 @@ impl<'t> Profile<'t> {
 
 impl<'t> Child<'t> {
     /// The validating webhook's errors.
-    pub fn faults(&self) -> Result<Vec<Fault<'t>>, Undecodable> {
+    pub fn faults(&self) -> Result<Vec<WebhookError<'t>>, Undecodable> {
         let mut core = self.written.clone();
-        merge::default(&mut core);
-        merge::uniform(&mut core, &self.parent.vocabulary);
+        merge::apply_defaults(&mut core);
+        merge::convert_to_parent_format(&mut core, &self.parent.vocabulary);
         self.provider.validate_child(
             &core,
             &self.parent.profile,
@@ -152,7 +158,7 @@ pub fn pointed_in_child(provider: &str, core: [&str; 2], config: [&str; 2]) -> V
     })
 }
 
-fn texts(text: &str, faults: &[Fault<'_>]) -> Vec<String> {
+fn texts(text: &str, faults: &[WebhookError<'_>]) -> Vec<String> {
     faults
         .iter()
         .map(|fault| text[fault.span.range()].to_owned())
@@ -165,7 +171,7 @@ pub fn updated(provider: &str, old: &str, new: &str) -> Vec<String> {
     on_profile(provider, "", old, |old| {
         on_profile(provider, "", new, |new| {
             let faults = new.provider.validate_update(old.part, new.part).unwrap();
-            let told = |fault: &Fault<'_>| {
+            let findings = |fault: &WebhookError<'_>| {
                 format!(
                     "{} {} {}",
                     fault.what.error().as_str(),
@@ -173,7 +179,7 @@ pub fn updated(provider: &str, old: &str, new: &str) -> Vec<String> {
                     &new.text[fault.span.range()]
                 )
             };
-            faults.iter().map(told).collect()
+            faults.iter().map(findings).collect()
         })
     })
 }
@@ -220,12 +226,13 @@ pub fn merged(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value {
 #[track_caller]
 pub fn merged_part(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value {
     on_child(provider, core, config, |child| {
-        let (of_parent, part) = (child.of_parent.unwrap(), child.part.unwrap());
+        let (parent_part, part) = (child.of_parent.unwrap(), child.part.unwrap());
         let merged =
             child
                 .provider
-                .merged(&of_parent.config, &part.config, &child.parent.vocabulary);
-        cpcap::provider::merge::render(child.provider, &merged, of_parent, part).unwrap()
+                .merged(&parent_part.config, &part.config, &child.parent.vocabulary);
+        cpcap::gardener::provider::merge::render(child.provider, &merged, parent_part, part)
+            .unwrap()
     })
 }
 
@@ -274,9 +281,9 @@ pub fn look_up(provider: &str, core: &str, config: &str, worker: [&str; 5]) -> S
                 fields + &written(&artifact.capabilities)
             }
             Err(NoArtifact::UnknownMachineType) => "unknown machine type".to_owned(),
-            Err(NoArtifact::Absent(Absent::Image)) => "no image".to_owned(),
-            Err(NoArtifact::Absent(Absent::Version)) => "no version".to_owned(),
-            Err(NoArtifact::Absent(Absent::Region { elsewhere })) => if elsewhere {
+            Err(NoArtifact::Absent(AbsentEntry::Image)) => "no image".to_owned(),
+            Err(NoArtifact::Absent(AbsentEntry::Version)) => "no version".to_owned(),
+            Err(NoArtifact::Absent(AbsentEntry::Region { elsewhere })) => if elsewhere {
                 "only elsewhere"
             } else {
                 "nowhere"

@@ -62,14 +62,17 @@ fn a_misspelt_keystone_is_one_finding() {
         lines(&openstack("")),
         ["provider/incomplete-entry spec.providerConfig.keyStoneURL"]
     );
-    let one = |more: &str, field: &str, meant: &str| {
+    let one = |more: &str, field: &str, intended: &str| {
         let found = openstack(more);
         assert_eq!(
             lines(&found),
             [format!("schema/unknown-field spec.providerConfig.{field}")]
         );
         let help = found[0]["help"].as_str().unwrap();
-        assert!(help.contains(&format!("did you mean `{meant}`?")), "{help}");
+        assert!(
+            help.contains(&format!("did you mean `{intended}`?")),
+            "{help}"
+        );
     };
     one(
         "    keystoneURLs: [{region: westeurope, ur: u}, {region: northeurope, url: u}]\n",
@@ -170,10 +173,10 @@ fn a_misspelt_region_gets_a_suggestion() {
     let found = azure(all);
     assert_eq!(lines(&found), [unused]);
     assert_eq!(found[0]["severity"], "note");
-    let said = found[0]["message"].as_str().unwrap();
+    let output = found[0]["message"].as_str().unwrap();
     assert!(
-        said.contains("`southindia` and `westindia`") && said.contains("`spec.regions`"),
-        "{said}"
+        output.contains("`southindia` and `westindia`") && output.contains("`spec.regions`"),
+        "{output}"
     );
 }
 
@@ -303,7 +306,7 @@ fn a_pattern_of_floating_pools_is_a_regular_expression() {
 
 #[test]
 fn unknown_fields_in_maps_name_their_object() {
-    let says = |settings: &str, field: &str, message: &str, help: &str| {
+    let description = |settings: &str, field: &str, message: &str, help: &str| {
         let found: Vec<Value> = found("metal", settings)
             .into_iter()
             .filter(|finding| finding["rule"] == "schema/unknown-field")
@@ -314,29 +317,29 @@ fn unknown_fields_in_maps_name_their_object() {
                 "schema/unknown-field spec.providerConfig.metalControlPlanes.{field}"
             )]
         );
-        let [said, helped] = ["message", "help"].map(|name| found[0][name].as_str().unwrap());
+        let [output, helped] = ["message", "help"].map(|name| found[0][name].as_str().unwrap());
         assert!(
-            said.starts_with(message) && helped.contains(help),
-            "{said} {helped}"
+            output.starts_with(message) && helped.contains(help),
+            "{output} {helped}"
         );
     };
     let planes = |plane: &str| {
         format!("    metalControlPlanes: {{prod.example: {{{plane}}}, prod: {{}}}}\n")
     };
-    says(
+    description(
         &planes("firewallControllerVersions: [{version: a}, {zork: 1}]"),
         "prod.example.firewallControllerVersions[1].zork",
         "`spec.providerConfig.metalControlPlanes.prod.example.firewallControllerVersions[]` has \
          no field `zork`",
         "valid fields here: `version`",
     );
-    says(
+    description(
         &planes("partitions: {p.1: {zork: 1}}"),
         "prod.example.partitions.p.1.zork",
         "`spec.providerConfig.metalControlPlanes.prod.example.partitions.p.1` has no field `zork`",
         "`firewallTypes`",
     );
-    says(
+    description(
         &planes("endpiont: u"),
         "prod.example.endpiont",
         "`spec.providerConfig.metalControlPlanes.prod.example` has",

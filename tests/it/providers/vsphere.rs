@@ -2,7 +2,7 @@
 
 use super::run::{look_up, on_profile, pointed, undecodable};
 use super::validator;
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 const CORE: &str = "  machineImages: [{name: gl, versions: [{version: 1.0.0}, {version: 2.0.0}]}, \
     {name: other, versions: [{version: 1.0.0}]}]\n  machineTypes: [{name: small}]\n";
@@ -265,7 +265,7 @@ fn dhcp_options() {
 
 #[test]
 fn zone_fields() {
-    let zone = |of: &str| found(ZONE, &format!("{{{of}}}"));
+    let zone = |item: &str| found(ZONE, &format!("{{{item}}}"));
     assert_eq!(
         zone("datacenter: d, datastore: s, computeCluster: c"),
         ["FieldValueRequired regions[0].zones[0].name"]

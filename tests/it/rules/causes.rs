@@ -173,7 +173,7 @@ fn a_shoot_with_many_mistakes_reports_all() {
         .stdout
     };
     let report: Value = serde_json::from_str(&run("json")).unwrap();
-    let told: Vec<(&str, bool)> = report["findings"]
+    let findings: Vec<(&str, bool)> = report["findings"]
         .as_array()
         .unwrap()
         .iter()
@@ -191,9 +191,15 @@ fn a_shoot_with_many_mistakes_reports_all() {
         ("shoot/unknown-machine-type", true),
         ("shoot/unknown-zone", true),
     ] {
-        assert!(told.contains(&(rule, afterwards)), "{rule}: {told:?}");
+        assert!(
+            findings.contains(&(rule, afterwards)),
+            "{rule}: {findings:?}"
+        );
     }
-    let marked = told.iter().filter(|(_, afterwards)| *afterwards).count();
+    let marked = findings
+        .iter()
+        .filter(|(_, afterwards)| *afterwards)
+        .count();
     for format in formats_but("lint", &["json"]) {
         let printed = run(&format);
         assert!(
@@ -224,7 +230,7 @@ fn overwritten_flavors_show_where_they_differ() {
         .next()
         .unwrap();
     let same = bad.replace("      - architecture: [arm64]\n", "");
-    for (text, at, said) in [
+    for (text, at, output) in [
         (
             same.replacen("- architecture: [amd64]", "- architecture: [amd46]", 1),
             "amd46",
@@ -249,13 +255,13 @@ fn overwritten_flavors_show_where_they_differ() {
             .as_array()
             .unwrap()
             .clone();
-        let byte = |of: &Value, end: &str| {
-            usize::try_from(of["span"][end]["byte"].as_u64().unwrap()).unwrap()
+        let byte = |value: &Value, end: &str| {
+            usize::try_from(value["span"][end]["byte"].as_u64().unwrap()).unwrap()
         };
         let label = related
             .iter()
-            .find(|label| label["message"].as_str().unwrap().contains(said));
-        let label = label.unwrap_or_else(|| panic!("{said}: {related:#?}"));
+            .find(|label| label["message"].as_str().unwrap().contains(output));
+        let label = label.unwrap_or_else(|| panic!("{output}: {related:#?}"));
         assert!(
             text[byte(label, "start")..byte(label, "end")].starts_with(at),
             "{label:#}"

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::config::{Operation, ProviderRules, Settings};
-use cpcap::finding::{Finding, Severity, Stage};
-use cpcap::landscape::Input;
-use cpcap::lint::lint_among;
-use cpcap::model::time::Time;
-use cpcap::source::{FileId, Source, Sources};
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::{Operation, ProviderRules, Settings};
+use cpcap::base::finding::{Finding, Severity, Stage};
+use cpcap::base::model::time::Time;
+use cpcap::base::source::{FileId, Source, Sources};
+use cpcap::check::lint::lint_with_context;
 use serde_json::Value;
 
 use crate::common::{recorded, root};
@@ -27,13 +27,13 @@ impl Example {
         let inputs = |files: &[FileId]| {
             files
                 .iter()
-                .map(|file| Input {
+                .map(|file| InputFile {
                     file: *file,
                     fault: None,
                 })
                 .collect::<Vec<_>>()
         };
-        let mut found = lint_among(
+        let mut found = lint_with_context(
             sources,
             &inputs(&self.judged),
             &inputs(&self.context),
@@ -49,7 +49,7 @@ impl Example {
 /// The examples of the rule pages, the good or the bad ones.
 fn examples(good: bool) -> Vec<Example> {
     let mut all = Vec::new();
-    for rule in cpcap::rules::all() {
+    for rule in cpcap::check::rules::all() {
         let mut files: BTreeMap<String, String> = BTreeMap::new();
         let mut is_good = false;
         let mut lines = rule.docs.lines();
@@ -150,13 +150,13 @@ fn mutated() -> impl Iterator<Item = Example> {
         .map(|case| {
             let mut sources = Sources::default();
             let text = case["input"]["object"].as_str().unwrap();
-            let judged = vec![sources.add(Source::new("object.yaml", text))];
+            let validated = vec![sources.add(Source::new("object.yaml", text))];
             let mut settings = Settings::at(Time::parse(case["now"].as_str().unwrap()).unwrap());
             settings.provider_rules = ProviderRules::Off;
             Example {
                 page: case["id"].as_str().unwrap().to_owned(),
                 sources,
-                judged,
+                judged: validated,
                 context: Vec::new(),
                 old: Vec::new(),
                 settings,
@@ -467,7 +467,7 @@ fn one_mistake_is_one_error() {
         let before: BTreeSet<_> = example.judge(&example.sources).iter().map(key).collect();
         for file in &example.judged {
             let text = example.sources.get(*file).text().to_owned();
-            let documents = cpcap::yaml::read(&text);
+            let documents = cpcap::base::yaml::read(&text);
             let wholes: Vec<Value> = documents
                 .iter()
                 .filter_map(|document| Some(document.tree.to_json(document.tree.root()?)))
@@ -548,10 +548,9 @@ fn findings_that_a_fix_removes_follow_from_its_own() {
                     Some(at) => drop(left.swap_remove(at)),
                     None if other.cause.is_some() || other.follows => {}
                     // A fix of what follows may mend the cause.
-                    None if finding
-                        .cause
-                        .as_ref()
-                        .is_some_and(|of| (of.rule, &of.field) == (other.rule, &other.field)) => {}
+                    None if finding.cause.as_ref().is_some_and(|item| {
+                        (item.rule, &item.field) == (other.rule, &other.field)
+                    }) => {}
                     None => {
                         unknown.push((example.page.clone(), finding.rule, other.rule, line(other)));
                     }
@@ -562,7 +561,7 @@ fn findings_that_a_fix_removes_follow_from_its_own() {
     unknown.retain(|(_, fixed, other, _)| {
         !GO_TOGETHER
             .iter()
-            .any(|(mended, gone, _)| mended == fixed && other == gone)
+            .any(|(mended, removed, _)| mended == fixed && other == removed)
     });
     println!("{fixes} fixes");
     assert!(unknown.is_empty(), "{unknown:#?}");
@@ -590,7 +589,7 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
         let mut sources = example.sources.clone();
         for file in &example.judged {
             let text = example.sources.get(*file).text().to_owned();
-            let documents = cpcap::yaml::read(&text);
+            let documents = cpcap::base::yaml::read(&text);
             let wholes: Option<Vec<Value>> = documents
                 .iter()
                 .map(|document| {
@@ -635,8 +634,8 @@ fn told_apart(finding: &Finding) -> Key {
 
 /// Where the findings of a mistake stand, but for lists without positions in their paths, where
 /// values tell findings apart.
-fn spots(of: &BTreeSet<Key>) -> BTreeSet<(usize, &str, &str)> {
-    of.iter()
+fn spots(key: &BTreeSet<Key>) -> BTreeSet<(usize, &str, &str)> {
+    key.iter()
         .filter(|(_, _, field, _)| !field.ends_with("machineImages"))
         .map(|(document, rule, field, _)| (*document, *rule, field.as_str()))
         .collect()
@@ -667,9 +666,9 @@ struct Alone {
 }
 
 /// Three of many, or fewer.
-fn some<'a>(of: &[&'a Alone]) -> impl Iterator<Item = &'a Alone> {
-    let at = [0, 4, 12].map(|step| step % of.len().max(1));
-    at.into_iter().filter_map(|at| of.get(at).copied())
+fn some<'a>(alone: &[&'a Alone]) -> impl Iterator<Item = &'a Alone> {
+    let at = [0, 4, 12].map(|step| step % alone.len().max(1));
+    at.into_iter().filter_map(|at| alone.get(at).copied())
 }
 
 /// The reverse: of two mistakes that have nothing to do with each other, nothing that one of them
@@ -689,12 +688,12 @@ fn two_mistakes_do_not_hide_each_other() {
             if !seen.insert(text.clone()) {
                 continue;
             }
-            let documents = cpcap::yaml::read(&text);
+            let documents = cpcap::base::yaml::read(&text);
             let wholes: Vec<Value> = documents
                 .iter()
                 .filter_map(|document| Some(document.tree.to_json(document.tree.root()?)))
                 .collect();
-            let judge = |wholes: &[Value]| {
+            let validate = |wholes: &[Value]| {
                 let texts: Vec<String> = wholes.iter().map(written).collect();
                 let mut sources = example.sources.clone();
                 sources.replace(*file, texts.join("\n---\n"));
@@ -710,7 +709,8 @@ fn two_mistakes_do_not_hide_each_other() {
                     if count % every == 0 && !matches!(damage, Damage::Repeated) {
                         let mut wholes = wholes.clone();
                         apply(&mut wholes[at], damage, pointer);
-                        let found: BTreeSet<Key> = judge(&wholes).iter().map(told_apart).collect();
+                        let found: BTreeSet<Key> =
+                            validate(&wholes).iter().map(told_apart).collect();
                         if !found.is_empty() {
                             alone.push(Alone {
                                 at,
@@ -745,16 +745,16 @@ fn two_mistakes_do_not_hide_each_other() {
                     }
                     pairs += 1;
                     across += usize::from(one.at != other.at);
-                    let together = judge(&both);
+                    let together = validate(&both);
                     for finding in &together {
                         let Some(cause) = &finding.cause else {
                             continue;
                         };
-                        let of_cause = together.iter().find(|other| {
+                        let for_cause = together.iter().find(|other| {
                             (other.rule, &other.field, other.place)
                                 == (cause.rule, &cause.field, cause.place)
                         });
-                        let (this, that) = (told_apart(finding), told_apart(of_cause.unwrap()));
+                        let (this, that) = (told_apart(finding), told_apart(for_cause.unwrap()));
                         let crosses = |a: &BTreeSet<Key>, b: &BTreeSet<Key>| {
                             a.contains(&this) && b.contains(&that)
                         };
@@ -806,9 +806,9 @@ fn what_children_inherit_follows_from_the_mistake_of_their_parent() {
         old: Vec::new(),
         settings: Settings::at(Time::parse("2026-11-27T00:00:00Z").unwrap()),
     };
-    let of_parent = example.sources.add(Source::new("p.yaml", parent));
+    let parent_part = example.sources.add(Source::new("p.yaml", parent));
     let children = format!("{}{}", child("a"), child("b"));
-    let of_children = example.sources.add(Source::new("c.yaml", children));
+    let for_children = example.sources.add(Source::new("c.yaml", children));
     let inherited = |example: &Example| -> Vec<(bool, bool)> {
         let found = example.judge(&example.sources);
         let merged = found
@@ -818,25 +818,25 @@ fn what_children_inherit_follows_from_the_mistake_of_their_parent() {
             .map(|finding| {
                 let cause = finding.cause.as_ref();
                 let name = cause.and_then(|cause| cause.subject.as_ref()?.name.as_deref());
-                let is_said = cause.is_some_and(|cause| {
+                let is_reported = cause.is_some_and(|cause| {
                     found.iter().any(|other| {
                         !other.inherited
                             && (other.rule, &other.field, other.place)
                                 == (cause.rule, &cause.field, cause.place)
                     })
                 });
-                (finding.inherited, name == Some("p") && is_said)
+                (finding.inherited, name == Some("p") && is_reported)
             })
             .collect()
     };
-    example.judged = vec![of_parent, of_children];
+    example.judged = vec![parent_part, for_children];
     let all = inherited(&example);
     assert!(
         all.len() >= 4 && all.iter().all(|of| *of == (true, true)),
         "{all:?}"
     );
     // A parent that is not judged has no finding to follow from.
-    (example.judged, example.context) = (vec![of_children], vec![of_parent]);
+    (example.judged, example.context) = (vec![for_children], vec![parent_part]);
     let all = inherited(&example);
     assert!(
         all.len() >= 4 && all.iter().all(|of| *of == (true, false)),

@@ -65,10 +65,10 @@ fn told(profile: &str, shoot: &str) -> (Option<String>, bool) {
     let report: Value = serde_json::from_str(&ran.stdout)
         .unwrap_or_else(|_| panic!("{}{}", ran.stdout, ran.stderr));
     let findings = report["findings"].as_array().unwrap();
-    let of = |rule: &str| findings.iter().find(|finding| finding["rule"] == rule);
-    let message = of("lifecycle/deprecated-above-supported")
+    let item = |rule: &str| findings.iter().find(|finding| finding["rule"] == rule);
+    let message = item("lifecycle/deprecated-above-supported")
         .map(|finding| finding["message"].as_str().unwrap().to_owned());
-    (message, of("shoot/maintained-onto-deprecated").is_some())
+    (message, item("shoot/maintained-onto-deprecated").is_some())
 }
 
 #[test]
@@ -99,8 +99,10 @@ fn incompatible_versions_are_ignored() {
     ] {
         for strategy in ["AutoRollingUpdate", "AutoInPlaceUpdate"] {
             let versions = |better: &str, worse: &str| {
-                let version = |number: &str, state: &str, fit: &str| {
-                    format!("{{version: {number}, classification: {state}, {fit}, {updates}}}")
+                let version = |number: &str, state: &str, compatible: &str| {
+                    format!(
+                        "{{version: {number}, classification: {state}, {compatible}, {updates}}}"
+                    )
                 };
                 let all = [
                     version("1.0.0", "supported", all),
@@ -116,9 +118,9 @@ fn incompatible_versions_are_ignored() {
                 (all, excludes, false),
                 (excludes, excludes, false),
             ] {
-                let (message, of_shoot) = told(&versions(better, worse), &shoot);
+                let (message, shoot_part) = told(&versions(better, worse), &shoot);
                 assert_eq!(
-                    (message.is_some(), of_shoot),
+                    (message.is_some(), shoot_part),
                     (moves, moves),
                     "{better} / {worse}: {message:?}"
                 );
@@ -134,8 +136,8 @@ fn the_affected_subset_of_pools_is_named() {
         "{{version: 1.0.0, classification: supported, {updates}}}, {{version: 1.5.0, \
          classification: deprecated, {updates}}}, {{version: 2.0.0, classification: supported}}"
     );
-    let of = profile(false, &versions);
-    let (message, moves) = told(&of, &shoot("AutoInPlaceUpdate"));
+    let item = profile(false, &versions);
+    let (message, moves) = told(&item, &shoot("AutoInPlaceUpdate"));
     assert!(
         moves
             && message
@@ -143,8 +145,8 @@ fn the_affected_subset_of_pools_is_named() {
                 .is_some_and(|message| message.contains("that are updated in place")),
         "{message:?}"
     );
-    assert!(!told(&of, &shoot("AutoRollingUpdate")).1);
-    let two = of.replace(
+    assert!(!told(&item, &shoot("AutoRollingUpdate")).1);
+    let two = item.replace(
         "machineTypes: [",
         "machineTypes: [{name: arm, cpu: \"2\", gpu: \"0\", memory: 8Gi, architecture: arm64}, ",
     );
@@ -171,8 +173,8 @@ fn the_affected_subset_of_pools_is_named() {
 #[test]
 fn versions_that_affect_different_pools_are_reported_separately() {
     let (both, one) = ("architectures: [amd64, arm64]", "architectures: [amd64]");
-    let version = |number: &str, state: &str, fit: &str| {
-        format!("{{version: {number}, classification: {state}, {fit}}}")
+    let version = |number: &str, state: &str, compatible: &str| {
+        format!("{{version: {number}, classification: {state}, {compatible}}}")
     };
     let arm =
         "machineTypes: [{name: arm, cpu: \"2\", gpu: \"0\", memory: 8Gi, architecture: arm64}, ";
@@ -219,16 +221,17 @@ fn versions_that_affect_different_pools_are_reported_separately() {
         ]);
         let report: Value = serde_json::from_str(&ran.stdout).unwrap();
         let findings = report["findings"].as_array().unwrap().iter();
-        let told: Vec<&str> = findings
+        let reported: Vec<&str> = findings
             .filter(|finding| finding["rule"] == "lifecycle/deprecated-above-supported")
             .map(|finding| finding["message"].as_str().unwrap())
             .collect();
-        assert_eq!(told.len(), groups.len(), "{told:#?}");
+        assert_eq!(reported.len(), groups.len(), "{reported:#?}");
         for (from, why) in groups {
             assert!(
-                told.iter()
+                reported
+                    .iter()
                     .any(|message| message.contains(from) && message.contains(why)),
-                "{from}, {why}: {told:#?}"
+                "{from}, {why}: {reported:#?}"
             );
         }
     }
@@ -246,13 +249,13 @@ fn the_update_strategy_limits_what_is_reported() {
                 "{{version: 1.0.0, classification: supported}}, {{version: {deprecated}, \
                  classification: deprecated}}"
             );
-            let of = profile(false, &versions).replace(
+            let item = profile(false, &versions).replace(
                 "{name: linux, ",
                 &format!("{{name: linux, updateStrategy: {strategy}, "),
             );
-            let (message, of_shoot) = told(&of, &shoot("AutoRollingUpdate"));
+            let (message, shoot_part) = told(&item, &shoot("AutoRollingUpdate"));
             assert_eq!(
-                (message.is_some(), of_shoot),
+                (message.is_some(), shoot_part),
                 (moves, moves),
                 "{strategy} {deprecated}"
             );

@@ -132,10 +132,10 @@ fn of_human(text: &str) -> (Helps, BTreeMap<String, usize>) {
                 *unnamed.entry(rule.clone()).or_insert(0) += number;
                 continue;
             }
-            let said = rest
+            let output = rest
                 .split_once(" help: ")
                 .map_or(help.clone(), |(_, help)| squeezed(help));
-            *helps.entry((rule.clone(), said)).or_default() += number;
+            *helps.entry((rule.clone(), output)).or_default() += number;
         }
     }
     (helps, unnamed)
@@ -179,12 +179,12 @@ fn group_help_applies_to_each_finding() {
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         let json = dir.run(&[&args[..], &["--format", "json"]].concat());
         let human = run_at(dir.path(), &args, "", &[], Some(10_000));
-        let (expected, (said, mut unnamed)) = (of_json(&json.stdout), of_human(&human.stdout));
+        let (expected, (output, mut unnamed)) = (of_json(&json.stdout), of_human(&human.stdout));
         groups += human.stdout.matches(" more like this").count();
         several +=
             human.stdout.matches("help: ").count() - human.stdout.matches("\n  help: ").count();
         let name = path.display();
-        for (key, number) in &said {
+        for (key, number) in &output {
             let known = expected.get(key).copied().unwrap_or_default();
             if *number > known {
                 writeln!(
@@ -195,10 +195,10 @@ fn group_help_applies_to_each_finding() {
             }
         }
         for (key, number) in &expected {
-            let mut left = number - said.get(key).copied().unwrap_or_default().min(*number);
-            let of_rule = unnamed.entry(key.0.clone()).or_default();
-            let taken = left.min(*of_rule);
-            *of_rule -= taken;
+            let mut left = number - output.get(key).copied().unwrap_or_default().min(*number);
+            let rule_findings = unnamed.entry(key.0.clone()).or_default();
+            let taken = left.min(*rule_findings);
+            *rule_findings -= taken;
             left -= taken;
             if left > 0 {
                 writeln!(faults, "{name}: {left} findings with {key:?} are not shown").unwrap();

@@ -557,7 +557,7 @@ fn ca_bundles_joined_without_a_newline_are_reported() {
     let bundle = |text: &str| format!("  caBundle: {}\n", serde_json::to_string(text).unwrap());
     let (begin, end) = ("-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----");
     let certificate = format!("{begin}\nMIIB\n{end}");
-    let torn = |parent: &str, child: &str| {
+    let broken = |parent: &str, child: &str| {
         let parent = PARENT.replace("spec:\n", &format!("spec:\n{}", bundle(parent)));
         let child = format!("{CHILD}{}", bundle(child));
         let dir = Dir::with(&[("parent.yaml", &parent), ("child.yaml", &child)]);
@@ -570,16 +570,16 @@ fn ca_bundles_joined_without_a_newline_are_reported() {
         found
     };
     let ended = format!("{certificate}\n");
-    assert!(torn(&certificate, &certificate));
-    assert!(torn(&certificate, &format!("# ours\n{ended}")));
-    assert!(torn(&format!("{ended}  "), &ended));
+    assert!(broken(&certificate, &certificate));
+    assert!(broken(&certificate, &format!("# ours\n{ended}")));
+    assert!(broken(&format!("{ended}  "), &ended));
     for (parent, child) in [
         (&ended, certificate.clone()),
         (&certificate, format!("\n{ended}")),
         (&certificate, format!(" \r\n{ended}")),
         (&String::new(), ended.clone()),
     ] {
-        assert!(!torn(parent, &child), "{parent:?} {child:?}");
+        assert!(!broken(parent, &child), "{parent:?} {child:?}");
     }
 }
 
@@ -812,11 +812,14 @@ fn a_missing_field_does_not_hide_errors_at_the_same_key() {
         "capabilityFlavors": [{"architecture": ["amd64"]}]}]}],
         "machineTypes": [{"name": "m", "cpu": "1", "gpu": "0", "memory": "1Gi", "capabilities": {"architecture": ["amd64"]}}]}}"#;
     let version = r#""version": "2.1.0""#;
-    let life =
+    let timeline =
         r#""lifecycle": [{"classification": "deprecated", "startTime": "2026-06-01T00:00:00Z"}]"#;
     let constraint = r#""kubeletVersionConstraint": "< 1.34""#;
-    let mut told = Vec::new();
-    for entry in [[constraint, life, version], [life, constraint, version]] {
+    let mut reported = Vec::new();
+    for entry in [
+        [constraint, timeline, version],
+        [timeline, constraint, version],
+    ] {
         let child = format!(
             r#"{{"apiVersion": "core.gardener.cloud/v1beta1", "kind": "NamespacedCloudProfile",
             "metadata": {{"name": "c", "namespace": "n"}}, "spec": {{"parent": {{"kind": "CloudProfile", "name": "p"}},
@@ -830,12 +833,16 @@ fn a_missing_field_does_not_hide_errors_at_the_same_key() {
             .map(|finding| finding["rule"].to_string())
             .collect();
         rules.sort();
-        told.push(rules);
+        reported.push(rules);
     }
-    assert_eq!(told[0], told[1]);
+    assert_eq!(reported[0], reported[1]);
     assert!(
-        told[0].iter().any(|rule| rule.contains("disabled-gate"))
-            && told[0].iter().any(|rule| rule.contains("missing-flavors")),
-        "{told:?}"
+        reported[0]
+            .iter()
+            .any(|rule| rule.contains("disabled-gate"))
+            && reported[0]
+                .iter()
+                .any(|rule| rule.contains("missing-flavors")),
+        "{reported:?}"
     );
 }

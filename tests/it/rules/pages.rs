@@ -99,7 +99,7 @@ fn repeated(lines: &[&str], times: usize) -> String {
 
 #[test]
 fn every_page_matches_the_actual_output() {
-    for rule in cpcap::rules::all() {
+    for rule in cpcap::check::rules::all() {
         let path = crate::common::root().join(format!("docs/rules/{}.md", rule.name));
         let played = play(&std::fs::read_to_string(&path).unwrap());
         golden(path, &played.text);
@@ -145,7 +145,7 @@ fn every_page_belongs_to_a_rule() {
             .with_extension("");
         let name = name.to_str().unwrap().replace('\\', "/");
         assert!(
-            cpcap::rules::find(&name).is_some(),
+            cpcap::check::rules::find(&name).is_some(),
             "docs/rules/{name}.md belongs to no rule"
         );
     }
@@ -153,12 +153,12 @@ fn every_page_belongs_to_a_rule() {
 
 #[test]
 fn rule_names_are_valid_and_unique() {
-    let mut names: Vec<&str> = cpcap::rules::all().map(|rule| rule.name).collect();
+    let mut names: Vec<&str> = cpcap::check::rules::all().map(|rule| rule.name).collect();
     let count = names.len();
     names.sort_unstable();
     names.dedup();
     assert_eq!(names.len(), count, "two rules share a name");
-    for rule in cpcap::rules::all() {
+    for rule in cpcap::check::rules::all() {
         assert!(
             rule.summary.ends_with('.') && !rule.summary.contains('\n'),
             "{}: the summary is one sentence",
@@ -176,7 +176,7 @@ fn rule_names_are_valid_and_unique() {
 
 #[test]
 fn pages_start_with_the_rule_summary() {
-    for rule in cpcap::rules::all() {
+    for rule in cpcap::check::rules::all() {
         let path = crate::common::root().join(format!("docs/rules/{}.md", rule.name));
         let page = std::fs::read_to_string(path).unwrap();
         let paragraph = page.lines().skip(2).take_while(|line| !line.is_empty());

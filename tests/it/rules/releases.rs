@@ -3,10 +3,10 @@
 use std::fmt::Write as _;
 use std::fs;
 
-use cpcap::config::release::ReleaseEffect::{
+use cpcap::base::config::release::ReleaseEffect::{
     AddsField, Introduces, NotSimulated, RemovesField, SupportsKubernetes,
 };
-use cpcap::config::release::{CHANGES, GardenerRelease};
+use cpcap::base::config::release::{CHANGES, GardenerRelease};
 use serde_json::{Value, json};
 
 use crate::common::{Dir, golden, root};

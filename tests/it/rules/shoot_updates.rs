@@ -113,8 +113,8 @@ fn errors(findings: &[Value]) -> Vec<String> {
 }
 
 fn messages(findings: &[Value], rule: &str) -> Vec<String> {
-    let of_rule = findings.iter().filter(|finding| finding["rule"] == rule);
-    of_rule
+    let rule_findings = findings.iter().filter(|finding| finding["rule"] == rule);
+    rule_findings
         .map(|finding| finding["message"].as_str().unwrap().to_owned())
         .collect()
 }
@@ -193,31 +193,31 @@ fn profile_switches_are_checked_even_with_missing_profiles() {
             &shoot(to, &pools, ""),
             &[],
         );
-        let refused = messages(&findings, "shoot/forbidden-profile-move");
+        let rejected = messages(&findings, "shoot/forbidden-profile-move");
         assert!(errors(&findings).is_empty(), "the server names no field");
-        !refused.is_empty()
+        !rejected.is_empty()
     };
-    let (other_profile, theirs, gone) = (
+    let (other_profile, theirs, removed) = (
         "kind: CloudProfile, name: other",
         "kind: NamespacedCloudProfile, name: theirs",
         "name: gone",
     );
-    for (profiles, from, to, refused) in [
+    for (profiles, from, to, rejected) in [
         // All profiles are in the input.
         (&[LEGACY, &other, CHILD][..], PROFILE, OWN, false),
         (&[LEGACY, &other, CHILD], OWN, PROFILE, false),
         (&[LEGACY, &other, CHILD], other_profile, OWN, true),
         // The old profile is missing.
-        (&[LEGACY, CHILD], gone, PROFILE, true),
-        (&[LEGACY, CHILD], gone, OWN, true),
+        (&[LEGACY, CHILD], removed, PROFILE, true),
+        (&[LEGACY, CHILD], removed, OWN, true),
         (&[LEGACY, CHILD], theirs, PROFILE, true),
         (&[LEGACY, CHILD], theirs, OWN, true),
         // The old profile's parent is missing, but its name is known.
         (&[LEGACY, &elsewhere], theirs, PROFILE, true),
         // The new profile is missing, or both are.
-        (&[LEGACY, CHILD], PROFILE, gone, true),
-        (&[LEGACY, CHILD], OWN, gone, true),
-        (&[], PROFILE, gone, true),
+        (&[LEGACY, CHILD], PROFILE, removed, true),
+        (&[LEGACY, CHILD], OWN, removed, true),
+        (&[], PROFILE, removed, true),
         (&[CHILD], PROFILE, OWN, false),
         (&[], PROFILE, OWN, false),
         (&[], OWN, PROFILE, false),
@@ -226,7 +226,7 @@ fn profile_switches_are_checked_even_with_missing_profiles() {
     ] {
         assert_eq!(
             moves(profiles, from, to),
-            refused,
+            rejected,
             "{from} -> {to}, {} files",
             profiles.len()
         );
@@ -243,9 +243,9 @@ fn a_removed_machine_type_blocks_updates_in_capability_profiles() {
             let stored = shoot(reference, &pools("1.0.0"), "");
             let lost = |object: &str| {
                 let findings = lint(&profiles, Some(&stored), object, &[]);
-                let said = messages(&findings, "shoot/unknown-machine-type");
+                let output = messages(&findings, "shoot/unknown-machine-type");
                 assert!(errors(&findings).is_empty(), "{findings:?}");
-                !said.is_empty()
+                !output.is_empty()
             };
             assert!(
                 !lost(&stored),
@@ -279,9 +279,9 @@ fn a_removed_or_unknown_region_counts_as_changed() {
     let update = |old: &str, new: &str| errors(&lint(&[LEGACY], Some(old), new, &[]));
     let stored = |more: &str| shoot(PROFILE, &pools, more);
     let in_region = |text: String, region: &str| text.replace("  region: europe\n", region);
-    let gone = in_region(stored(""), "");
+    let missing = in_region(stored(""), "");
     let removed = ["Invalid spec.region", "Required spec.region"];
-    let later = lint(&[LEGACY], Some(&stored("")), &gone, &[]);
+    let later = lint(&[LEGACY], Some(&stored("")), &missing, &[]);
     assert!(
         later
             .iter()
@@ -289,14 +289,14 @@ fn a_removed_or_unknown_region_counts_as_changed() {
                 && finding["rule"] == "shoot/unknown-region"),
         "{later:?}"
     );
-    assert_eq!(update(&stored(""), &gone), removed);
+    assert_eq!(update(&stored(""), &missing), removed);
     assert_eq!(
-        update(&stored(restricted), &gone),
+        update(&stored(restricted), &missing),
         removed,
         "what static validation says of the field is not said again"
     );
     assert_eq!(
-        errors(&lint(&[LEGACY], None, &gone, &[])),
+        errors(&lint(&[LEGACY], None, &missing, &[])),
         ["Required spec.region"],
         "on create nothing is looked up"
     );
@@ -334,7 +334,7 @@ fn internal_api_versions_are_rejected_regardless_of_other_errors() {
         at("providerConfig"),
     ];
     // A malformed version fails static validation, so also look at the deferred admission errors.
-    let of = |text: &str| {
+    let item = |text: &str| {
         let mut findings = lint(
             &[LEGACY],
             None,
@@ -364,20 +364,20 @@ fn internal_api_versions_are_rejected_regardless_of_other_errors() {
         all
     };
     assert_eq!(
-        of(&same),
+        item(&same),
         with_parts(&["Invalid spec.provider.workers[0].cri.containerRuntimes[0].type"])
     );
-    assert_eq!(of(&other), with_parts(&["Invalid spec.provider.type"]));
+    assert_eq!(item(&other), with_parts(&["Invalid spec.provider.type"]));
     let unreadable = |text: &str| text.replace("version: 1.33.1", "version: 1.33.x");
     assert_eq!(
-        of(&unreadable(&other)),
+        item(&unreadable(&other)),
         with_parts(&[
             "Invalid spec.provider.type",
             "NotSupported spec.kubernetes.version"
         ])
     );
     assert_eq!(
-        of(&unreadable(&same)),
+        item(&unreadable(&same)),
         with_parts(&[
             "Invalid spec.kubernetes.version",
             "NotSupported spec.kubernetes.version"
@@ -413,16 +413,16 @@ fn unresolvable_versions_are_reported_at_their_own_fields() {
         "{version: 1.33.1, classification: supported}",
     );
     let control_plane = "Invalid spec.kubernetes.version".to_owned();
-    let of_pool = |at: usize| format!("Invalid spec.provider.workers[{at}].kubernetes.version");
+    let pool_part = |at: usize| format!("Invalid spec.provider.workers[{at}].kubernetes.version");
     for (versions, wanted) in [
-        (("1.33", ["1.29", "", ""]), vec![of_pool(0)]),
+        (("1.33", ["1.29", "", ""]), vec![pool_part(0)]),
         (("1.29", ["", "", ""]), vec![control_plane.clone()]),
         (
             ("1.29", ["", "1.28", "1.27"]),
-            vec![control_plane.clone(), of_pool(1)],
+            vec![control_plane.clone(), pool_part(1)],
         ),
-        (("x", ["", "", "y"]), vec![control_plane, of_pool(2)]),
-        (("1.33", ["", "1.28", "1.27"]), vec![of_pool(1)]),
+        (("x", ["", "", "y"]), vec![control_plane, pool_part(2)]),
+        (("1.33", ["", "1.28", "1.27"]), vec![pool_part(1)]),
         (("1.33", ["1.33", "", ""]), vec![]),
     ] {
         let object = with(versions.0, versions.1);

@@ -315,8 +315,8 @@ fn error_lists_name_only_valid_values_of_the_same_image() {
         "",
     ));
     let text = run.text("shoot/unknown-image-version");
-    for fits in ["linux:1592.9.0", "linux:1592.8.0", "linux:1600.1.0"] {
-        assert!(text.contains(fits), "{fits}: {text}");
+    for compatible in ["linux:1592.9.0", "linux:1592.8.0", "linux:1600.1.0"] {
+        assert!(text.contains(compatible), "{compatible}: {text}");
     }
     assert!(
         !text.contains("7.1.0") && !text.contains("1443") && !text.contains("2.0.0"),
@@ -412,7 +412,7 @@ fn an_unreadable_part_of_a_profile_hides_only_what_depends_on_it() {
     let child = "---\napiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\n\
         metadata: {name: own, namespace: garden-p}\n\
         spec: {parent: {kind: CloudProfile, name: example}}\n";
-    let of_child = text.replace(
+    let child_part = text.replace(
         "{kind: CloudProfile, name: example}",
         "{kind: NamespacedCloudProfile, name: own}",
     );
@@ -469,7 +469,7 @@ fn an_unreadable_part_of_a_profile_hides_only_what_depends_on_it() {
         left.push("shoot/unknown-profile");
         left.sort_unstable();
         assert_eq!(rules(&profile, &text), left, "{part}");
-        let merged = rules(&format!("{profile}{child}"), &of_child);
+        let merged = rules(&format!("{profile}{child}"), &child_part);
         assert_eq!(merged, left, "{part} of the parent");
         let run = Run::new(
             &[("profile.yaml", &profile), ("shoot.yaml", &text)],
@@ -503,12 +503,12 @@ fn a_similarly_named_profile_is_suggested() {
         &[("p.yaml", PROFILE), ("c.yaml", child), ("s.yaml", &text)],
         &["--with", "p.yaml", "--with", "c.yaml", "s.yaml"],
     );
-    let said = elsewhere.text("shoot/unknown-profile");
+    let output = elsewhere.text("shoot/unknown-profile");
     assert!(
-        said.contains(
+        output.contains(
             "the profile in namespace `garden-q` cannot be used by a Shoot in `garden-p`"
         ),
-        "{said}"
+        "{output}"
     );
 }
 
@@ -519,19 +519,19 @@ fn an_unknown_image_name_is_reported() {
         "type: small, image: {name: nope, version: 1.0.0}",
         "",
     );
-    let said = Run::update(
+    let output = Run::update(
         &old,
         &old.replace("name: nope, version: 1.0.0", "name: nopes, version: 1.0.0"),
     );
-    let said = said
+    let output = output
         .findings
         .iter()
         .map(|finding| finding["message"].as_str().unwrap())
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        said.contains("no image `nopes`") && !said.contains("whose version"),
-        "{said}"
+        output.contains("no image `nopes`") && !output.contains("whose version"),
+        "{output}"
     );
 }
 
@@ -869,12 +869,12 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
     );
     let child = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
         {name: own, namespace: garden-p}\nspec: {parent: {kind: CloudProfile, name: example}}\n";
-    let said = |profile: &str, old: Option<&str>, text: &str| {
+    let output = |profile: &str, old: Option<&str>, text: &str| {
         let own = text.replace(
             "{kind: CloudProfile, name: example}",
             "{kind: NamespacedCloudProfile, name: own}",
         );
-        let of = |text: &str| {
+        let item = |text: &str| {
             let mut files = vec![("p.yaml", profile), ("c.yaml", child), ("s.yaml", text)];
             let mut args = vec!["--with=p.yaml", "--with=c.yaml", "s.yaml"];
             if let Some(old) = old {
@@ -882,11 +882,11 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
                 args.push("--old=old.yaml");
             }
             let run = Run::new(&files, &args);
-            let of_rule = run
+            let rule_findings = run
                 .findings
                 .iter()
                 .filter(|finding| finding["rule"] == "shoot/replaced-version");
-            of_rule
+            rule_findings
                 .map(|finding| {
                     format!(
                         "{} {}",
@@ -896,9 +896,9 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
                 })
                 .collect::<Vec<_>>()
         };
-        let found = of(text);
+        let found = item(text);
         // A child of the profile offers the same.
-        assert_eq!(found.len(), of(&own).len());
+        assert_eq!(found.len(), item(&own).len());
         found
     };
     let pool = |version: &str| {
@@ -909,7 +909,7 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
         )
     };
     for version in ["1592.1.0-sec.2", "v1592.1.0-sec.2", "1592.1.0.1"] {
-        let found = said(profile, None, &pool(version));
+        let found = output(profile, None, &pool(version));
         assert!(
             matches!(&found[..], [one] if one.starts_with("spec.provider.workers[0].machine.image.version") && one.contains("`1592.9.0`")),
             "{found:?}"
@@ -917,17 +917,20 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
     }
     // Shorter versions resolve normally, and a version that the profile defines is used as is.
     for version in ["1592", "1592.9", "1592.9.0", ""] {
-        assert!(said(profile, None, &pool(version)).is_empty(), "{version}");
+        assert!(
+            output(profile, None, &pool(version)).is_empty(),
+            "{version}"
+        );
     }
-    assert!(said(&many, None, &pool("1592.1.0-sec.2")).is_empty());
+    assert!(output(&many, None, &pool("1592.1.0-sec.2")).is_empty());
     let control_plane = |version: &str| shoot(version, "type: small", "");
-    let found = said(profile, None, &control_plane("1.32.0-rc.1"));
+    let found = output(profile, None, &control_plane("1.32.0-rc.1"));
     assert!(
         matches!(&found[..], [one] if one.starts_with("spec.kubernetes.version") && one.contains("`1.34.0`")),
         "{found:?}"
     );
     assert_eq!(
-        said(
+        output(
             profile,
             Some(&control_plane("1.32.5")),
             &control_plane("1.32.0-rc.1")
@@ -935,13 +938,13 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
         .len(),
         1
     );
-    assert!(said(profile, None, &control_plane("1.33")).is_empty());
+    assert!(output(profile, None, &control_plane("1.33")).is_empty());
     let own = shoot(
         "1.33.1",
         "type: small",
         ", kubernetes: {version: 1.32.0-rc.1}",
     );
-    let found = said(profile, None, &own);
+    let found = output(profile, None, &own);
     assert!(
         matches!(&found[..], [one] if one.starts_with("spec.provider.workers[0].kubernetes.version")),
         "{found:?}"
@@ -949,17 +952,17 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
 
     // A profile or child that defines such a version is reported.
     let rule = "design/version-of-many-parts";
-    let offered = |name: &str, text: &str| {
+    let available = |name: &str, text: &str| {
         let run = Run::new(&[("p.yaml", &many), (name, text)], &["--with=p.yaml", name]);
         run.rules().iter().filter(|found| **found == rule).count()
     };
-    assert_eq!(offered("own.yaml", &many), 1);
-    assert_eq!(offered("own.yaml", profile), 0);
+    assert_eq!(available("own.yaml", &many), 1);
+    assert_eq!(available("own.yaml", profile), 0);
     let images = "spec: {parent: {kind: CloudProfile, name: example}, machineImages: \
         [{name: mine, versions: [{version: 1.0.0-a.b, architectures: [amd64]}, \
         {version: 1.0.0-a-b, architectures: [amd64]}]}]}";
     assert_eq!(
-        offered(
+        available(
             "c.yaml",
             &child.replace(
                 "spec: {parent: {kind: CloudProfile, name: example}}",
@@ -979,7 +982,7 @@ fn a_conflicting_cloud_profile_name_is_reported() {
             &both,
         )
     };
-    let said = |text: &str, args: &[&str]| {
+    let output = |text: &str, args: &[&str]| {
         let files = [("p.yaml", PROFILE), ("s.yaml", text)];
         let args: Vec<&str> = args
             .iter()
@@ -1002,18 +1005,18 @@ fn a_conflicting_cloud_profile_name_is_reported() {
         ("own", "kind: NamespacedCloudProfile, name: own", 1),
     ] {
         assert_eq!(
-            said(&with("1.32.5", name, reference), &[]),
+            output(&with("1.32.5", name, reference), &[]),
             found,
             "{name} {reference}"
         );
         assert_eq!(
-            said(&with("1.32.5", name, reference), &["--operation=create"]),
+            output(&with("1.32.5", name, reference), &["--operation=create"]),
             0,
             "a new Shoot is refused"
         );
     }
     assert_eq!(
-        said(&with("1.34.0", "other", "name: example"), &[]),
+        output(&with("1.34.0", "other", "name: example"), &[]),
         0,
         "the name is refused"
     );

@@ -244,10 +244,10 @@ fn children_do_not_repeat_what_their_parent_causes() {
         )
         .stdout
     };
-    let of_parent = found(&[]);
+    let parent_part = found(&[]);
     assert!(
-        of_parent.contains("selection/unreachable-flavor")
-            && of_parent.contains("selection/machine-type-without-supported-image")
+        parent_part.contains("selection/unreachable-flavor")
+            && parent_part.contains("selection/machine-type-without-supported-image")
     );
     for n in 0..5 {
         dir.write(
@@ -260,7 +260,7 @@ fn children_do_not_repeat_what_their_parent_causes() {
             ),
         );
     }
-    assert_eq!(found(&[]), of_parent);
+    assert_eq!(found(&[]), parent_part);
     // The child's own flavors are reported.
     dir.write(
         "child-0.yaml",
@@ -298,24 +298,24 @@ fn one_entry_has_one_finding() {
         "parent.yaml",
         "child.yaml",
     ]);
-    let of_version: Vec<&str> = ran
+    let per_version: Vec<&str> = ran
         .stdout
         .lines()
         .filter(|line| line.contains("machineImages[0].versions[0]"))
         .collect();
     assert_eq!(
-        of_version
+        per_version
             .iter()
             .filter(|line| line.contains("shadowed-entry"))
             .count(),
         0,
-        "{of_version:?}"
+        "{per_version:?}"
     );
     assert!(
-        of_version
+        per_version
             .iter()
             .any(|line| line.contains("overridden-field")),
-        "{of_version:?}"
+        "{per_version:?}"
     );
     assert!(
         ran.stdout.contains("machineTypes[0]") && ran.stdout.contains("shadowed-entry"),

@@ -178,7 +178,7 @@ fn rule_table() {
             .filter_map(|row| row.split('`').next())
         {
             assert!(
-                cpcap::rules::find(name).is_some(),
+                cpcap::check::rules::find(name).is_some(),
                 "docs/rules.md counts findings of `{name}`, which is no rule"
             );
         }
@@ -223,9 +223,9 @@ fn found_in(directory: &std::path::Path) -> String {
                 .position(|severity| finding["severity"] == *severity)
                 .unwrap();
             let key = (severity, finding["rule"].as_str().unwrap().to_owned());
-            let [all, of_files] = counts.entry(key.clone()).or_default();
+            let [all, for_files] = counts.entry(key.clone()).or_default();
             *all += 1;
-            *of_files += usize::from(rules.insert(key));
+            *for_files += usize::from(rules.insert(key));
         }
         let summary = &report["summary"];
         let bad = summary["errors"] != 0 || summary["warnings"] != 0;
@@ -260,8 +260,8 @@ fn found_in(directory: &std::path::Path) -> String {
 /// is checked.
 #[test]
 fn provider_page() {
-    use cpcap::provider::checks::{Decoding, Judge};
-    use cpcap::provider::merge::Merge;
+    use cpcap::gardener::provider::checks::{Decoding, ValidatingComponent};
+    use cpcap::gardener::provider::merge::VersionMergeStrategy;
     let page =
         std::fs::read_to_string(crate::common::root().join("docs/gardener/providers/README.md"))
             .unwrap();
@@ -273,22 +273,22 @@ fn provider_page() {
          constraints on Shoots |\n| --- | --- | --- | --- | --- | --- | --- | --- | --- |\n",
     );
     let yes = |holds: bool| if holds { "yes" } else { "no" };
-    for provider in cpcap::provider::ALL {
+    for provider in cpcap::gardener::provider::ALL {
         let decoding = match provider.checks.decoding {
             Decoding::Strict => "strict",
             Decoding::Lenient => "unknown fields are ignored",
             Decoding::Nobody => "not decoded",
         };
         let validator = match provider.checks.judge {
-            Judge::Webhook => "webhook",
-            Judge::WebhookInWords => "webhook, without a field path",
-            Judge::Controller => "controllers, after admission",
-            Judge::Nobody => "none",
+            ValidatingComponent::Webhook => "webhook",
+            ValidatingComponent::WebhookInWords => "webhook, without a field path",
+            ValidatingComponent::Controller => "controllers, after admission",
+            ValidatingComponent::Nobody => "none",
         };
         let children = match (provider.validate_child.is_some(), provider.merge) {
-            (true, Merge::ByVersion) => "validated; merged by version",
-            (true, Merge::Appended) => "validated; versions are appended",
-            (false, Merge::Never) => "not supported",
+            (true, VersionMergeStrategy::ByVersion) => "validated; merged by version",
+            (true, VersionMergeStrategy::Appended) => "validated; versions are appended",
+            (false, VersionMergeStrategy::Never) => "not supported",
             (validated, merge) => panic!("{}: {validated} {merge:?}", provider.name),
         };
         let lookup = match (provider.lookup.is_known(), provider.lookup.is_by_flavor()) {
@@ -324,7 +324,7 @@ fn provider_page() {
     let pages = std::fs::read_dir(crate::common::root().join("docs/gardener/providers"))
         .unwrap()
         .count();
-    assert_eq!(pages, cpcap::provider::ALL.len() + 1);
+    assert_eq!(pages, cpcap::gardener::provider::ALL.len() + 1);
     golden(
         "docs/gardener/providers/README.md",
         &format!("{before}<!-- table -->\n{table}<!-- /table -->\n{after}"),
@@ -355,7 +355,7 @@ fn json_schemas() {
         "verbs",
     ]
     .map(str::to_owned);
-    let editors: Vec<String> = cpcap::editor::names()
+    let editors: Vec<String> = cpcap::output::schemas::names()
         .into_iter()
         .map(|(name, _)| name)
         .collect();
@@ -410,12 +410,12 @@ fn help() {
             "{title}: there are no examples"
         );
         // A wrapped example cannot be copied.
-        let of_examples = examples
+        let for_examples = examples
             .unwrap_or_default()
             .lines()
             .take_while(|line| !line.is_empty());
         assert!(
-            of_examples.clone().all(|line| line.starts_with("  ")),
+            for_examples.clone().all(|line| line.starts_with("  ")),
             "{title}: an example is too wide"
         );
         let args: Vec<&str> = if command.is_empty() {

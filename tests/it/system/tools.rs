@@ -18,19 +18,19 @@ fn scripts_print_usage_for_missing_arguments() {
         ("fuzz/coverage/run", &["no-such-target"]),
         ("tools/reproducible", &["--keep"]),
     ] {
-        let (code, said) = ran(&root().join(script), args);
+        let (code, output) = ran(&root().join(script), args);
         assert!(
             code.is_some_and(|code| code > 0),
-            "{script} {args:?}: {said}"
+            "{script} {args:?}: {output}"
         );
         let usage = format!("usage: {script} ");
         assert!(
-            said.contains(&usage) && said.lines().count() == 1,
-            "{script} {args:?}: {said}"
+            output.contains(&usage) && output.lines().count() == 1,
+            "{script} {args:?}: {output}"
         );
     }
-    let (_, said) = ran(&root().join("fuzz/coverage/run"), &[]);
-    let (_, listed) = said.trim_end().rsplit_once(": ").unwrap();
+    let (_, output) = ran(&root().join("fuzz/coverage/run"), &[]);
+    let (_, listed) = output.trim_end().rsplit_once(": ").unwrap();
     let names: Vec<_> = TARGETS.iter().map(|target| target.name).collect();
     assert_eq!(listed.split(' ').collect::<Vec<_>>(), names);
 }

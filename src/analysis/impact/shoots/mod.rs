@@ -18,7 +18,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::maintenance::{Cluster, MaintainedPool};
 use crate::gardener::shoot::{
@@ -67,21 +66,21 @@ pub(crate) fn shoot_changes<'a>(
         create: false,
         gates: Gates::default(),
     };
-    let judged = admit_shoot(written, request);
-    let refused: BTreeSet<usize> = judged
+    let admitted = admit_shoot(written, request);
+    let rejected: BTreeSet<usize> = admitted
         .faults()
         .filter(|fault| fault.error.is_some())
         .filter_map(|fault| fault.worker)
-        .collect_ordered();
-    let after = judged.shoot;
+        .collect();
+    let after = admitted.shoot;
     // Pools are identified by name from here on.
-    let refused: BTreeSet<&str> = after
+    let rejected: BTreeSet<&str> = after
         .workers
         .iter()
         .enumerate()
-        .filter(|(at, _)| refused.contains(at))
+        .filter(|(at, _)| rejected.contains(at))
         .map(|(_, worker)| *worker.name)
-        .collect_ordered();
+        .collect();
     let moved = format_reference(&before) != format_reference(&after);
     let user = AffectedPool {
         region: *after.region,
@@ -146,15 +145,15 @@ pub(crate) fn shoot_changes<'a>(
             comparison.place(old, spans.0),
             comparison.place(new, spans.1),
         );
-        let is_refused = refused.contains(name);
+        let is_rejected = rejected.contains(name);
         comparison.compare_selection(
             (&before, worker_before),
             (&after, worker),
             places,
-            is_refused,
+            is_rejected,
         );
         // A rejected pool is never maintained.
-        if !is_refused {
+        if !is_rejected {
             comparison.window(
                 &clusters,
                 (windows.0.get(name).copied(), windows.1.get(name).copied()),
@@ -393,12 +392,12 @@ impl<'a> ShootComparison<'_, 'a> {
         let volume = |worker: &Worker<'a>| worker.volume_type().and_then(|name| non_empty(*name));
         // The volume size matters only if the profile sets a minimum.
         let sized = [self.old, self.new].iter().any(|side| {
-            let offer = side.profile.map(|side| &side.offer);
+            let catalog = side.profile.map(|side| &side.offer);
             let storage = |worker: &Worker<'a>| {
-                let machine = offer.and_then(|offer| {
+                let machine = catalog.and_then(|catalog| {
                     Some(
-                        offer
-                            .machine_at(offer.machine(*worker.machine_type)?)
+                        catalog
+                            .machine_at(catalog.machine(*worker.machine_type)?)
                             .machine_type,
                     )
                 });
@@ -409,7 +408,7 @@ impl<'a> ShootComparison<'_, 'a> {
             let by_type = |worker: &Worker<'a>| {
                 let volume_type = worker
                     .volume_type()
-                    .and_then(|name| offer?.volume_type(*name));
+                    .and_then(|name| catalog?.volume_type(*name));
                 volume_type.is_some_and(|volume| volume.min_size.is_some())
             };
             [before, after]
@@ -508,14 +507,14 @@ impl<'a> ShootComparison<'_, 'a> {
         causes
     }
 
-    /// Compares a pool's compatibility, flavor and provider image. `refused` says that the API
+    /// Compares a pool's compatibility, flavor and provider image. `rejected` says that the API
     /// server rejects the new pool.
     fn compare_selection(
         &mut self,
         (shoot_before, before): (&Shoot<'a>, &Worker<'a>),
         (shoot, after): (&Shoot<'a>, &Worker<'a>),
         (old, new): (Option<Place>, Option<Place>),
-        refused: bool,
+        rejected: bool,
     ) {
         if self.old.profile.is_none() || self.new.profile.is_none() {
             return;
@@ -530,13 +529,13 @@ impl<'a> ShootComparison<'_, 'a> {
         );
         let mut changes = Vec::new();
         let impossible = ImpactDetail::Impossible {
-            refusal: refused.then_some(RejectionScope::Change),
+            refusal: rejected.then_some(RejectionScope::Change),
             gone: false,
         };
         match (was.fits, is.fits) {
             (false, false) => {}
-            (false, true) if refused => {}
-            (true, true) if refused => {
+            (false, true) if rejected => {}
+            (true, true) if rejected => {
                 changes.push((impossible, vec![ImpactCause::ChangedShoot], (None, None)));
             }
             (true, false) => {

@@ -409,7 +409,7 @@ impl<'t> ConfigParser<'t, '_> {
             .find(|severity| severity.as_str() == word.value);
         if level.is_none() {
             let words = Severity::ALL.map(Severity::as_str);
-            let meant = near(word.value, words).or_else(|| {
+            let intended = near(word.value, words).or_else(|| {
                 words
                     .into_iter()
                     .find(|known| known.starts_with(word.value))
@@ -418,12 +418,12 @@ impl<'t> ConfigParser<'t, '_> {
                 "unknown severity `{}` (available: error, warning, note)",
                 word.value
             );
-            match meant {
-                Some(meant) => self.helped(
+            match intended {
+                Some(intended) => self.helped(
                     word.span,
                     field,
                     message,
-                    format!("did you mean `{meant}`?"),
+                    format!("did you mean `{intended}`?"),
                 ),
                 None if matches!(field, "deny" | "level") => {
                     self.problem(word.span, field, message);

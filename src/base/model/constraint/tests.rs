@@ -49,14 +49,14 @@ fn checks_as_the_page_says() {
         ("*.01.99999999999999999999", "1.2.3", "1.2.3-a"),
         ("1.x.1|2", "1.9", "2"),
     ];
-    for (constraint, admitted, refused) in table {
+    for (constraint, admitted, rejected) in table {
         for version in admitted.split(' ') {
             assert!(
                 check(constraint, version),
                 "{constraint:?} admits {version}"
             );
         }
-        for version in refused.split(' ') {
+        for version in rejected.split(' ') {
             assert!(
                 !check(constraint, version),
                 "{constraint:?} refuses {version}"

@@ -94,7 +94,7 @@ pub struct ProviderConfig<'t> {
 impl<'t> ProfileReference<'t> {
     /// The profile that a Shoot refers to: `cloudProfile`, else `cloudProfileName`.
     #[must_use]
-    pub fn of_shoot(object: Cursor<'t>) -> Option<Self> {
+    pub fn for_shoot(object: Cursor<'t>) -> Option<Self> {
         let spec = object.field("spec");
         let whole = spec.field("cloudProfile").object(Self::read);
         whole.or_else(|| Self::named(spec.field("cloudProfileName").optional_string()))

@@ -47,9 +47,9 @@ pub(super) fn read(text: &str) -> Result<Time, TimeSyntaxError> {
         };
         return Err((fault, reader.at..text.len()));
     }
-    let of_day = i64::from(hour) * 3600 + i64::from(minute) * 60 + i64::from(second);
+    let day_seconds = i64::from(hour) * 3600 + i64::from(minute) * 60 + i64::from(second);
     Ok(Time {
-        seconds: days(year, month, day) * SECONDS_PER_DAY + of_day - offset,
+        seconds: days(year, month, day) * SECONDS_PER_DAY + day_seconds - offset,
         nanoseconds,
     })
 }

@@ -32,12 +32,12 @@ fn reads_what_go_reads() {
 #[test]
 fn turns_every_day_into_a_date_and_back() {
     for day in (-800_000..3_000_000).step_by(13) {
-        let (year, month, of_month) = civil(day);
+        let (year, month, day_in_month) = civil(day);
         assert_eq!(
             days(
                 year,
                 u32::try_from(month).unwrap(),
-                u32::try_from(of_month).unwrap()
+                u32::try_from(day_in_month).unwrap()
             ),
             day
         );

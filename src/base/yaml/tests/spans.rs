@@ -184,14 +184,14 @@ fn node(text: &str, tree: &Tree<'_>, id: NodeId) {
         NodeKind::Scalar { text: value, style } => {
             let quoted =
                 |quote: char| raw.len() >= 2 && raw.starts_with(quote) && raw.ends_with(quote);
-            let fits = match style {
+            let compatible = match style {
                 Style::Plain => raw.contains(['\n', '\r']) || raw == value,
                 Style::SingleQuoted => quoted('\''),
                 Style::DoubleQuoted => quoted('"'),
                 Style::Literal => raw.starts_with('|'),
                 Style::Folded => raw.starts_with('>'),
             };
-            assert!(fits, "{text:?}: {style:?} {raw:?} is not {value:?}");
+            assert!(compatible, "{text:?}: {style:?} {raw:?} is not {value:?}");
             return;
         }
         NodeKind::Alias(_) => {

@@ -1,6 +1,5 @@
 use std::collections::BTreeSet;
 
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::gardener::capability::architecture;
 
@@ -21,11 +20,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .architectures
             .iter()
             .map(|value| value.value)
-            .collect_ordered();
+            .collect();
         let named: BTreeSet<&str> = architecture::of_flavors(version, view.vocabulary)
             .iter()
             .map(|value| value.value)
-            .collect_ordered();
+            .collect();
         // `capability/conflicting-architectures` reports extra architectures.
         if listed.is_empty() || version.capability_flavors.is_empty() || !listed.is_subset(&named) {
             return;

@@ -4,7 +4,6 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::capability::worker_capability;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 use crate::gardener::capability::Definition;
@@ -50,11 +49,7 @@ fn check_capabilities(
             continue;
         }
         let path = path.field(*capability.name);
-        let named: BTreeSet<&str> = capability
-            .values
-            .iter()
-            .map(|value| value.value)
-            .collect_ordered();
+        let named: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
         for (n, value) in capability
             .values
             .iter()

@@ -11,7 +11,6 @@ use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, Subject};
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling::{differs_by_one_typo, near};
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place};
 use table::{CAUSES, CauseRelation};
 
@@ -30,7 +29,7 @@ pub fn link_causes<'f, 's: 'f>(
 ) {
     let object_files: BTreeMap<*const Subject, FileId> = items
         .filter_map(|item| Some((Arc::as_ptr(item.known_subject()?), item.file)))
-        .collect_ordered();
+        .collect();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
     let mut objects: BTreeMap<*const Subject, Vec<usize>> = BTreeMap::new();
     for (at, finding) in findings.iter().enumerate() {
@@ -40,11 +39,11 @@ pub fn link_causes<'f, 's: 'f>(
         }
     }
     for (object, positions) in objects.iter().filter(|(_, errors)| errors.len() > 1) {
-        let home = object_files.get(object).copied();
+        let origin = object_files.get(object).copied();
         let errors = positions.iter().filter_map(|at| findings.get(*at));
         let mut object_errors = ObjectErrors::new(
             errors
-                .map(|error| LocatedError::new(error, home, &files))
+                .map(|error| LocatedError::new(error, origin, &files))
                 .collect(),
         );
         let causes: Vec<Option<FindingCause>> = (0..positions.len())
@@ -123,13 +122,13 @@ enum SourceDocument {
 }
 
 impl<'f> LocatedError<'f> {
-    fn new(finding: &'f Finding, home: Option<FileId>, files: &Files<'_, '_>) -> Self {
+    fn new(finding: &'f Finding, origin: Option<FileId>, files: &Files<'_, '_>) -> Self {
         let related = finding.related.iter().map(|label| label.place);
         let path = |place: Place| {
             let file = files.get(&place.file)?;
             let start = place.span.start;
             let document = file.document_at(start)?;
-            let own = Some(place.file) == home && document.index == finding.subject.document;
+            let own = Some(place.file) == origin && document.index == finding.subject.document;
             let text = match own {
                 true => SourceDocument::Own,
                 false => SourceDocument::Other(place.file, document.index),

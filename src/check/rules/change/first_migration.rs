@@ -19,9 +19,9 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     walk::machine_types(view.written, |_, machine_type| {
         types += usize::from(machine_type.capabilities.is_empty());
     });
-    let whose = if versions == 1 { "its" } else { "their" };
+    let owner = if versions == 1 { "its" } else { "their" };
     let versions_get = format!(
-        "{} a flavor for each of {whose} `architectures`",
+        "{} a flavor for each of {owner} `architectures`",
         gets(versions, "image version")
     );
     let types_get = format!(

@@ -22,7 +22,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let several = users
             .iter()
             .any(|user| !std::ptr::eq(user.user, first.user));
-        let (verb, whose) = if several {
+        let (verb, owner) = if several {
             ("use", "these Shoots")
         } else {
             ("uses", "this Shoot")
@@ -32,7 +32,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             Path::new("spec").field("machineTypes"),
             format!(
                 "the machine type {} is removed, but {} still {verb} it. The API server accepts \
-                 the removal, but then fails with an internal error on every update of {whose}",
+                 the removal, but then fails with an internal error on every update of {owner}",
                 messages::quoted(name),
                 users::format_users(&users)
             ),

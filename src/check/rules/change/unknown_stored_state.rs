@@ -53,7 +53,7 @@ pub(crate) fn doubt_expired_overrides<'a>(
         )
     };
     let [dropped_before, dropped_after] = [before, after]
-        .map(|child| DroppedVersions::of_namespaced(&child.spec, PreviousState::Nothing, now));
+        .map(|child| DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, now));
     let doubtful: HashSet<_> = dropped_before
         .versions_of(&before.spec)
         .map(|dropped| key(&dropped))

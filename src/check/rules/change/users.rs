@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
 use crate::base::model::natural::natural_all;
-use crate::base::ordering::Order as _;
 use crate::base::source::Place;
 use crate::check::rules::{FindingBuilder, messages};
 
@@ -34,7 +33,7 @@ pub(super) fn group_by_entry<'g, 'a>(
         groups.entry(key).or_default().push(one);
     }
     for users in groups.values_mut() {
-        users.order_by(|a, b| compare_names(a.user, b.user));
+        users.sort_by(|a, b| compare_names(a.user, b.user));
     }
     groups.into_values().collect()
 }

@@ -64,7 +64,7 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
 fn images(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) {
     let list = spec.field("machineImages");
     let mut seen: BTreeMap<String, (&str, Spanned<&str>)> = BTreeMap::new();
-    let is_validated = |i: &usize| view.part.has_all_lists() || view.part.judges_image(*i);
+    let is_validated = |i: &usize| view.part.has_all_lists() || view.part.validates_image(*i);
     for (i, image) in view
         .profile
         .machine_images

@@ -112,15 +112,15 @@ fn unknown_operator(
     let report = FindingBuilder::new(operator.span, path.field("operator"), message)
         .error(ErrorType::Invalid)
         .value(*operator);
-    let Some(meant) = near(*operator, OPERATORS) else {
+    let Some(intended) = near(*operator, OPERATORS) else {
         return report.help(choice);
     };
-    let report = report.help(format!("did you mean `{meant}`? {choice}"));
-    match replace_scalar(view.item.text, operator, meant) {
-        Some(edit) if operator.eq_ignore_ascii_case(meant) => {
-            report.safe_fix(format!("write `{meant}`"), vec![edit])
+    let report = report.help(format!("did you mean `{intended}`? {choice}"));
+    match replace_scalar(view.item.text, operator, intended) {
+        Some(edit) if operator.eq_ignore_ascii_case(intended) => {
+            report.safe_fix(format!("write `{intended}`"), vec![edit])
         }
-        Some(edit) => report.unsafe_fix(format!("write `{meant}`"), vec![edit]),
+        Some(edit) => report.unsafe_fix(format!("write `{intended}`"), vec![edit]),
         None => report,
     }
 }

@@ -13,7 +13,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.spec();
     let list = spec.field("machineImages");
     for (index, image) in view.profile.machine_images.iter().enumerate() {
-        if !image.versions.is_empty() || !view.part.judges_additional(index) {
+        if !image.versions.is_empty() || !view.part.validates_additional(index) {
             continue;
         }
         // Images are never dropped, so the indices match the manifest.

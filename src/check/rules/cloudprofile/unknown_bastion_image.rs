@@ -39,7 +39,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
         };
         let help = match near(*name, images.iter().map(|image| *image.name)) {
-            Some(meant) => format!("did you mean `{meant}`?"),
+            Some(intended) => format!("did you mean `{intended}`?"),
             None => "use a machine image listed in this CloudProfile, or add this one".to_owned(),
         };
         let report = FindingBuilder::new(name.span, path.field("name"), message)
@@ -49,8 +49,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .also(images.span, "the machine images are listed here")
             .help(help)
             .needs(spec.field("machineImages"));
-        let meant = messages::unique_closest_match(*name, images.iter().map(|image| *image.name));
-        reporter.report(edit::write_instead(report, view.item.text, name, meant));
+        let intended =
+            messages::unique_closest_match(*name, images.iter().map(|image| *image.name));
+        reporter.report(edit::write_instead(report, view.item.text, name, intended));
         return;
     };
     let Some(wanted) = version
@@ -71,9 +72,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .help(advice(image, wanted))
         .needs(spec.field("machineImages"));
     let versions = image.versions.iter().map(|version| *version.version());
-    let meant = equal(image, wanted).or_else(|| messages::unique_closest_match(wanted, versions));
+    let intended =
+        equal(image, wanted).or_else(|| messages::unique_closest_match(wanted, versions));
     let wanted = Spanned::new(wanted, version.span);
-    reporter.report(edit::write_instead(report, view.item.text, wanted, meant));
+    reporter.report(edit::write_instead(
+        report,
+        view.item.text,
+        wanted,
+        intended,
+    ));
 }
 
 /// Finds a different spelling of the same version, which an exact lookup misses.
@@ -87,8 +94,10 @@ fn advice(image: &MachineImage<'_>, wanted: &str) -> String {
     let versions = || image.versions.iter().map(|version| *version.version());
     let equal = equal(image, wanted);
     match equal.or_else(|| near(wanted, versions())) {
-        Some(meant) if equal.is_some() => format!("write it exactly as it is listed: `{meant}`"),
-        Some(meant) => format!("did you mean `{meant}`?"),
+        Some(intended) if equal.is_some() => {
+            format!("write it exactly as it is listed: `{intended}`")
+        }
+        Some(intended) => format!("did you mean `{intended}`?"),
         None => "use a listed version, or omit `version` to let the provider extension choose"
             .to_owned(),
     }

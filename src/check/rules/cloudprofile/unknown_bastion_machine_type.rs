@@ -43,7 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         *name,
         machine_types.iter().map(|machine_type| *machine_type.name),
     ) {
-        Some(meant) => format!("did you mean `{meant}`?"),
+        Some(intended) => format!("did you mean `{intended}`?"),
         None => "use a machine type listed in this CloudProfile, or add this one".to_owned(),
     };
     let report = FindingBuilder::new(name.span, path.field("name"), message)
@@ -53,6 +53,6 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .help(help)
         .needs(spec.field("machineTypes"));
     let names = machine_types.iter().map(|machine_type| *machine_type.name);
-    let meant = messages::unique_closest_match(*name, names);
-    reporter.report(edit::write_instead(report, view.item.text, name, meant));
+    let intended = messages::unique_closest_match(*name, names);
+    reporter.report(edit::write_instead(report, view.item.text, name, intended));
 }

@@ -43,21 +43,21 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             }
             _ => "use `patch`, `minor` or `major`",
         };
-        let Some(meant) = near(strategy, STRATEGIES) else {
+        let Some(intended) = near(strategy, STRATEGIES) else {
             reporter.report(report.help(choice));
             return;
         };
-        let report = report.help(format!("did you mean `{meant}`? {choice}"));
+        let report = report.help(format!("did you mean `{intended}`? {choice}"));
         let edit = replace_scalar(
             view.item.text,
             Spanned::new(strategy, image.update_strategy.span),
-            meant,
+            intended,
         );
         reporter.report(match edit {
-            Some(edit) if strategy.eq_ignore_ascii_case(meant) => {
-                report.safe_fix(format!("write `{meant}`"), vec![edit])
+            Some(edit) if strategy.eq_ignore_ascii_case(intended) => {
+                report.safe_fix(format!("write `{intended}`"), vec![edit])
             }
-            Some(edit) => report.unsafe_fix(format!("write `{meant}`"), vec![edit]),
+            Some(edit) => report.unsafe_fix(format!("write `{intended}`"), vec![edit]),
             None => report,
         });
     });

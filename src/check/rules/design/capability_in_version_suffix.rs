@@ -3,7 +3,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::gardener::capability;
 
@@ -39,7 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .map(|value| value.value.to_ascii_lowercase())
         })
         .filter(|value| value.len() > 1 && value.bytes().any(|b| b.is_ascii_alphabetic()))
-        .collect_ordered();
+        .collect();
     let mut found: BTreeMap<&str, SuffixedVersions<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
         let traits: Vec<String> = Version::parse(*version.version())

@@ -2,7 +2,6 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 rule!(
@@ -19,13 +18,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .machine_types
         .iter()
         .map(|machine_type| *machine_type.name)
-        .collect_ordered();
+        .collect();
     let volumes: BTreeSet<&str> = view
         .written
         .volume_types
         .iter()
         .map(|volume_type| *volume_type.name)
-        .collect_ordered();
+        .collect();
     // Report each name once, since it usually appears in several zones.
     let mut reported = BTreeSet::new();
     let spec = Path::new("spec");
@@ -65,9 +64,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                         };
                         let path = path.index(index);
                         let report = report(what, *name, &path, *zone.name, fresh());
-                        let meant = messages::unique_closest_match(name.value, fresh());
+                        let intended = messages::unique_closest_match(name.value, fresh());
                         let text = view.item.text;
-                        reporter.report(edit::write_instead(report, text, *name, meant));
+                        reporter.report(edit::write_instead(report, text, *name, intended));
                     }
                 }
             }

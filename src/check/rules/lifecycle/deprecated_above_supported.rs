@@ -53,7 +53,7 @@ fn report(
     (to, from): (&ExpirableVersion<'_>, &[&ExpirableVersion<'_>]),
     path: &Path<'_>,
 ) -> FindingBuilder {
-    let who = if withdrawn.image.is_some() {
+    let subject = if withdrawn.image.is_some() {
         "worker pools"
     } else {
         "clusters"
@@ -68,7 +68,7 @@ fn report(
         )
     };
     let message = format!(
-        "maintenance updates {who} from {names} (supported) to the deprecated {}, {why}",
+        "maintenance updates {subject} from {names} (supported) to the deprecated {}, {why}",
         owner.version(*to.version)
     );
     let mut report = FindingBuilder::new(to.version.span, path, message)
@@ -80,7 +80,7 @@ fn report(
     for version in from.iter().take(NAMED) {
         report = report.also(
             version.version.span,
-            format!("{who} are updated from this version"),
+            format!("{subject} are updated from this version"),
         );
     }
     report

@@ -58,14 +58,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         positions.extend((0..matcher.range_of(i).len()).map(|j| lasts.then_some((i, j))));
     }
     let mut reported = HashSet::new();
-    for stuck in Maintenance::new(matcher).stuck(now, until) {
-        let Some(date) = stuck
+    for dead_end in Maintenance::new(matcher).dead_ends(now, until) {
+        let Some(date) = dead_end
             .date
-            .filter(|_| stuck.fault != UpdateFailure::NotAVersion)
+            .filter(|_| dead_end.fault != UpdateFailure::NotAVersion)
         else {
             continue;
         };
-        let (component, version, path, scope) = match stuck.on {
+        let (component, version, path, scope) = match dead_end.on {
             StuckOn::Kubernetes(index) => {
                 let version = &profile.kubernetes_versions[index];
                 // The API server rejects an expiration date on the latest version.
@@ -116,7 +116,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "{component} {} expires on {}, and maintenance will then fail{scope}: {}",
             *version.version,
             date.date(),
-            describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain)
+            describe_missing_upgrade_path(dead_end.fault, QuoteStyle::Plain)
         );
         reporter.report(
             FindingBuilder::new(version.because(), path, message)

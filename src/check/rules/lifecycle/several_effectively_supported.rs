@@ -6,7 +6,6 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::overlap::supported_overlaps_in;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -32,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             supported_overlaps_in(view.item.release(), versions, now, 0)
                 .iter()
                 .map(|overlap| overlap.subject)
-                .collect_ordered();
+                .collect();
         let classified = versions
             .iter()
             .any(|version| version.classification.is_some() || !version.stages().is_empty());
@@ -69,7 +68,7 @@ fn report(
     (major, minor): (u64, u64),
     versions: &Minor<'_, '_>,
 ) -> FindingBuilder {
-    let whose = match owner {
+    let possessive = match owner {
         VersionOwner::Kubernetes => format!("Kubernetes {major}.{minor}"),
         VersionOwner::Image(image) => {
             format!("{major}.{minor} of image {}", messages::quoted(image))
@@ -96,7 +95,7 @@ fn report(
         newest.map_or_else(Default::default, |version| version.version.span),
         list.index(index),
         format!(
-            "{} versions of {whose} are supported at once ({names}), so users cannot tell which \
+            "{} versions of {possessive} are supported at once ({names}), so users cannot tell which \
              to avoid. {why}",
             versions.len()
         ),

@@ -75,9 +75,9 @@ fn generated(prefix: &str) -> String {
 
 /// Builds a fix if lower-casing alone makes the name valid.
 fn lower(view: &ObjectView<'_>, name: Spanned<&str>) -> Option<Edit> {
-    let meant = name.to_lowercase();
-    if subdomain_faults(&meant).is_empty() {
-        replace_scalar(view.item.text, name, &meant)
+    let intended = name.to_lowercase();
+    if subdomain_faults(&intended).is_empty() {
+        replace_scalar(view.item.text, name, &intended)
     } else {
         None
     }

@@ -29,9 +29,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             "use the namespace of the project: at most 63 lower-case letters, digits and `-`, \
              starting and ending with a letter or digit",
         );
-        let meant = namespace.to_lowercase();
-        let edit = if label_faults(&meant).is_empty() {
-            replace_scalar(view.item.text, namespace, &meant)
+        let intended = namespace.to_lowercase();
+        let edit = if label_faults(&intended).is_empty() {
+            replace_scalar(view.item.text, namespace, &intended)
         } else {
             None
         };

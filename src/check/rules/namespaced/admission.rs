@@ -58,7 +58,7 @@ impl<'a> AdmissionView<'a> {
 
     /// Visits the errors hidden behind the first rejected Kubernetes version: the other versions,
     /// then the images.
-    pub fn go_on(mut self, mut look: impl FnMut(&Self)) {
+    pub fn go_on(mut self, mut options: impl FnMut(&Self)) {
         let others = self.family.as_ref().map_or_else(Vec::new, |family| {
             kubernetes::validate_versions(family, self.own.settings.now)
                 .skip(1)
@@ -66,12 +66,12 @@ impl<'a> AdmissionView<'a> {
         });
         for fault in others {
             self.kubernetes = Some(fault);
-            look(&self);
+            options(&self);
         }
         self.kubernetes = None;
         self.overrides = self.family.as_ref().map_or_else(Vec::new, |family| {
             overrides::validate_overrides(self.own, family)
         });
-        look(&self);
+        options(&self);
     }
 }

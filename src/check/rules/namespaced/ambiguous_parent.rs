@@ -70,12 +70,12 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         "check each landscape in its own run, or pass only the right CloudProfile"
     });
     for other in others().take(SHOWN) {
-        let says = if is_open {
+        let description = if is_open {
             "another possible parent"
         } else {
             "cpcap did not use this profile"
         };
-        report = report.also_in(place(other.item), says);
+        report = report.also_in(place(other.item), description);
     }
     reporter.report(report);
 }

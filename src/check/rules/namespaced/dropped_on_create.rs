@@ -21,7 +21,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let dropped = if known {
         view.prepared.dropped.clone()
     } else {
-        DroppedVersions::of_namespaced(written, PreviousState::Nothing, view.settings.now)
+        DroppedVersions::for_namespaced(written, PreviousState::Nothing, view.settings.now)
     };
     for version in dropped.versions_of(written) {
         reporter.report(report(view, &version));

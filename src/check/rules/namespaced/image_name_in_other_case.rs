@@ -1,7 +1,6 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
@@ -18,7 +17,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let images = family.parent.profile.machine_images.iter();
     let mut known: BTreeMap<String, _> = images
         .map(|image| (image.name.to_lowercase(), image.name))
-        .collect_ordered();
+        .collect();
     let exact = |name: &str| {
         family
             .parent

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::base::ordering::CollectOrdered as _;
 
 use super::view::MergeResults;
 use crate::base::model::cursor::TimestampField;
@@ -43,7 +42,7 @@ pub(super) fn validate_versions(
         .kubernetes_versions
         .iter()
         .map(|version| *version.version)
-        .collect_ordered();
+        .collect();
     let status: Option<BTreeMap<&str, Spanned<TimestampField>>> = family.old.as_ref().map(|old| {
         old.merged
             .profile

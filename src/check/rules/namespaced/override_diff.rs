@@ -8,7 +8,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cloudprofile::{Capability, MachineImageVersion};
 use crate::base::model::schema;
-use crate::base::ordering::CollectOrdered as _;
 
 /// The fields other than the expiration date in which two versions differ: the stored one and the
 /// new one, both in the format of the parent. Absent and empty lists differ. Architectures that
@@ -94,7 +93,7 @@ fn architectures(map: &mut Map<String, Json>, version: &MachineImageVersion<'_>)
         .architectures
         .iter()
         .map(|value| value.value)
-        .collect_ordered();
+        .collect();
     map.remove("architectures");
     if !set.is_empty() {
         map.insert(

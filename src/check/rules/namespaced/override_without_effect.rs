@@ -2,7 +2,6 @@ use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
 use crate::gardener::merge;
@@ -38,7 +37,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .machine_images
         .iter()
         .map(|image| (*image.name, image))
-        .collect_ordered();
+        .collect();
     for (index, image) in own.machine_images.iter().enumerate() {
         let Some(before) = parent_images.get(*image.name) else {
             continue;
@@ -65,7 +64,7 @@ fn by_name<'a, 't: 'a>(
 ) -> BTreeMap<&'t str, &'a ExpirableVersion<'t>> {
     versions
         .map(|version| (*version.version, version))
-        .collect_ordered()
+        .collect()
 }
 
 fn check_override(

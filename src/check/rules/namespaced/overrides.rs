@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use crate::base::model::cloudprofile::{MachineImage, MachineImageVersion};
 use crate::base::model::cursor::{Spanned, TimestampField};
 use crate::base::model::lifecycle::Classification;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::ImageAddition;
 
@@ -65,7 +64,7 @@ fn images<'v, 't>(
     images
         .iter()
         .map(|image| (*image.name, (image, versions(image))))
-        .collect_ordered()
+        .collect()
 }
 
 /// Returns what each image entry adds to the parent.

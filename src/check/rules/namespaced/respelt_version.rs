@@ -3,7 +3,6 @@ use std::collections::BTreeMap;
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
@@ -24,7 +23,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .machine_images
         .iter()
         .map(|image| (*image.name, image))
-        .collect_ordered();
+        .collect();
     for (index, image) in family.new.uniform.machine_images.iter().enumerate() {
         let Some(parent) = parents.get(*image.name) else {
             continue;
@@ -33,14 +32,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .versions
             .iter()
             .map(|version| (*version.version(), version.version()))
-            .collect_ordered();
+            .collect();
         let values: BTreeMap<Version<'_>, _> = parent
             .versions
             .iter()
             .filter_map(|version| {
                 Some((Version::parse(version.version().value)?, version.version()))
             })
-            .collect_ordered();
+            .collect();
         let image_path = images.index(index);
         let list = image_path.field("versions");
         for (index, version) in image

@@ -11,7 +11,6 @@ use crate::base::model::cloudprofile::{
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::schema;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::yaml::NodeId;
 use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
@@ -83,7 +82,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .machine_images
         .iter()
         .map(|image| (*image.name, image))
-        .collect_ordered();
+        .collect();
     for (index, image) in own.machine_images.iter().enumerate() {
         let Some(old) = known.get(*image.name) else {
             continue;
@@ -204,7 +203,7 @@ impl ShadowReporter<'_, '_, '_> {
         path: &Path<'_>,
     ) {
         let known: BTreeMap<&str, NamedEntry<'_>> =
-            parent.map(|named| (*named.name, named)).collect_ordered();
+            parent.map(|named| (*named.name, named)).collect();
         for (index, own) in own.enumerate() {
             let Some(before) = known.get(*own.name) else {
                 continue;

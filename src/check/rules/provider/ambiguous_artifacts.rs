@@ -1,6 +1,5 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::provider::{COMPARISONS, entry_path};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -35,7 +34,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .flat_map(|image| image.versions.iter())
         .flat_map(|version| version.capability_flavors.iter().map(|flavor| flavor.at))
-        .collect_ordered();
+        .collect();
     // Entries that the parent already has are rejected, so they are never selected.
     let in_parent: BTreeSet<(&str, &str)> = view
         .faults
@@ -44,7 +43,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             WebhookErrorKind::InParent(key) => Some((key.image, key.version)),
             _ => None,
         })
-        .collect_ordered();
+        .collect();
     let layout = BitLayout::new(catalog.vocabulary());
     let mut left = COMPARISONS;
     let mut done: BTreeSet<(&str, &str)> = BTreeSet::new();
@@ -86,7 +85,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             };
             let several = found.len() > 1;
-            let regions: BTreeSet<&str> = found.values().flatten().copied().collect_ordered();
+            let regions: BTreeSet<&str> = found.values().flatten().copied().collect();
             let place = if catalog.is_regional() {
                 format!(
                     " in region{} {}",

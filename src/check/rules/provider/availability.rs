@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::ProviderConfigView;
 
 /// The availability of machine classes by region.
@@ -34,15 +33,13 @@ impl<'a> RegionAvailability<'a> {
             let sets: Vec<BTreeSet<&str>> = lists()
                 .map(|list| list.iter().map(|name| name.value).collect())
                 .collect();
-            let offered = |name: &str| sets.iter().any(|set| !set.contains(name));
+            let available = |name: &str| sets.iter().any(|set| !set.contains(name));
             let machines = view.matcher.machines();
-            let mut classes: BTreeSet<usize> = machines
-                .iter()
-                .map(|machine| machine.class)
-                .collect_ordered();
+            let mut classes: BTreeSet<usize> =
+                machines.iter().map(|machine| machine.class).collect();
             for machine in machines
                 .iter()
-                .filter(|machine| offered(*machine.machine_type.name))
+                .filter(|machine| available(*machine.machine_type.name))
             {
                 classes.remove(&machine.class);
             }

@@ -82,9 +82,9 @@ pub(in crate::check::rules) fn lost_image(
         messages::quoted(image),
         view.profile_name()
     );
-    let images = view
-        .offer()
-        .map_or_else(Span::default, |offer| offer.profile().machine_images.span);
+    let images = view.catalog().map_or_else(Span::default, |catalog| {
+        catalog.profile().machine_images.span
+    });
     view.label_in_profile(
         report(fault, &why).help("use a version listed in the profile"),
         images,

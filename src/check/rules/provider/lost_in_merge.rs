@@ -1,6 +1,5 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::entry_path;
 use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -47,7 +46,7 @@ pub(super) fn versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, 
     child_losses(view)
         .into_iter()
         .map(|lost| (*lost.image.name, *lost.version.version))
-        .collect_ordered()
+        .collect()
 }
 
 /// The losses in the object's own `providerConfig`.
@@ -78,7 +77,7 @@ fn parent_losses<'a>(view: &ProviderConfigView<'a>) -> Vec<LostEntry<'a, 'a>> {
                     .iter()
                     .map(|version| (*image.name, *version.version()))
             })
-            .collect_ordered();
+            .collect();
         lost.retain(|lost| used.contains(&(*lost.image.name, *lost.version.version)));
     }
     lost
@@ -106,14 +105,14 @@ fn report_child_losses(view: &ProviderConfigView<'_>, all: &[LostEntry<'_, '_>])
         }
         None => "This `providerConfig` lists the image twice, and only the last entry is kept",
     };
-    let (entries, whose) = if all.len() == 1 {
+    let (entries, owner) = if all.len() == 1 {
         ("this entry", "the dropped entry's")
     } else {
         ("these entries", "the dropped entries'")
     };
     let message = format!(
         "merging with the parent drops {entries} of {version}. {why}. Shoots that use this \
-         NamespacedCloudProfile cannot find {whose} provider images{}",
+         NamespacedCloudProfile cannot find {owner} provider images{}",
         architectures(view, all)
     );
     let (image, entry) = lost.position;
@@ -136,10 +135,7 @@ fn report_parent_losses(
     lost: &[LostEntry<'_, '_>],
 ) -> FindingBuilder {
     let first = &lost[0];
-    let names: BTreeSet<&str> = lost
-        .iter()
-        .map(|lost| *lost.version.version)
-        .collect_ordered();
+    let names: BTreeSet<&str> = lost.iter().map(|lost| *lost.version.version).collect();
     let part = view.provided.part.as_ref();
     let own = part.and_then(|part| {
         part.config
@@ -222,7 +218,7 @@ fn architectures(view: &ProviderConfigView<'_>, lost: &[LostEntry<'_, '_>]) -> S
     let names: BTreeSet<&str> = versions
         .filter(|version| version.flavors.is_empty())
         .map(ProviderVersion::architecture)
-        .collect_ordered();
+        .collect();
     if names.is_empty() {
         String::new()
     } else {

@@ -10,7 +10,6 @@ use crate::base::model::cloudprofile::{
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
 use crate::base::model::version::Version as ParsedVersion;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::{ProviderConfigView, messages};
 use crate::gardener::capability::Vocabulary;
@@ -283,7 +282,7 @@ fn copied(view: &ProviderConfigView<'_>) -> BTreeSet<Span> {
     versions
         .flat_map(|version| version.capability_flavors.iter())
         .map(|flavor| flavor.at)
-        .collect_ordered()
+        .collect()
 }
 
 fn spellings<'a>(image: &'a ProviderImage<'a>) -> Spellings<'a> {
@@ -316,5 +315,5 @@ fn versions<'a>(
         .flat_map(|image| image.versions.iter().map(move |version| (image, version)));
     versions
         .map(|(image, version)| ((*image.name, *version.version()), version))
-        .collect_ordered()
+        .collect()
 }

@@ -2,7 +2,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::provider::availability::RegionAvailability;
 use crate::check::rules::provider::lost_in_merge;
@@ -41,11 +40,11 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .flat_map(|image| image.versions.iter())
         .map(MachineImageVersion::at)
-        .collect_ordered();
+        .collect();
     // `provider/lost-in-merge` reports entries that merging drops.
-    let mut refused = rejected_versions(view);
-    refused.extend(lost_in_merge::versions(view));
-    let offered = RegionAvailability::new(view);
+    let mut rejected = rejected_versions(view);
+    rejected.extend(lost_in_merge::versions(view));
+    let available = RegionAvailability::new(view);
     let mut left = COMPARISONS;
     let classes = unserved::classes(view);
     let mut found: BTreeMap<MissingImageGroup<'_>, Vec<&IndexedImageVersion<'_, '_>>> =
@@ -59,14 +58,14 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         let key = (*version.image.name, *version.version.version());
         if !active
             || !own.contains(&version.version.at())
-            || refused.contains(&key)
+            || rejected.contains(&key)
             || key.0.is_empty()
             || key.1.is_empty()
         {
             continue;
         }
         for ((regions, cause), classes) in
-            unserved::find(view, &catalog, version, &offered, &classes, &mut left)
+            unserved::find(view, &catalog, version, &available, &classes, &mut left)
         {
             found
                 .entry((version.image_index, regions, classes, cause))
@@ -84,7 +83,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 
 /// The provider images that the webhook itself reports as missing.
 fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'a str)> {
-    let mut refused = BTreeSet::new();
+    let mut rejected = BTreeSet::new();
     for fault in view.faults {
         match fault.what {
             WebhookErrorKind::UnmappedVersion(key)
@@ -94,14 +93,14 @@ fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'
             | WebhookErrorKind::NoFormat(key)
             | WebhookErrorKind::BothFormats(key)
             | WebhookErrorKind::Missing(MissingProviderField::Regions(key)) => {
-                _ = refused.insert((key.image, key.version));
+                _ = rejected.insert((key.image, key.version));
             }
             WebhookErrorKind::Missing(MissingProviderField::Reference(_))
             | WebhookErrorKind::NotOneReference { .. }
             | WebhookErrorKind::ArtifactOutsideFlavors(_) => {
                 let at = names::enclosing_entries(view, &fault.field);
                 if let (Some(image), Some(version)) = (at.image, at.version) {
-                    refused.insert((*image.name, *version.version));
+                    rejected.insert((*image.name, *version.version));
                 }
             }
             WebhookErrorKind::UnmappedImage(key) => {
@@ -110,7 +109,7 @@ fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'
                     .machine_images
                     .iter()
                     .filter(|image| *image.name == key.image);
-                refused.extend(
+                rejected.extend(
                     image
                         .flat_map(|image| image.versions.iter())
                         .map(|version| (key.image, *version.version())),
@@ -119,7 +118,7 @@ fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'
             _ => {}
         }
     }
-    refused
+    rejected
 }
 
 fn report(
@@ -129,7 +128,7 @@ fn report(
     cause: LookupFailureKind,
     versions: &[&IndexedImageVersion<'_, '_>],
 ) -> FindingBuilder {
-    let classes: BTreeSet<usize> = classes.iter().copied().collect_ordered();
+    let classes: BTreeSet<usize> = classes.iter().copied().collect();
     let machines = view
         .matcher
         .machines()
@@ -154,22 +153,22 @@ fn report(
     };
     let why = describe_cause(view, cause, versions.len() == 1);
     // The webhook accepts a flavor without an architecture, which another rule reports.
-    let refused =
+    let rejected =
         view.provided.provider.lookup.judges_shoots && cause != LookupFailureKind::NoArchitecture;
     // Do not say "admitted" if the extension rejects the Shoot or the profile.
-    let fits = match (refused || !view.faults.is_empty(), versions.len()) {
+    let compatible = match (rejected || !view.faults.is_empty(), versions.len()) {
         (false, 1) => "is admitted for",
         (false, _) => "are admitted for",
         (true, 1) => "is compatible with",
         (true, _) => "are compatible with",
     };
-    let effect = match (refused, place.is_empty()) {
+    let effect = match (rejected, place.is_empty()) {
         (true, _) => "the extension's webhook rejects Shoots that use this combination",
         (false, true) => "machine creation fails, and deleting an affected Shoot may hang",
         (false, false) => "machine creation fails there, and deleting an affected Shoot may hang",
     };
     let message = format!(
-        "version{} {names} of image {} {fits} machine type{} {}{place}, but {why}. As a result, \
+        "version{} {names} of image {} {compatible} machine type{} {}{place}, but {why}. As a result, \
          {effect}",
         if versions.len() == 1 { "" } else { "s" },
         messages::quoted(*first.image.name),

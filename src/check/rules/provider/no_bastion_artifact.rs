@@ -2,7 +2,6 @@ use std::collections::BTreeSet;
 
 use crate::analysis::messages::bastion as bastion_messages;
 use crate::analysis::messages::{self, artifacts};
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::selection::names;
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter};
 use crate::gardener::matching::{regions_without_machine_type, select_bastion};
@@ -51,7 +50,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     }
     let unavailable: BTreeSet<&str> = regions_without_machine_type(view.whole, *name)
         .map(|region| *region.name)
-        .collect_ordered();
+        .collect();
     let regions = view
         .whole
         .regions

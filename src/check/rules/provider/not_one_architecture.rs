@@ -24,14 +24,14 @@ pub(super) fn report(
     if compared.is_copied(at.flavor) {
         return None;
     }
-    let says = match count {
+    let problem = match count {
         0 => "has no architecture".to_owned(),
         count => format!("has {count} architectures"),
     };
     let architectures = view.vocabulary.architectures();
     let all = messages::quoted_list(architectures.iter().map(|value| value.value));
     let message = format!(
-        "a flavor{} {says}. Each flavor represents one provider image, so it must have exactly one \
+        "a flavor{} {problem}. Each flavor represents one provider image, so it must have exactly one \
          of {all}",
         at.owner_suffix()
     );

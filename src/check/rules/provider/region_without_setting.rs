@@ -2,7 +2,6 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{region_setting, unknown_region};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
@@ -41,8 +40,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         if has_fallback || entries.is_empty() || entries.iter().any(|region| region.is_empty()) {
             continue;
         }
-        let mut listed: BTreeSet<&str> =
-            entries.iter().map(|region| region.value).collect_ordered();
+        let mut listed: BTreeSet<&str> = entries.iter().map(|region| region.value).collect();
         // Another rule reports a region whose name is misspelled.
         for settings in region_setting::lists(view)
             .iter()
@@ -98,7 +96,7 @@ fn check_floating_pools(
 ) {
     let pools = config.field("constraints").field("floatingPools");
     let regions = pools.list(|pool| *pool.field("region").string());
-    let served: BTreeSet<&str> = regions.iter().copied().collect_ordered();
+    let served: BTreeSet<&str> = regions.iter().copied().collect();
     // The webhook rejects an empty list, and a pool without a region serves all regions.
     if served.is_empty() || served.contains("") {
         return;

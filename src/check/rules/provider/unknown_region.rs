@@ -4,7 +4,6 @@ use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::spelling::is_place_slip;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::short_strings::strings_equal;
 use crate::base::source::Span;
 use crate::check::rules::provider::{entry_path, region_mapping, region_setting};
@@ -30,7 +29,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .regions
         .iter()
         .map(|region| *region.name)
-        .collect_ordered();
+        .collect();
     if known.is_empty() {
         return;
     }
@@ -65,9 +64,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             }
         }
     }
-    let mapped: BTreeMap<&str, RegionOccurrences> = found.into_iter().collect_ordered();
+    let mapped: BTreeMap<&str, RegionOccurrences> = found.into_iter().collect();
     misspelt_settings(view, reporter);
-    let names: BTreeSet<&str> = mapped.keys().copied().collect_ordered();
+    let names: BTreeSet<&str> = mapped.keys().copied().collect();
     let mut foreign = Vec::new();
     for (name, found) in mapped
         .into_iter()
@@ -79,7 +78,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     // Images are often listed for all of a cloud's regions, so one note is enough.
-    foreign.order_by_key(|(_, found)| found.span);
+    foreign.sort_by_key(|(_, found)| found.span);
     if let Some((name, first)) = foreign.first() {
         let entries: usize = foreign.iter().map(|(_, found)| found.count).sum();
         let names = messages::quoted_short_list(foreign.iter().map(|(name, _)| *name), NAMED);
@@ -142,12 +141,12 @@ pub(super) fn misspelt<'a>(
         .regions
         .iter()
         .map(|region| *region.name)
-        .collect_ordered();
+        .collect();
     let named: BTreeSet<&str> = list
         .entries
         .iter()
         .map(|(_, region)| region.value)
-        .collect_ordered();
+        .collect();
     let unknown = named.iter().copied().filter(|name| !known.contains(name));
     unknown
         .filter_map(|name| {
@@ -156,7 +155,7 @@ pub(super) fn misspelt<'a>(
                 intended_region(name, &known, &named).filter(|near| is_place_slip(name, near))?,
             ))
         })
-        .collect_ordered()
+        .collect()
 }
 
 /// Reports only definite typos, because a settings list may cover all of a cloud's regions.

@@ -36,7 +36,7 @@ pub(super) fn find<'a>(
     view: &ProviderConfigView<'a>,
     catalog: &Catalog<'_, 'a>,
     version: &IndexedImageVersion<'_, 'a>,
-    offered: &RegionAvailability<'_>,
+    available: &RegionAvailability<'_>,
     classes: &[MachineRepresentative<'a>],
     left: &mut usize,
 ) -> FailedLookups<'a> {
@@ -45,7 +45,7 @@ pub(super) fn find<'a>(
     } else {
         by_entry
     };
-    find(view, catalog, version, offered, classes, left)
+    find(view, catalog, version, available, classes, left)
 }
 
 /// The regions for which provider images are looked up.
@@ -83,10 +83,10 @@ fn admitted<'c, 'a>(
     version: &IndexedImageVersion<'_, 'a>,
 ) -> impl Iterator<Item = &'c MachineRepresentative<'a>> {
     let matcher = view.matcher;
-    let fits = move |class: &&MachineRepresentative<'_>| {
+    let compatible = move |class: &&MachineRepresentative<'_>| {
         matcher.verdict(class.machine, version) == PairVerdict::Fits
     };
-    classes.iter().filter(fits)
+    classes.iter().filter(compatible)
 }
 
 /// The lookup for providers that do not select by flavor.
@@ -94,7 +94,7 @@ fn by_entry<'a>(
     view: &ProviderConfigView<'a>,
     catalog: &Catalog<'_, 'a>,
     version: &IndexedImageVersion<'_, 'a>,
-    offered: &RegionAvailability<'_>,
+    available: &RegionAvailability<'_>,
     classes: &[MachineRepresentative<'a>],
     left: &mut usize,
 ) -> FailedLookups<'a> {
@@ -109,7 +109,7 @@ fn by_entry<'a>(
             *left = left.saturating_sub(scanned * all.len());
             all.iter()
                 .map(|region| {
-                    let found = catalog.unchosen(image, name, region, architecture);
+                    let found = catalog.lookup_without_flavors(image, name, region, architecture);
                     found.and_then(|found| cause(&found.map(|_| ())))
                 })
                 .collect()
@@ -117,7 +117,7 @@ fn by_entry<'a>(
         *left = left.saturating_sub(all.len());
         let mut by_cause: BTreeMap<LookupFailureKind, Vec<&str>> = BTreeMap::new();
         for (region, cause) in all.iter().zip(causes) {
-            if let Some(cause) = cause.filter(|_| offered.in_region(machine.class, region)) {
+            if let Some(cause) = cause.filter(|_| available.in_region(machine.class, region)) {
                 by_cause.entry(cause).or_default().push(region);
             }
         }
@@ -152,7 +152,7 @@ fn by_flavor<'a>(
     view: &ProviderConfigView<'a>,
     catalog: &Catalog<'_, 'a>,
     version: &IndexedImageVersion<'_, 'a>,
-    offered: &RegionAvailability<'_>,
+    available: &RegionAvailability<'_>,
     classes: &[MachineRepresentative<'a>],
     left: &mut usize,
 ) -> FailedLookups<'a> {
@@ -163,15 +163,15 @@ fn by_flavor<'a>(
     if *left == 0 {
         return failing;
     }
-    let offers = catalog.offers(image, name, &all);
+    let artifacts = catalog.regional_artifacts(image, name, &all);
     for MachineRepresentative { machine, row } in admitted(view, classes, version) {
         let row = row.get_or_init(|| {
             let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
             catalog.machine_row(machine.machine_type, architecture)
         });
-        for alike in offers.alike() {
+        for alike in artifacts.alike() {
             *left = left.saturating_sub(1 + alike.regions.len());
-            let answer = offers.in_alike(alike, row);
+            let answer = artifacts.in_alike(alike, row);
             // Another rule reports a flavor that is chosen and does not state its architecture.
             let Some(cause) =
                 cause(&answer).filter(|cause| *cause != LookupFailureKind::NoArchitecture)
@@ -182,7 +182,7 @@ fn by_flavor<'a>(
                 .regions
                 .iter()
                 .copied()
-                .filter(|region| offered.in_region(machine.class, region))
+                .filter(|region| available.in_region(machine.class, region))
                 .collect();
             if regions.is_empty() {
                 continue;

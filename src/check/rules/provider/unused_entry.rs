@@ -1,6 +1,5 @@
 use std::collections::BTreeMap;
 
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{entry_path, image_path, names as provider_names};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::provider::config::ProviderImage;
@@ -42,7 +41,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let mut known: BTreeMap<&str, std::collections::BTreeSet<&str>> = known
         .into_iter()
         .map(|(name, versions)| (name, versions.into_iter().collect()))
-        .collect_ordered();
+        .collect();
     known.remove("");
     for (index, image) in view
         .artifacts

@@ -2,7 +2,6 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{region_setting, unknown_region};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::provider::fault::WebhookErrorKind;
@@ -159,7 +158,7 @@ fn report(
     let Some((path, first)) = unused.first().filter(|_| !known.is_empty()) else {
         return;
     };
-    let names: BTreeSet<&str> = unused.iter().map(|(_, name)| name.value).collect_ordered();
+    let names: BTreeSet<&str> = unused.iter().map(|(_, name)| name.value).collect();
     let (plural, verb) = if names.len() == 1 {
         ("", "is")
     } else {

@@ -47,7 +47,7 @@ fn report(
     );
     let report = FindingBuilder::new(first.span, &first.field, message)
         .value(shown)
-        .meant(
+        .intended_field(
             flavor_path(&first.field)
                 .unwrap_or_default()
                 .field("capabilities"),

@@ -32,12 +32,12 @@ pub fn correct_location(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option
     let steps = enclosing_objects(view, &problem.field).0;
     let (owner, outer) = steps.split_last()?;
     if near(name, owner.of.fields.iter().map(|field| field.name))
-        .is_some_and(|meant| differs_by_one_typo(name, meant))
+        .is_some_and(|intended| differs_by_one_typo(name, intended))
     {
         return None;
     }
-    if let Some(home) = other_kind(view.item.object.kind, owner, name) {
-        return Some(home);
+    if let Some(origin) = other_kind(view.item.object.kind, owner, name) {
+        return Some(origin);
     }
     // Below a sibling: the line is not indented deep enough.
     let below: Vec<FieldPath> = owner

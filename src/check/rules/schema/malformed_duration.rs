@@ -40,10 +40,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(
             match (days(value), unquoted_span(tree, text, problem.node)) {
                 (Some(hours), Some(span)) => {
-                    let meant = format!("{hours}h");
+                    let intended = format!("{hours}h");
                     report
-                        .help(format!("write days in hours: `{meant}`"))
-                        .safe_fix(format!("write `{meant}`"), vec![Edit { span, text: meant }])
+                        .help(format!("write days in hours: `{intended}`"))
+                        .safe_fix(
+                            format!("write `{intended}`"),
+                            vec![Edit {
+                                span,
+                                text: intended,
+                            }],
+                        )
                 }
                 _ => report.help("write numbers with units, such as `20m` or `1h30m`"),
             },

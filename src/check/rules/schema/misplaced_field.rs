@@ -15,14 +15,14 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for problem in problems(view, &RULE) {
-        let mut meant = None;
+        let mut intended = None;
         let ShapeKind::UnknownField { name, .. } = &problem.kind else {
             continue;
         };
-        let Some(home) = lookup::correct_location(view, problem) else {
+        let Some(origin) = lookup::correct_location(view, problem) else {
             continue;
         };
-        let (message, help) = match home {
+        let (message, help) = match origin {
             CorrectLocation::Parent if matches!(name.as_str(), "machineCapabilities" | "capabilities") => (
                 format!(
                     "a NamespacedCloudProfile has no field `{name}`: it inherits its parent's \
@@ -55,7 +55,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 if enclosing_objects(view, &path).1.is_some() {
                     format!("remove it here: `{path}` already has a value")
                 } else {
-                    meant = Some(path.clone());
+                    intended = Some(path.clone());
                     format!("move it to `{path}`")
                 },
             ),
@@ -63,8 +63,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(problem.span, &problem.field, message)
             .value(name)
             .help(help);
-        reporter.report(match meant {
-            Some(path) => report.meant(path),
+        reporter.report(match intended {
+            Some(path) => report.intended_field(path),
             None => report,
         });
     }

@@ -114,7 +114,7 @@ pub fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType) -> Fin
     } else {
         ""
     };
-    let (kind, meant) = match expected {
+    let (kind, intended) = match expected {
         ExpectedType::Bool => ("a boolean", boolean(text).map(str::to_owned)),
         ExpectedType::Integer => (
             "an integer",
@@ -134,15 +134,15 @@ pub fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType) -> Fin
         mismatch.raw(),
         mismatch.consequence()
     ));
-    match meant {
-        Some(meant) => {
-            let report = report.help(format!("write `{meant}` without quotes"));
+    match intended {
+        Some(intended) => {
+            let report = report.help(format!("write `{intended}` without quotes"));
             // Fix only directly quoted values, not aliases or tagged ones.
             let here = unquoted_span(tree, mismatch.view.item.text, mismatch.problem.node)
                 .is_some()
                 && tree.tag(mismatch.problem.node).is_none();
             if here && !mismatch.is_plain() {
-                report.safe_fix(format!("write `{meant}`"), mismatch.replace(meant))
+                report.safe_fix(format!("write `{intended}`"), mismatch.replace(intended))
             } else {
                 report
             }

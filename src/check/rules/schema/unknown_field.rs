@@ -98,7 +98,7 @@ fn report_newer_field(view: &ObjectView<'_>, problem: &ShapeProblem) -> FindingB
     let fields = steps.last().into_iter().flat_map(|step| step.of.fields);
     let help = near(name, fields.map(|field| field.name)).map_or_else(
         || "check the spelling, or upgrade cpcap".to_owned(),
-        |meant| format!("did you mean `{meant}`?"),
+        |intended| format!("did you mean `{intended}`?"),
     );
     FindingBuilder::new(problem.span, &problem.field, message)
         .severity(Severity::Warning)
@@ -132,18 +132,18 @@ fn report(
         return report.help(format!("a space is missing after `-`: write `- {entry}:`"));
     }
     let fields = || step.of.fields.iter().map(|field| field.name);
-    if let Some(meant) = near(name, fields().filter(|field| !present.contains(field))) {
+    if let Some(intended) = near(name, fields().filter(|field| !present.contains(field))) {
         let report = report
-            .help(format!("did you mean `{meant}`?"))
-            .meant(sibling(&problem.field, meant));
+            .help(format!("did you mean `{intended}`?"))
+            .intended_field(sibling(&problem.field, intended));
         let edit = problem
             .key
-            .and_then(|key| rename_key(tree, view.item.text, key, meant));
+            .and_then(|key| rename_key(tree, view.item.text, key, intended));
         return match edit {
-            Some(edit) if name.eq_ignore_ascii_case(meant) => {
-                report.safe_fix(format!("write `{meant}`"), vec![edit])
+            Some(edit) if name.eq_ignore_ascii_case(intended) => {
+                report.safe_fix(format!("write `{intended}`"), vec![edit])
             }
-            Some(edit) => report.unsafe_fix(format!("rename to `{meant}`"), vec![edit]),
+            Some(edit) => report.unsafe_fix(format!("rename to `{intended}`"), vec![edit]),
             None => report,
         };
     }

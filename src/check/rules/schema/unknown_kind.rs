@@ -60,10 +60,10 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     );
     let report = FindingBuilder::new(unknown.kind.span, "kind", message).value(kind);
     reporter.report(match near(kind, known()) {
-        Some(meant) => {
-            let report = report.help(format!("did you mean `{meant}`? cpcap checks {names}"));
-            match replace_scalar(other.text, unknown.kind, meant) {
-                Some(edit) => report.unsafe_fix(format!("write `{meant}`"), vec![edit]),
+        Some(intended) => {
+            let report = report.help(format!("did you mean `{intended}`? cpcap checks {names}"));
+            match replace_scalar(other.text, unknown.kind, intended) {
+                Some(edit) => report.unsafe_fix(format!("write `{intended}`"), vec![edit]),
                 None => report,
             }
         }

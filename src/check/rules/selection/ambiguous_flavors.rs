@@ -1,6 +1,5 @@
 use std::collections::BTreeMap;
 
-use crate::base::ordering::Order as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
@@ -44,7 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for ((_, machines), mut found) in found {
-        found.order_by_key(|(version, _)| version.version.at());
+        found.sort_by_key(|(version, _)| version.version.at());
         let (Some((version, group)), machines) = (found.first(), kinds.machines_of(&machines))
         else {
             continue;

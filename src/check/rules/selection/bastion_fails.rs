@@ -162,11 +162,11 @@ fn describe_incompatible_version<'a>(
         &matcher.machines()[machine.index],
         &matcher.versions()[version.index],
     );
-    let fits = matcher.verdict(machine, version) == PairVerdict::Fits
+    let compatible = matcher.verdict(machine, version) == PairVerdict::Fits
         || BastionRequirements::new(view)
             .fault(version.version)
             .is_some();
-    (!fits && !may_be_compatible(view, matcher, bastion)).then(|| {
+    (!compatible && !may_be_compatible(view, matcher, bastion)).then(|| {
         format!(
             "{}, set in `spec.bastion`, is incompatible with {}, {by}",
             names::versions(&[version]),

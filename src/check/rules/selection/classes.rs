@@ -4,7 +4,6 @@
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::PathStep;
-use crate::base::ordering::Order as _;
 use crate::check::rules::ProfileView;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
@@ -137,7 +136,7 @@ impl<'a> ProfileClasses<'a> {
             .filter(in_classes)
             .flat_map(|kind| kind.all.iter().copied())
             .collect();
-        machines.order_by_key(|machine| machine.machine_type.at);
+        machines.sort_by_key(|machine| machine.machine_type.at);
         machines
     }
 

@@ -48,10 +48,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .take(MOST_PAIRS / matcher.versions().len().max(1))
     {
-        let fits =
+        let compatible =
             |version: &IndexedImageVersion<'_, '_>| matcher.answer(kind.first, version).compatible;
         // `selection/machine-type-without-image` reports this.
-        if !view.vocabulary.is_empty() && !matcher.versions().iter().any(fits) {
+        if !view.vocabulary.is_empty() && !matcher.versions().iter().any(compatible) {
             continue;
         }
         if let Some(failure) = failure(view, kind.first) {

@@ -19,9 +19,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
-    let mut duels = UnexpectedSelections::default();
+    let mut selections = UnexpectedSelections::default();
     for version in kinds.versions() {
-        duels.add(&kinds, version, |machine| {
+        selections.add(&kinds, version, |machine| {
             let answer = kinds
                 .matcher
                 .answer_of_classes(machine.class, version.class);
@@ -35,13 +35,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             }
         });
     }
-    for group in duels.groups(&kinds) {
+    for group in selections.groups(&kinds) {
         reporter.report(report(&kinds, &group));
     }
 }
 
 fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
-    let duel = group.duel;
+    let selection = group.selection;
     let (because, help) = match group.deciding(kinds) {
         Some(bit) => {
             let (value, capability) = (
@@ -69,8 +69,8 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         names::versions(&group.versions),
         names::machine_types(&group.machines),
         names::verb(&group.machines),
-        names::flavor(duel.winner),
-        names::flavor(duel.loser),
+        names::flavor(selection.winner),
+        names::flavor(selection.loser),
     );
     group
         .report(kinds, message, "the operator guide predicts this flavor")

@@ -1,6 +1,5 @@
 use std::collections::BTreeMap;
 
-use crate::base::ordering::Order as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::matching::IndexedImageVersion;
@@ -51,7 +50,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for mut found in found.into_values() {
-        found.order_by_key(|(version, _)| version.version.at());
+        found.sort_by_key(|(version, _)| version.version.at());
         let versions: Vec<_> = found.iter().map(|(version, _)| *version).collect();
         if let Some((version, group)) = found.first() {
             reporter.report(report(view, version, group, &versions));

@@ -53,12 +53,13 @@ fn has_compatible_version(
     machine: &EquivalenceClass<&IndexedMachineType<'_, '_>>,
 ) -> bool {
     kinds.versions().iter().any(|version| {
-        let might_fit = |flavor| kinds.may_be_compatible(machine.first, version.first, flavor);
+        let may_be_compatible =
+            |flavor| kinds.may_be_compatible(machine.first, version.first, flavor);
         kinds
             .matcher
             .answer_of_classes(machine.class, version.class)
             .compatible
-            || (0..version.first.flavors.len()).any(might_fit)
+            || (0..version.first.flavors.len()).any(may_be_compatible)
     })
 }
 

@@ -20,9 +20,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
-    let mut duels = UnexpectedSelections::default();
+    let mut selections = UnexpectedSelections::default();
     for version in kinds.versions() {
-        duels.add(&kinds, version, |machine| {
+        selections.add(&kinds, version, |machine| {
             match kinds.selected(machine, version) {
                 SelectionOutcome::One(selected) => {
                     other_choice(&kinds, machine.first, version.first, *selected)
@@ -32,7 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             }
         });
     }
-    for group in duels.groups(&kinds) {
+    for group in selections.groups(&kinds) {
         reporter.report(report(&kinds, &group));
     }
 }
@@ -44,9 +44,9 @@ fn other_choice<'a>(
     version: &IndexedImageVersion<'a, 'a>,
     selected: usize,
 ) -> Option<usize> {
-    let fits = |row: &&CapabilityRow<'a>| kinds.is_compatible(machine, row);
+    let compatible = |row: &&CapabilityRow<'a>| kinds.is_compatible(machine, row);
     // Preference matters only with at least two compatible flavors.
-    version.flavors.iter().filter(fits).nth(1)?;
+    version.flavors.iter().filter(compatible).nth(1)?;
     let rows: Vec<CapabilityRow<'_>> = version
         .flavors
         .iter()
@@ -60,7 +60,7 @@ fn other_choice<'a>(
 }
 
 fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
-    let duel = group.duel;
+    let selection = group.selection;
     // The machine type cannot have the deciding value, or the restricted comparison would have the
     // same result.
     let because = group.deciding(kinds).map_or_else(String::new, |bit| {
@@ -81,8 +81,8 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         names::versions(&group.versions),
         names::machine_types(&group.machines),
         names::verb(&group.machines),
-        names::flavor(duel.winner),
-        names::flavor(duel.loser),
+        names::flavor(selection.winner),
+        names::flavor(selection.loser),
     );
     group.report(kinds, message, "this flavor is also compatible").help(
         "to use the other flavor, restrict the selected flavor so that it no longer matches the \

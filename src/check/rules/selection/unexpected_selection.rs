@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::ordering::Order as _;
 use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::capability::{Bit, CapabilityRow};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
@@ -28,7 +27,7 @@ type FlavorPair<'a> = (Option<&'a CapabilityRow<'a>>, Option<&'a CapabilityRow<'
 
 /// Unexpected selections that share one finding.
 pub(super) struct SelectionGroup<'a> {
-    pub(super) duel: UnexpectedSelection<'a>,
+    pub(super) selection: UnexpectedSelection<'a>,
     pub(super) versions: Vec<&'a IndexedImageVersion<'a, 'a>>,
     pub(super) machines: Vec<&'a IndexedMachineType<'a, 'a>>,
 }
@@ -52,11 +51,11 @@ impl<'a> UnexpectedSelections<'a> {
         }
         let flavors = &version.first.flavors;
         for ((winner, loser), machines) in pairs {
-            let duels = self
+            let selections = self
                 .found
                 .entry(((flavors.get(winner), flavors.get(loser)), machines))
                 .or_default();
-            duels.extend(version.all.iter().map(|version| UnexpectedSelection {
+            selections.extend(version.all.iter().map(|version| UnexpectedSelection {
                 version,
                 winner,
                 loser,
@@ -70,11 +69,14 @@ impl<'a> UnexpectedSelections<'a> {
     ) -> impl Iterator<Item = SelectionGroup<'a>> {
         self.found
             .into_iter()
-            .filter_map(|((_, machines), mut duels)| {
-                duels.order_by_key(|duel| duel.version.version.at());
-                let versions = duels.iter().map(|duel| duel.version).collect();
+            .filter_map(|((_, machines), mut selections)| {
+                selections.sort_by_key(|selection| selection.version.version.at());
+                let versions = selections
+                    .iter()
+                    .map(|selection| selection.version)
+                    .collect();
                 Some(SelectionGroup {
-                    duel: *duels.first()?,
+                    selection: *selections.first()?,
                     versions,
                     machines: kinds.machines_of(&machines),
                 })
@@ -85,11 +87,11 @@ impl<'a> UnexpectedSelections<'a> {
 impl<'a> SelectionGroup<'a> {
     /// The value that decides: the winner lists it and the loser does not.
     pub(super) fn deciding(&self, kinds: &ProfileClasses<'a>) -> Option<Bit<'a>> {
-        let row = |flavor| self.duel.version.flavors.get(flavor);
+        let row = |flavor| self.selection.version.flavors.get(flavor);
         kinds
             .matcher
             .layout()
-            .deciding(row(self.duel.winner)?, row(self.duel.loser)?)
+            .deciding(row(self.selection.winner)?, row(self.selection.loser)?)
     }
 
     /// Starts a report at the selected flavor.
@@ -103,7 +105,7 @@ impl<'a> SelectionGroup<'a> {
             version,
             winner,
             loser: index,
-        } = self.duel;
+        } = self.selection;
         let mut report = FindingBuilder::new(
             names::flavor_span(version, winner),
             names::flavor_path(version, winner),

@@ -1,7 +1,6 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
-use crate::base::ordering::Order as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::IndexedMachineType;
 
@@ -43,7 +42,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for (cause, mut found) in found {
-        found.order_by_key(|unreached| (unreached.version.version.at(), unreached.flavor));
+        found.sort_by_key(|unreached| (unreached.version.version.at(), unreached.flavor));
         if let Some(first) = found.first().copied() {
             reporter.report(match cause {
                 UnselectedReason::Beaten(..) => report_never_preferred(&kinds, first, &found),
@@ -86,13 +85,13 @@ fn report_incompatible(
     let UnselectedFlavor {
         version, flavor, ..
     } = first;
-    let fits = |machine: &&IndexedMachineType<'_, '_>| {
+    let compatible = |machine: &&IndexedMachineType<'_, '_>| {
         version
             .flavors
             .get(flavor)
             .is_some_and(|row| kinds.is_compatible(machine, row))
     };
-    let unusable = kinds.unusable().iter().copied().find(fits);
+    let unusable = kinds.unusable().iter().copied().find(compatible);
     let usable = if kinds.unusable().is_empty() {
         ""
     } else {
@@ -203,13 +202,13 @@ fn report_never_preferred(
         "remove the unused flavor and its `providerConfig` entry. To use this flavor instead, \
          restrict the preferred flavor so that it matches fewer machine types",
     );
-    let fitting = version.flavors.get(flavor).and_then(|row| {
+    let compatible = version.flavors.get(flavor).and_then(|row| {
         kinds
             .machines()
             .iter()
             .find(|machine| kinds.is_compatible(machine.first, row))
     });
-    if let Some(machine) = fitting {
+    if let Some(machine) = compatible {
         report = report.also(
             machine.first.machine_type.name.span,
             "this machine type matches both flavors",

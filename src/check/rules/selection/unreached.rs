@@ -56,13 +56,13 @@ pub(super) fn unselected_flavors<'a>(
         if chosen.contains(&index) || !kinds.is_valid_flavor(kind.first, index) {
             continue;
         }
-        let fitting: Vec<_> = kinds
+        let compatible: Vec<_> = kinds
             .machines()
             .iter()
             .filter(|machine| kinds.is_compatible(machine.first, row))
             .collect();
         let mut winners: Vec<usize> = Vec::new();
-        for machine in &fitting {
+        for machine in &compatible {
             let winner = match kinds.selected(machine, kind) {
                 SelectionOutcome::Nothing => continue,
                 SelectionOutcome::One(winner) => *winner,
@@ -80,7 +80,7 @@ pub(super) fn unselected_flavors<'a>(
                 .filter_map(|winner| kind.first.flavors.get(*winner))
                 .collect();
             unreached.push((UnselectedReason::Beaten(row, rows), index, Some(winner)));
-        } else if fitting.is_empty()
+        } else if compatible.is_empty()
             && !kinds
                 .machines()
                 .iter()

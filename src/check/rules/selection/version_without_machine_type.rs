@@ -1,7 +1,6 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
-use crate::base::ordering::Order as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::IndexedImageVersion;
 
@@ -37,13 +36,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     {
         let sound =
             (0..kind.first.flavors.len()).any(|flavor| kinds.is_valid_flavor(kind.first, flavor));
-        let might_fit = |flavor| {
+        let may_be_compatible = |flavor| {
             kinds
                 .machines()
                 .iter()
                 .any(|machine| kinds.may_be_compatible(machine.first, kind.first, flavor))
         };
-        let sound = sound && !(0..kind.first.flavors.len()).any(might_fit);
+        let sound = sound && !(0..kind.first.flavors.len()).any(may_be_compatible);
         let machines = kinds.machines().iter().map(|machine| machine.first);
         let nearest = ClosestMismatch::find(
             &kinds,
@@ -51,7 +50,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             &nearest::flavors(std::iter::once(kind.first)),
         );
         if let Some(nearest) = nearest.filter(|_| sound) {
-            let fits = |row| {
+            let compatible = |row| {
                 kinds
                     .unusable()
                     .iter()
@@ -61,7 +60,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .first
                 .flavors
                 .iter()
-                .find_map(fits)
+                .find_map(compatible)
                 .map(|machine| *machine.machine_type.name);
             found
                 .entry((unusable, nearest.cause()))
@@ -71,7 +70,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for ((unusable, _), (nearest, mut versions)) in found {
-        versions.order_by_key(|version| version.version.at());
+        versions.sort_by_key(|version| version.version.at());
         reporter.report(report(&kinds, &nearest, &versions, unusable));
     }
 }

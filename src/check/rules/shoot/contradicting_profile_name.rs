@@ -20,7 +20,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     // Other rules report a `cloudProfileName` that is forbidden altogether.
-    let refused = |reason: &ShootErrorReason<'_>| {
+    let rejected = |reason: &ShootErrorReason<'_>| {
         matches!(
             reason,
             ShootErrorReason::Reference(ProfileReferenceError::Both)
@@ -28,7 +28,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         )
     };
     if (kind == ObjectKind::CloudProfile && *reference.name == name_text)
-        || view.faults().any(|fault| refused(&fault.reason))
+        || view.faults().any(|fault| rejected(&fault.reason))
     {
         return;
     }

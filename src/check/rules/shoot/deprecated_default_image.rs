@@ -12,7 +12,9 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(offer) = view.offer() else { return };
+    let Some(catalog) = view.catalog() else {
+        return;
+    };
     if !view.judged.mutation.is_empty() {
         return;
     }
@@ -43,13 +45,13 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         if kept.is_some_and(|old| (*old.name, *old.version) == (*image.name, *image.version)) {
             continue;
         }
-        let Some(at) = offer.version(*image.name, image.version.unwrap_or_default()) else {
+        let Some(at) = catalog.version(*image.name, image.version.unwrap_or_default()) else {
             continue;
         };
-        if offer.matcher.current(at, offer.now) != Classification::Deprecated {
+        if catalog.matcher.current(at, catalog.now) != Classification::Deprecated {
             continue;
         }
-        let version = offer.version_at(at);
+        let version = catalog.version_at(at);
         let spec = Path::new("spec");
         let provider = spec.field("provider");
         let list = provider.field("workers");

@@ -65,10 +65,10 @@ fn images_blocked(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let list = provider.field("workers");
     let path = list.index(at);
     let machine = path.field("machine");
-    let blocked = |thing, name| {
+    let blocked = |symbol, name| {
         maintenance::describe_blocked_updates(
             &view.profile_name(),
-            thing,
+            symbol,
             name,
             *worker.name,
             QuoteStyle::Quoted,

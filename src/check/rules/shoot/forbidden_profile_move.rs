@@ -30,7 +30,7 @@ pub(in crate::check::rules) fn report(
                 "the Shoot's previous NamespacedCloudProfile {} is not in the input: unless its \
                  parent is the CloudProfile {}, the API server rejects the switch to {new}",
                 messages::quoted(old),
-                messages::quoted(view.offer().map_or("", |offer| offer.identity.family)),
+                messages::quoted(view.catalog().map_or("", |offer| offer.identity.family)),
             ),
             "pass the file of the old profile with `--with`, or create a new Shoot",
         ),

@@ -19,9 +19,9 @@ pub(super) fn compatible_versions<'a>(
     fault: &ShootError<'_>,
     image: usize,
 ) -> impl Iterator<Item = String> + use<'a> {
-    let found = view.offer().zip(view.worker(fault));
-    let fit = found.map_or_else(Vec::new, |(offer, worker)| {
-        offer.fitting(&view.judged.shoot, worker, image)
+    let found = view.catalog().zip(view.worker(fault));
+    let compatible = found.map_or_else(Vec::new, |(catalog, worker)| {
+        catalog.compatible_versions(&view.judged.shoot, worker, image)
     });
-    fit.into_iter().map(str::to_owned)
+    compatible.into_iter().map(str::to_owned)
 }

@@ -19,8 +19,8 @@ pub(in crate::check::rules) fn report(
     preview: &[&str],
 ) -> Option<FindingBuilder> {
     let version = view
-        .offer()
-        .and_then(|offer| offer.kubernetes(fault.value))?;
+        .catalog()
+        .and_then(|catalog| catalog.kubernetes(fault.value))?;
     let new = if view.old.is_some() {
         "worker pool"
     } else {

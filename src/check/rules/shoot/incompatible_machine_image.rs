@@ -22,11 +22,11 @@ pub(in crate::check::rules) fn report(
     machine: usize,
     version: usize,
 ) -> Option<FindingBuilder> {
-    let offer = view.offer()?;
-    let (machine, version) = (offer.machine_at(machine), offer.version_at(version));
+    let catalog = view.catalog()?;
+    let (machine, version) = (catalog.machine_at(machine), catalog.version_at(version));
     let worker = view.worker(fault)?;
     let demand = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
-    let reasons = offer.matcher.reasons_for(machine, version, demand);
+    let reasons = catalog.matcher.reasons_for(machine, version, demand);
     let flavors: Vec<String> = reasons
         .flavors
         .iter()
@@ -53,17 +53,17 @@ pub(in crate::check::rules) fn report(
         messages::quoted(*version.image.name),
         flavors.join("; "),
     );
-    let fit: Vec<String> = images::compatible_versions(view, fault, version.image_index)
+    let compatible: Vec<String> = images::compatible_versions(view, fault, version.image_index)
         .take(6)
         .collect();
-    let help = if fit.is_empty() {
+    let help = if compatible.is_empty() {
         "no version of the image is compatible with this machine type: choose a different image \
          or machine type"
             .to_owned()
     } else {
         format!(
             "compatible versions: {}",
-            messages::quoted_short_list(fit.iter().map(String::as_str), 5)
+            messages::quoted_short_list(compatible.iter().map(String::as_str), 5)
         )
     };
     let mut report = view.label_in_profile(

@@ -15,7 +15,9 @@ rule!(
 const USUAL: &str = "amd64";
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(offer) = view.offer() else { return };
+    let Some(catalog) = view.catalog() else {
+        return;
+    };
     if !view.judged.mutation.is_empty() {
         return;
     }
@@ -59,9 +61,9 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             }
             None => report,
         };
-        let at = offer
+        let at = catalog
             .machine(*worker.machine_type)
-            .map(|at| offer.machine_at(at).machine_type.name.span);
+            .map(|at| catalog.machine_at(at).machine_type.name.span);
         reporter.report(match at {
             Some(at) => view.label_in_profile(report, at, "the machine type"),
             None => report,

@@ -17,7 +17,7 @@ pub(in crate::check::rules) fn report(
     down: bool,
     follows: bool,
 ) -> FindingBuilder {
-    let who = if fault.worker.is_some() {
+    let subject = if fault.worker.is_some() {
         view.describe_pool(fault)
     } else {
         "the control plane".to_owned()
@@ -30,7 +30,7 @@ pub(in crate::check::rules) fn report(
             ""
         };
         (
-            format!("{who} cannot be downgraded from Kubernetes {old} to {new}{with}"),
+            format!("{subject} cannot be downgraded from Kubernetes {old} to {new}{with}"),
             if follows {
                 "correct `spec.kubernetes.version`"
             } else {
@@ -40,7 +40,7 @@ pub(in crate::check::rules) fn report(
     } else {
         (
             format!(
-                "{who} cannot be upgraded from Kubernetes {old} to {new}: that skips a minor \
+                "{subject} cannot be upgraded from Kubernetes {old} to {new}: that skips a minor \
                  version"
             ),
             "upgrade one minor version at a time",

@@ -16,9 +16,9 @@ pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
     fault: &ShootError<'_>,
     why: &NoArtifact,
-    refused: bool,
+    rejected: bool,
 ) -> Option<FindingBuilder> {
-    let (offer, worker) = (view.offer()?, view.worker(fault)?);
+    let (catalog, worker) = (view.catalog()?, view.worker(fault)?);
     let image = worker.image?;
     let (name, version) = (*image.name, image.version.unwrap_or_default());
     let what = format!(
@@ -30,19 +30,19 @@ pub(in crate::check::rules) fn report(
         messages::quoted(*view.judged.shoot.region),
         artifacts::describe_lookup_failure(why),
     );
-    let message = if refused {
+    let message = if rejected {
         format!("{what}. The provider's webhook rejects the Shoot")
     } else {
         format!("{what}. The API server admits the Shoot, but machine creation fails")
     };
     let mut report = ShootView::report(fault, message).help(help(why));
-    if !refused {
+    if !rejected {
         report = report.severity(Severity::Warning).origin(Origin::Selection);
     }
-    if let Some(at) = offer.version(name, version) {
+    if let Some(at) = catalog.version(name, version) {
         report = view.label_in_profile(
             report,
-            offer.version_at(at).version.version().span,
+            catalog.version_at(at).version.version().span,
             "the version in the profile",
         );
     }

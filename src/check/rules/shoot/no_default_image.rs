@@ -17,7 +17,7 @@ pub(in crate::check::rules) fn report(
     fault: &ShootError<'_>,
     why: &DefaultFault,
 ) -> Option<FindingBuilder> {
-    let (worker, offer) = (view.worker(fault)?, view.offer()?);
+    let (worker, catalog) = (view.worker(fault)?, view.catalog()?);
     let written = worker
         .image
         .and_then(|image| *image.version)
@@ -25,7 +25,7 @@ pub(in crate::check::rules) fn report(
     let architecture = messages::quoted(worker.architecture.unwrap_or_default());
     let machine = messages::quoted(*worker.machine_type);
     let names = || {
-        offer
+        catalog
             .profile()
             .machine_images
             .iter()
@@ -117,9 +117,9 @@ pub(in crate::check::rules) fn report(
          {because}",
         view.describe_pool(fault)
     );
-    let machine = offer
+    let machine = catalog
         .machine(*worker.machine_type)
-        .map(|at| offer.machine_at(at).machine_type.name.span);
+        .map(|at| catalog.machine_at(at).machine_type.name.span);
     let mut report = ShootView::report(fault, message).help(help);
     if let DefaultFault::NoSuchImage = why {
         report = view.suggest_closest(report, fault, names());
@@ -137,19 +137,19 @@ fn usable_images<'a>(
     view: &ShootView<'a>,
     worker: &'a Worker<'a>,
 ) -> impl Iterator<Item = &'a str> {
-    let offer = view.offer();
-    let images = offer.into_iter().flat_map(|offer| {
-        offer
+    let catalog = view.catalog();
+    let images = catalog.into_iter().flat_map(|catalog| {
+        catalog
             .profile()
             .machine_images
             .iter()
             .map(|image| *image.name)
     });
     images.filter(move |image| {
-        let Some(offer) = offer else { return false };
-        let machine = offer
+        let Some(catalog) = catalog else { return false };
+        let machine = catalog
             .machine(*worker.machine_type)
-            .map(|at| offer.machine_at(at));
+            .map(|at| catalog.machine_at(at));
         let architecture = worker.architecture.unwrap_or_default();
         let demand = Some(WorkerRequirements::of(
             worker,
@@ -162,11 +162,11 @@ fn usable_images<'a>(
             in_place: worker.is_in_place(),
             demand,
         };
-        match default_image(offer.matcher, machine, wanted, offer.now) {
+        match default_image(catalog.matcher, machine, wanted, catalog.now) {
             Ok(DefaultImageVersion::Chosen { version, .. }) => version
                 .version
                 .expirable
-                .classification_at(offer.now)
+                .classification_at(catalog.now)
                 .is_active(),
             Ok(DefaultImageVersion::Kept) | Err(_) => false,
         }

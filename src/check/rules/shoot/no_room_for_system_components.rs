@@ -49,10 +49,10 @@ pub(in crate::check::rules) fn too_few(
 
 /// Whether all pool fields were decoded. An undecodable one could be the real cause.
 fn is_certain(view: &ShootView<'_>) -> bool {
-    let of_pools = |field: &FieldPath| field.after(["spec", "provider", "workers"]).is_some();
+    let is_pool_field = |field: &FieldPath| field.after(["spec", "provider", "workers"]).is_some();
     !view
         .item
         .shape
         .iter()
-        .any(|problem| of_pools(&problem.field))
+        .any(|problem| is_pool_field(&problem.field))
 }

@@ -23,8 +23,8 @@ pub(in crate::check::rules) fn report(
         "remove `controlPlane.zones`, or set `controlPlane.allowZonePinning: true` in the profile";
     let report = ShootView::report(fault, message).help(help);
     let at = view
-        .offer()
-        .filter(|offer| offer.profile().allow_zone_pinning.is_some())
+        .catalog()
+        .filter(|catalog| catalog.profile().allow_zone_pinning.is_some())
         .map(|_| at);
     match at {
         Some(at) => view.label_in_profile(report, at, "zone pinning is disabled here"),

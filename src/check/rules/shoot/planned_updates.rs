@@ -6,7 +6,6 @@ use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::maintenance::{self, PoolContext};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::shoot::view::PlannedMaintenance;
 use crate::check::rules::{FindingBuilder, ShootView, messages};
@@ -37,10 +36,7 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
         return Vec::new();
     };
     let (cluster, plan) = (&planned.cluster, &planned.plan);
-    let refused: BTreeSet<usize> = view
-        .faults()
-        .filter_map(|fault| fault.worker)
-        .collect_ordered();
+    let rejected: BTreeSet<usize> = view.faults().filter_map(|fault| fault.worker).collect();
     let mut all = Vec::new();
     if !view
         .faults()
@@ -61,7 +57,7 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
         .pools
         .iter()
         .enumerate()
-        .filter(|(at, _)| !refused.contains(at))
+        .filter(|(at, _)| !rejected.contains(at))
     {
         if let (Some(image), Some(step)) = (
             pool.image,

@@ -13,7 +13,7 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(offer) = view.offer().filter(|_| view.judged.mutation.is_empty()) else {
+    let Some(catalog) = view.catalog().filter(|_| view.judged.mutation.is_empty()) else {
         return;
     };
     let pool_versions = view.written.workers.iter().flat_map(|pool| {
@@ -30,23 +30,23 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let kubernetes = |version: &str| {
-        offer
+        catalog
             .kubernetes(version)
             .map_or_else(Span::default, |listed| listed.version.span)
     };
     let (spec, shoot) = (Path::new("spec"), &view.judged.shoot);
     let (written, taken) = (view.written.kubernetes_version, *shoot.kubernetes_version);
-    let mut say =
-        |path: &Path<'_>, who: &str, written: Spanned<&str>, taken: &str, listed: Span| {
+    let mut describe =
+        |path: &Path<'_>, subject: &str, written: Spanned<&str>, taken: &str, listed: Span| {
             if *written != taken && VersionPrefix::drops_parts(*written) {
                 reporter.report(view.label_in_profile(
-                    report(view, path, who, written, taken),
+                    report(view, path, subject, written, taken),
                     listed,
                     "the API server selects this version",
                 ));
             }
         };
-    say(
+    describe(
         &spec.field("kubernetes").field("version"),
         "the control plane",
         written,
@@ -63,13 +63,13 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         .enumerate()
     {
         let path = list.index(index);
-        let who = format!("pool {}", messages::quoted(*worker.name));
+        let subject = format!("pool {}", messages::quoted(*worker.name));
         if let (Some(written), Some(taken)) =
             (written.kubernetes_version(), worker.kubernetes_version())
         {
-            say(
+            describe(
                 &path.field("kubernetes").field("version"),
-                &who,
+                &subject,
                 written,
                 *taken,
                 kubernetes(*taken),
@@ -80,13 +80,13 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             .and_then(|image| Some(Spanned::new((*image.version)?, image.version.span)));
         if let (Some(written), Some(image)) = (version, worker.image) {
             let taken = image.version.unwrap_or_default();
-            let listed = offer
+            let listed = catalog
                 .version(*image.name, taken)
-                .map(|at| offer.version_at(at).version.version().span);
-            let who = format!("{who} (image {})", messages::quoted(*image.name));
-            say(
+                .map(|at| catalog.version_at(at).version.version().span);
+            let subject = format!("{subject} (image {})", messages::quoted(*image.name));
+            describe(
                 &path.field("machine").field("image").field("version"),
-                &who,
+                &subject,
                 written,
                 taken,
                 listed.unwrap_or_default(),
@@ -98,12 +98,12 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
 fn report(
     view: &ShootView<'_>,
     path: &Path<'_>,
-    who: &str,
+    subject: &str,
     written: Spanned<&str>,
     taken: &str,
 ) -> FindingBuilder {
     let message = format!(
-        "{who} resolves to version {} instead of {}. The requested version has more than three \
+        "{subject} resolves to version {} instead of {}. The requested version has more than three \
          dot-separated parts, so the API server treats it as a prefix. It selects the highest \
           eligible version in {} with the same major number",
         messages::quoted(taken),

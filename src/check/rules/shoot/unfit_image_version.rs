@@ -18,8 +18,8 @@ pub(in crate::check::rules) fn report(
     at: usize,
     causes: &[ImageCause<'_>],
 ) -> Option<FindingBuilder> {
-    let offer = view.offer()?;
-    let version = offer.version_at(at);
+    let catalog = view.catalog()?;
+    let version = catalog.version_at(at);
     let expirable = &version.version.expirable;
     let pool = view.describe_pool(fault);
     let mut clauses = Vec::new();
@@ -105,15 +105,15 @@ pub(in crate::check::rules) fn report(
         messages::quoted(*version.image.name),
         clauses.join("; ")
     );
-    let fit: Vec<String> = images::compatible_versions(view, fault, version.image_index)
+    let compatible: Vec<String> = images::compatible_versions(view, fault, version.image_index)
         .take(6)
         .collect();
-    let mut help = if fit.is_empty() {
+    let mut help = if compatible.is_empty() {
         "the image currently has no compatible version: choose a different image".to_owned()
     } else {
         format!(
             "compatible versions: {}",
-            messages::quoted_short_list(fit.iter().map(String::as_str), 5)
+            messages::quoted_short_list(compatible.iter().map(String::as_str), 5)
         )
     };
     if view.old.is_none()

@@ -45,8 +45,8 @@ pub(in crate::check::rules) fn report(
         names.iter().copied().filter(|near| !has(near)),
     );
     let at = view
-        .offer()
-        .and_then(|offer| offer.region(*view.written.region))
+        .catalog()
+        .and_then(|catalog| catalog.region(*view.written.region))
         .map(|region| region.name.span);
     match at {
         Some(at) => view.label_in_profile(report, at, "the region"),

@@ -17,9 +17,9 @@ pub(in crate::check::rules) fn report(
     known: bool,
     supported: &[&str],
 ) -> Option<FindingBuilder> {
-    let offer = view.offer()?;
+    let catalog = view.catalog()?;
     let names = || {
-        offer
+        catalog
             .profile()
             .machine_images
             .iter()
@@ -39,7 +39,7 @@ pub(in crate::check::rules) fn report(
             view.profile_name(),
         )
     };
-    let meant = if known {
+    let intended = if known {
         messages::unique_closest_match(fault.value, supported.iter().copied())
     } else {
         None
@@ -49,14 +49,14 @@ pub(in crate::check::rules) fn report(
             .iter()
             .map(|version| format!("{image}:{version}"))
             .collect();
-        let fit = messages::quoted_list(names.iter().map(String::as_str));
-        if fit.is_empty() {
+        let compatible = messages::quoted_list(names.iter().map(String::as_str));
+        if compatible.is_empty() {
             "the image currently has no version compatible with this pool".to_owned()
         } else {
             format!(
-                "{}versions compatible with this pool: {fit}. You can also give only the major or \
+                "{}versions compatible with this pool: {compatible}. You can also give only the major or \
                  major.minor version",
-                messages::did_you_mean(meant)
+                messages::did_you_mean(intended)
             )
         }
     } else {
@@ -66,18 +66,22 @@ pub(in crate::check::rules) fn report(
             messages::quoted_list(names())
         )
     };
-    let report = view.suggest_value(ShootView::report(fault, message).help(help), fault, meant);
+    let report = view.suggest_value(
+        ShootView::report(fault, message).help(help),
+        fault,
+        intended,
+    );
     let written = view.worker(fault).and_then(|worker| worker.image);
     let report = match written.filter(|_| !known) {
         Some(written) => {
-            let meant = messages::unique_closest_match(image, names());
-            edit::write_instead(report, view.item.text, written.name, meant)
+            let intended = messages::unique_closest_match(image, names());
+            edit::write_instead(report, view.item.text, written.name, intended)
         }
         None => report,
     };
-    let at = offer
+    let at = catalog
         .image(image)
-        .map(|at| offer.profile().machine_images[at].name.span);
+        .map(|at| catalog.profile().machine_images[at].name.span);
     Some(match at {
         Some(at) => view.label_in_profile(report, at, "the image"),
         None => report,

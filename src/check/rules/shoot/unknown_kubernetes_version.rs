@@ -27,11 +27,11 @@ pub(in crate::check::rules) fn report(
         view.profile_name(),
         messages::quoted(fault.value)
     );
-    let meant = messages::unique_closest_match(fault.value, supported.iter().copied());
+    let intended = messages::unique_closest_match(fault.value, supported.iter().copied());
     let help = versions::describe_available(supported, preview);
-    let report =
-        ShootView::report(fault, message).help(format!("{}{help}", messages::did_you_mean(meant)));
-    view.suggest_value(report, fault, meant)
+    let report = ShootView::report(fault, message)
+        .help(format!("{}{help}", messages::did_you_mean(intended)));
+    view.suggest_value(report, fault, intended)
 }
 
 pub(in crate::check::rules) fn unreadable(fault: &ShootError<'_>) -> FindingBuilder {

@@ -16,14 +16,14 @@ const SHOWN: usize = 5;
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
     fault: &ShootError<'_>,
-    fit: &[&str],
+    compatible: &[&str],
 ) -> Option<FindingBuilder> {
-    let machine_types = &view.offer()?.profile().machine_types;
+    let machine_types = &view.catalog()?.profile().machine_types;
     let all = || machine_types.iter().map(|machine_type| *machine_type.name);
-    let near = messages::closest_match(fault.value, fit.iter().copied())
+    let near = messages::closest_match(fault.value, compatible.iter().copied())
         .or_else(|| messages::closest_match(fault.value, all()));
-    let meant = if near.is_some_and(|near| fit.contains(&near)) {
-        messages::unique_closest_match(fault.value, fit.iter().copied())
+    let intended = if near.is_some_and(|near| compatible.contains(&near)) {
+        messages::unique_closest_match(fault.value, compatible.iter().copied())
     } else {
         messages::unique_closest_match(fault.value, all())
     };
@@ -34,15 +34,19 @@ pub(in crate::check::rules) fn report(
         messages::quoted(fault.value),
         view.profile_name(),
     );
-    let help = if fit.is_empty() {
+    let help = if compatible.is_empty() {
         format!("{near}no machine type is available for the pool's architecture and zones")
     } else {
         format!(
             "{near}machine types available for the pool's architecture and zones: {}",
-            messages::quoted_short_list(fit.iter().copied(), SHOWN)
+            messages::quoted_short_list(compatible.iter().copied(), SHOWN)
         )
     };
-    Some(view.suggest_value(ShootView::report(fault, message).help(help), fault, meant))
+    Some(view.suggest_value(
+        ShootView::report(fault, message).help(help),
+        fault,
+        intended,
+    ))
 }
 
 /// Reports an existing pool whose machine type was removed from the profile.

@@ -75,8 +75,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             ),
         ),
     };
-    let of_kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
-    let kind = of_kind.as_str();
+    let by_kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
+    let kind = by_kind.as_str();
     let message = format!(
         "the {kind} {} {why}, so cpcap did not check the Shoot against the profile's versions, \
          machine types, images, zones and limits",
@@ -93,8 +93,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let namespace = *view.item.object.meta.namespace;
     if let Some(other) = view
         .referred
-        .anywhere(of_kind, *reference.name)
-        .filter(|_| of_kind.namespaced())
+        .anywhere(by_kind, *reference.name)
+        .filter(|_| by_kind.namespaced())
     {
         let place = Place {
             file: other.file,
@@ -109,7 +109,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(namespace)
         )));
     }
-    let names = || view.referred.names(of_kind, namespace);
+    let names = || view.referred.names(by_kind, namespace);
     let near = messages::closest_match(*reference.name, names());
     let report = edit::write_instead(
         report.help(format!("{}{pass}", messages::did_you_mean(near))),
@@ -118,7 +118,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         messages::unique_closest_match(*reference.name, names()),
     );
     reporter.report(
-        match near.and_then(|near| view.referred.named(of_kind, near, namespace)) {
+        match near.and_then(|near| view.referred.named(by_kind, near, namespace)) {
             Some(near) => report.also_in(
                 Place {
                     file: near.file,

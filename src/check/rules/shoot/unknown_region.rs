@@ -29,11 +29,11 @@ pub(in crate::check::rules) fn report(
         "{near}available: {}",
         messages::quoted_list(names.iter().copied())
     ));
-    let slips = names
+    let typos = names
         .iter()
         .copied()
         .filter(|name| is_place_slip(fault.value, name));
-    view.suggest_closest(report, fault, slips)
+    view.suggest_closest(report, fault, typos)
 }
 
 pub(in crate::check::rules) fn report_unchecked_restrictions(

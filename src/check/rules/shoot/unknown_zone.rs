@@ -19,10 +19,14 @@ pub(in crate::check::rules) fn report(
 ) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);
     let has = |zone: &str| {
-        view.worker(fault)
-            .is_some_and(|worker| worker.zones.iter().any(|of_pool| of_pool.value == zone))
+        view.worker(fault).is_some_and(|worker| {
+            worker
+                .zones
+                .iter()
+                .any(|pool_value| pool_value.value == zone)
+        })
     };
-    let meant = messages::unique_closest_match(
+    let intended = messages::unique_closest_match(
         fault.value,
         zones
             .iter()
@@ -53,15 +57,19 @@ pub(in crate::check::rules) fn report(
             ),
             format!(
                 "{}the region's zones are {}",
-                messages::did_you_mean(meant),
+                messages::did_you_mean(intended),
                 messages::quoted_list(zones.iter().copied())
             ),
         )
     };
-    let report = view.suggest_value(ShootView::report(fault, message).help(help), fault, meant);
+    let report = view.suggest_value(
+        ShootView::report(fault, message).help(help),
+        fault,
+        intended,
+    );
     let at = view
-        .offer()
-        .and_then(|offer| offer.region(*view.written.region))
+        .catalog()
+        .and_then(|catalog| catalog.region(*view.written.region))
         .map(|region| region.zones.span);
     match at {
         Some(at) => view.label_in_profile(report, at, "the zones of the region"),

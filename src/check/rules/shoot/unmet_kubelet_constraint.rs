@@ -18,19 +18,19 @@ pub(in crate::check::rules) fn report(
     kubelet: &str,
     at: Span,
 ) -> Option<FindingBuilder> {
-    let offer = view.offer()?;
-    let version = offer.version_at(version);
+    let catalog = view.catalog()?;
+    let version = catalog.version_at(version);
     let constraint = version.version.kubelet_version_constraint;
     let follows = view
         .worker(fault)
         .is_some_and(|worker| worker.kubernetes_version().is_none());
-    let whose = if follows {
+    let owner = if follows {
         "the pool inherits the control plane's version,"
     } else {
         "the pool has"
     };
     let message = format!(
-        "{} cannot use version {} of image {}: the image requires kubelet {}, but {whose} \
+        "{} cannot use version {} of image {}: the image requires kubelet {}, but {owner} \
          Kubernetes {}",
         view.describe_pool(fault),
         messages::quoted(fault.value),
@@ -38,16 +38,16 @@ pub(in crate::check::rules) fn report(
         messages::quoted(constraint.unwrap_or_default()),
         messages::quoted(kubelet)
     );
-    let fit: Vec<String> = images::compatible_versions(view, fault, version.image_index)
+    let compatible: Vec<String> = images::compatible_versions(view, fault, version.image_index)
         .take(6)
         .collect();
-    let help = if fit.is_empty() {
+    let help = if compatible.is_empty() {
         "no version of the image is compatible: choose a different image or Kubernetes version"
             .to_owned()
     } else {
         format!(
             "compatible versions: {}",
-            messages::quoted_short_list(fit.iter().map(String::as_str), 5)
+            messages::quoted_short_list(compatible.iter().map(String::as_str), 5)
         )
     };
     let report = ShootView::report(fault, message)

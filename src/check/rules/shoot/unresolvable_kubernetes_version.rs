@@ -25,10 +25,10 @@ pub(in crate::check::rules) fn report(
             view.profile_name()
         )
     };
-    let offer = view.offer();
-    let supported = offer.into_iter().flat_map(|offer| {
-        let now = offer.now;
-        let listed = offer.active_kubernetes().iter();
+    let catalog = view.catalog();
+    let supported = catalog.into_iter().flat_map(|catalog| {
+        let now = catalog.now;
+        let listed = catalog.active_kubernetes().iter();
         listed
             .filter(move |version| version.classification_at(now) == Classification::Supported)
             .map(|version| *version.version)

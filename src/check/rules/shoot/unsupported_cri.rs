@@ -16,14 +16,14 @@ pub(in crate::check::rules) fn cri(
     fault: &ShootError<'_>,
     version: usize,
 ) -> Option<FindingBuilder> {
-    let version = view.offer()?.version_at(version);
-    let offered = version.version.cri.iter().map(|cri| *cri.name).collect();
+    let version = view.catalog()?.version_at(version);
+    let available = version.version.cri.iter().map(|cri| *cri.name).collect();
     Some(report(
         view,
         fault,
         version,
         "container runtime interface",
-        offered,
+        available,
     ))
 }
 
@@ -33,12 +33,12 @@ pub(in crate::check::rules) fn runtime(
     version: usize,
     cri: &str,
 ) -> Option<FindingBuilder> {
-    let version = view.offer()?.version_at(version);
+    let version = view.catalog()?.version_at(version);
     let found = version
         .version
         .cri
         .iter()
-        .find(|offered| *offered.name == cri);
+        .find(|available| *available.name == cri);
     let runtimes = found
         .into_iter()
         .flat_map(|cri| cri.container_runtimes.iter().map(|runtime| runtime.value));
@@ -56,7 +56,7 @@ fn report(
     fault: &ShootError<'_>,
     version: &IndexedImageVersion<'_, '_>,
     what: &str,
-    offered: Vec<&str>,
+    available: Vec<&str>,
 ) -> FindingBuilder {
     let message = format!(
         "version {} of image {} does not offer the {what} {}, which {} asks for",
@@ -65,12 +65,12 @@ fn report(
         messages::quoted(fault.value),
         view.describe_pool(fault)
     );
-    let help = if offered.is_empty() {
+    let help = if available.is_empty() {
         "remove the runtime from the pool, or choose an image version that offers it".to_owned()
     } else {
         format!(
             "choose an image version that offers the runtime, or use one of: {}",
-            messages::quoted_list(offered)
+            messages::quoted_list(available)
         )
     };
     view.label_in_profile(

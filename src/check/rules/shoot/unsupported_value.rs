@@ -26,13 +26,13 @@ pub(in crate::check::rules) fn report(
         "{} is not {what} that worker pools support",
         messages::quoted(fault.value)
     );
-    let meant = match fault.value {
+    let intended = match fault.value {
         "x86_64" | "x86-64" | "x64" => Some("amd64"),
         "aarch64" | "arm" => Some("arm64"),
         other => messages::closest_match(other, supported.iter().copied()),
     };
-    let meant = meant.filter(|meant| supported.contains(meant));
-    let near = messages::did_you_mean(meant);
+    let intended = intended.filter(|intended| supported.contains(intended));
+    let near = messages::did_you_mean(intended);
     let help = match supported {
         [only] => format!(
             "{near}the only supported value is {}",
@@ -50,6 +50,6 @@ pub(in crate::check::rules) fn report(
     view.suggest_value(
         ShootView::report(fault, message).help(help),
         fault,
-        meant.or(only),
+        intended.or(only),
     )
 }

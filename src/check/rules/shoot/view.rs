@@ -73,9 +73,9 @@ impl<'a> ShootView<'a> {
     }
 
     #[must_use]
-    pub fn offer(&self) -> Option<&'a ProfileCatalog<'a>> {
-        if let ProfileLookup::Known(_, offer) = self.profile {
-            Some(offer)
+    pub fn catalog(&self) -> Option<&'a ProfileCatalog<'a>> {
+        if let ProfileLookup::Known(_, catalog) = self.profile {
+            Some(catalog)
         } else {
             None
         }

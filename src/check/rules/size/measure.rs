@@ -4,7 +4,6 @@ use std::fmt;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cursor::Cursor;
-use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 use crate::check::rules::ObjectView;
 use crate::gardener::apply::{defaults_size, managed_fields_size};
@@ -55,7 +54,7 @@ pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> 
 pub(in crate::check::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
     let tree = &item.document.tree;
     let size_of = |cursor: Cursor<'_>| cursor.node().map_or(0, |node| item.size_of(node));
-    let of_image = |image: Cursor<'_>| -> u64 {
+    let image_size = |image: Cursor<'_>| -> u64 {
         image
             .field("versions")
             .list(|version| size_of(version.field("capabilityFlavors")))
@@ -65,7 +64,7 @@ pub(in crate::check::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
     Cursor::new(tree, item.text, item.object.node)
         .field("spec")
         .field("machineImages")
-        .list(of_image)
+        .list(image_size)
         .iter()
         .sum()
 }
@@ -117,7 +116,7 @@ impl SizeBreakdown {
             whole("volume types", "spec.volumeTypes", "volumeTypes"),
         ];
         parts.retain(|part| part.size > 0);
-        parts.order_by_key(|part| std::cmp::Reverse(part.size));
+        parts.sort_by_key(|part| std::cmp::Reverse(part.size));
         Self {
             size: item.size(),
             at: object.at(),

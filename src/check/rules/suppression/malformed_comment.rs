@@ -17,9 +17,9 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let form = "write `# cpcap: ignore[group/name] reason` on the reported line or the line above. \
                 For the whole file, write `# cpcap: ignore-file[group/name] reason`";
     let (what, help) = match fault {
-        DirectiveError::Word(word, meant) => (
+        DirectiveError::Word(word, intended) => (
             format!("`{word}` is not a known directive"),
-            format!("did you mean `{meant}`? {form}"),
+            format!("did you mean `{intended}`? {form}"),
         ),
         DirectiveError::NoColon => (
             "the colon after `cpcap` is missing".to_owned(),

@@ -15,13 +15,13 @@ fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
         1 => format!("a finding of `{}`", entry.rule),
         count => format!("{count} findings of `{}`", entry.rule),
     };
-    let gone = match rules::find(&entry.rule) {
+    let removed = match rules::find(&entry.rule) {
         Some(_) => "no longer detected. The entry would hide the problem if it returned",
         None => "no longer reported: this rule does not exist",
     };
     let verb = if view.count == 1 { "is" } else { "are" };
     let message = format!(
-        "the baseline lists {what} in `{}` that {verb} {gone}",
+        "the baseline lists {what} in `{}` that {verb} {removed}",
         entry.file
     );
     reporter.report(

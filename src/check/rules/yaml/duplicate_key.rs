@@ -1,7 +1,6 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::landscape::separators;
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
@@ -22,7 +21,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .flat_map(|manifest| &manifest.repeats)
         .copied()
-        .collect_ordered();
+        .collect();
     for problem in problems(view, &RULE) {
         let ProblemKind::DuplicateKey { key, random } = &problem.kind else {
             continue;

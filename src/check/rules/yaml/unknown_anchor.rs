@@ -2,7 +2,6 @@ use std::collections::BTreeMap;
 
 use crate::base::finding::Edit;
 use crate::base::model::spelling::{near, unique_closest_match};
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
@@ -30,7 +29,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .ids()
         .filter_map(|id| view.document.tree.anchor(id))
         .map(|anchor| (anchor.name.as_str(), anchor.span))
-        .collect_ordered();
+        .collect();
     for problem in problems(view, &RULE) {
         let ProblemKind::UnknownAnchor(name) = &problem.kind else {
             continue;
@@ -53,19 +52,19 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     "move the anchor \
                 before its first alias",
                 ),
-            (None, Some(meant)) => {
-                let place = anchors.get(meant).copied().unwrap_or_default();
+            (None, Some(intended)) => {
+                let place = anchors.get(intended).copied().unwrap_or_default();
                 let report = report
                     .also(place, "a similar anchor is defined here")
-                    .help(format!("did you mean `*{meant}`?"));
+                    .help(format!("did you mean `*{intended}`?"));
                 let is_literal = view.text.get(problem.span.range()) == Some(&*format!("*{name}"));
                 let others = anchors.keys().copied().take(CANDIDATES);
                 match unique_closest_match(name, others).filter(|_| is_literal) {
-                    Some(meant) => report.unsafe_fix(
-                        format!("write `*{meant}`"),
+                    Some(intended) => report.unsafe_fix(
+                        format!("write `*{intended}`"),
                         vec![Edit {
                             span: problem.span,
-                            text: format!("*{meant}"),
+                            text: format!("*{intended}"),
                         }],
                     ),
                     None => report,

@@ -59,7 +59,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
     let mut landscapes = loader.load_revisions(revisions, io)?;
     if let Some(failure) = landscapes[0].failures.first() {
-        return Err(CliError::input(input_errors::of_failure(failure)));
+        return Err(CliError::input(input_errors::describe_failure(failure)));
     }
     let now = landscapes[0].settings.now;
 

@@ -100,12 +100,12 @@ fn format_report(
                 },
                 only_impacts: false,
             };
-            let look = io.render_options(io.color(is_terminal, args.display.color));
+            let options = io.render_options(io.color(is_terminal, args.display.color));
             let mut text = report
                 .change_report()
                 .document(extent)
                 .quiet(quiet)
-                .text(look);
+                .text(options);
             if args.verbose {
                 text += &report.files_text();
             }
@@ -135,7 +135,7 @@ fn format_report(
         CheckFormat::Junit => FindingFormat::Junit,
     };
     let (checkout, mut bytes) = (find_checkout(&io.cwd), Vec::new());
-    let look = FindingDisplayOptions {
+    let options = FindingDisplayOptions {
         checkout: checkout.as_ref(),
         quiet,
         ..FindingDisplayOptions::default()
@@ -144,7 +144,7 @@ fn format_report(
         format,
         &report.annotations(sources),
         sources,
-        look,
+        options,
         &mut bytes,
     )?;
     Ok(bytes)

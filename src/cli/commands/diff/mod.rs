@@ -42,7 +42,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
     }
     let landscapes = loader.load_revisions(revisions, io)?;
     if let Some(loaded) = landscapes.first() {
-        input_errors::of_failures(&loaded.failures, io);
+        input_errors::print_failures(&loaded.failures, io);
     }
     for_each_landscape(
         &landscapes,

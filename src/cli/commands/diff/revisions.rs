@@ -152,7 +152,7 @@ impl DiffInputs {
             (*inputs, failures) =
                 reader.read(std::slice::from_ref(path), &mut self.revisions.sources, io);
             if let Some(failure) = failures.first() {
-                return Err(CliError::input(input_errors::of_failure(failure)));
+                return Err(CliError::input(input_errors::describe_failure(failure)));
             }
         }
         self.revisions.landscapes = vec![manifests];

@@ -68,9 +68,9 @@ fn print_page(args: &ExplainArgs, summary: &str, page: &str, io: &mut Io<'_>) ->
             MarkdownBlock::Fence(_) => {}
             MarkdownBlock::Text(text) if color => {
                 let text = strip_link_targets(&text);
-                let look = TerminalOptions { width, color };
+                let options = TerminalOptions { width, color };
                 io.stdout
-                    .write_all(format_block(&text).text(look).as_bytes())?;
+                    .write_all(format_block(&text).text(options).as_bytes())?;
             }
             MarkdownBlock::Text(text) => {
                 let text = strip_link_targets(&text);

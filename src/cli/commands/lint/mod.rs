@@ -72,8 +72,8 @@ fn execute(
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
     }
-    input_errors::of_unread_users(&outcome.unread_users, sources, io);
-    let is_ambiguous = input_errors::of_rivals(&outcome.ambiguous, sources, io);
+    input_errors::print_unreadable_users(&outcome.unread_users, sources, io);
+    let is_ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
     let exit = if args.fix || args.diff {
         apply_fixes(args, destinations, loaded, outcome, io)?
     } else {
@@ -352,7 +352,7 @@ fn write_findings(
     );
     let width = io.columns();
     let checkout = find_checkout(&io.cwd);
-    let look = |terminal: bool, color: bool| FindingDisplayOptions {
+    let options = |terminal: bool, color: bool| FindingDisplayOptions {
         color,
         width,
         max_findings: if args.max_findings == 0 {
@@ -384,7 +384,7 @@ fn write_findings(
             format,
             outcome,
             sources,
-            look(false, color_in_files),
+            options(false, color_in_files),
             &io.cwd.join(path),
         ) {
             let name = path.display().to_string();
@@ -409,7 +409,7 @@ fn write_findings(
             destination.format,
             outcome,
             sources,
-            look(terminal, color),
+            options(terminal, color),
             out,
         )?;
     }
@@ -421,7 +421,7 @@ fn write_findings(
             FindingFormat::Github,
             outcome,
             sources,
-            look(false, color_in_files),
+            options(false, color_in_files),
             out,
         )?;
     }
@@ -447,10 +447,10 @@ fn write_file(
     format: FindingFormat,
     outcome: &LintOutcome,
     sources: &Sources,
-    look: FindingDisplayOptions<'_>,
+    options: FindingDisplayOptions<'_>,
     path: &Path,
 ) -> io::Result<()> {
     let mut bytes = Vec::new();
-    findings::write(format, outcome, sources, look, &mut bytes)?;
+    findings::write(format, outcome, sources, options, &mut bytes)?;
     disk::write_output(path, &bytes)
 }

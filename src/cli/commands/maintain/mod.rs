@@ -103,8 +103,8 @@ fn execute(
                 "--summary requires Shoots; pass their files",
             ));
         }
-        let asked = (start, run.range());
-        maintain::forecast_profiles(landscape, context, sources, rules, asked, |answer| {
+        let requested = (start, run.range());
+        maintain::forecast_profiles(landscape, context, sources, rules, requested, |answer| {
             for reason in &answer.unanswered {
                 match reason {
                     // The other profiles are still shown in full.
@@ -115,13 +115,13 @@ fn execute(
             run.profiles(answer, io)
         })
     } else {
-        let asked = ForecastOptions {
+        let requested = ForecastOptions {
             start,
             until: run.until(),
             settle: args.settle || (args.is_timeline() && !args.per_date),
             explain: !args.is_summary() && (args.explain || args.format == MaintainFormat::Json),
         };
-        maintain::forecast_shoots(landscape, context, sources, rules, asked, |answer| {
+        maintain::forecast_shoots(landscape, context, sources, rules, requested, |answer| {
             for reason in &answer.unanswered {
                 problems.report(&reason.clone().into());
             }
@@ -170,7 +170,7 @@ impl MaintainCommand<'_> {
         }
         shoots::print_profile_decoding_errors(&answer.profiles, self.sources, io);
         for (item, faults) in &answer.shoots {
-            input_errors::of_shape(item, self.sources, io);
+            input_errors::print_decoding_error(item, self.sources, io);
             for fault in faults {
                 shoots::warn_about_defaulting_error(item, fault, self.sources, io);
             }
@@ -198,8 +198,12 @@ impl MaintainCommand<'_> {
         }
         self.print(answer, io)?;
         let mut profiles = answer.report.profiles.iter();
-        let stuck = profiles.any(|profile| !profile.stuck.is_empty());
-        Ok(if stuck { Exit::Findings } else { Exit::Success })
+        let dead_end = profiles.any(|profile| !profile.stuck.is_empty());
+        Ok(if dead_end {
+            Exit::Findings
+        } else {
+            Exit::Success
+        })
     }
 
     fn until(&self) -> Option<Time> {
@@ -221,9 +225,9 @@ impl MaintainCommand<'_> {
 
     /// Renders the HTML report, with a calendar for each profile.
     fn page(&self, answer: &MaintenanceForecast<'_>) -> String {
-        let [asked, around] = self.landscapes;
-        let mut uses = collect_in_full(asked, around, self.sources, self.now);
-        uses.mark_strays(self.sources);
+        let [requested, around] = self.landscapes;
+        let mut uses = collect_in_full(requested, around, self.sources, self.now);
+        uses.mark_orphaned_users(self.sources);
         let profiles = &answer.profiles;
         for profile in &mut uses.profiles {
             profile.asked = profiles

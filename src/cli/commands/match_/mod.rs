@@ -89,17 +89,17 @@ fn execute(
     selected.iter_mut().for_each(|profile| profile.add(preview));
     let matchers: Vec<Matcher<'_, '_>> = selected
         .iter()
-        .map(|profile| Matcher::new(&profile.profile).asked_by(demand))
+        .map(|profile| Matcher::new(&profile.profile).with_requirements(demand))
         .collect();
     let query = args.query();
-    let look_up = |matcher| {
+    let resolve_query = |matcher| {
         if args.bastion {
             ResolvedQuery::default()
         } else {
             query.look_up(matcher)
         }
     };
-    let named: Vec<ResolvedQuery> = matchers.iter().map(look_up).collect();
+    let named: Vec<ResolvedQuery> = matchers.iter().map(resolve_query).collect();
     let missing = missing_everywhere(&named);
     if !missing.is_empty() {
         for missing in &missing {
@@ -138,8 +138,8 @@ fn execute(
         if !named.missing.is_empty() {
             continue;
         }
-        let asking = MatchQuery {
-            asked: query.asked(),
+        let match_query = MatchQuery {
+            asked: query.queried_side(),
             version: query.version(),
             regions,
             in_regions: !args.regions.is_empty(),
@@ -149,7 +149,7 @@ fn execute(
         let about = (matcher, catalog.as_ref());
         let file = sources.get(profile.item.file).name();
         let profile = (profile, written);
-        views.push(MatchView::new(profile, about, named, asking, file));
+        views.push(MatchView::new(profile, about, named, match_query, file));
     }
     if views.is_empty() {
         io.complain(
@@ -160,7 +160,7 @@ fn execute(
         }
     }
     print(args, &query, &views, selected.len() > 1, io)?;
-    Ok(if views.iter().any(MatchView::any_fits) {
+    Ok(if views.iter().any(MatchView::any_compatible) {
         Exit::Success
     } else {
         Exit::Findings
@@ -248,7 +248,7 @@ fn print(
     multiple_profiles: bool,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let look = MatchDisplayOptions {
+    let options = MatchDisplayOptions {
         color: io.color(io.stdout_terminal, args.display.color),
         width: io.columns(),
         expand: args.expand,
@@ -262,10 +262,10 @@ fn print(
                 machine_type: !query.names_one_machine_type(),
             },
         ),
-        MatchFormat::Human => io.render(view::text(views, look), false, args.display.color),
+        MatchFormat::Human => io.render(view::text(views, options), false, args.display.color),
         MatchFormat::Json => {
             let now = TimeArg::or_now(args.clock.now, io.now);
-            return io.print_json(&view::json(views, now, look));
+            return io.print_json(&view::json(views, now, options));
         }
     };
     io.stdout.write_all(text.as_bytes())
@@ -398,7 +398,7 @@ fn select_profiles<'a>(
     );
     for item in objects {
         if !problems.explained_files.contains(&item.file) {
-            input_errors::of_shape(item, sources, io);
+            input_errors::print_decoding_error(item, sources, io);
         }
     }
     // The user did not ask about the other files that an implicit search finds.

@@ -7,7 +7,6 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingPa
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::Order as _;
 use crate::base::source::Sources;
 use crate::cli::commands::match_::COMPATIBILITY_FIELDS;
 use crate::cli::commands::match_::args::MatchArgs;
@@ -68,7 +67,7 @@ impl ProfileSource {
             item.object.kind == ObjectKind::CloudProfile && is_complete(&item)
         };
         let skip_incomplete = self.is_implicit() && landscape.items.iter().any(is_candidate);
-        let of_kind = |kind: ObjectKind| {
+        let by_kind = |kind: ObjectKind| {
             landscape.items.iter().filter(move |item| {
                 item.object.kind == kind
                     && selection.includes(item)
@@ -76,10 +75,10 @@ impl ProfileSource {
             })
         };
         // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
-        let children = (!self.is_implicit() || of_kind(ObjectKind::CloudProfile).next().is_none())
-            .then(|| of_kind(ObjectKind::NamespacedCloudProfile));
+        let children = (!self.is_implicit() || by_kind(ObjectKind::CloudProfile).next().is_none())
+            .then(|| by_kind(ObjectKind::NamespacedCloudProfile));
         let (mut found, mut orphans) = (Vec::new(), Vec::new());
-        for item in of_kind(ObjectKind::CloudProfile).chain(children.into_iter().flatten()) {
+        for item in by_kind(ObjectKind::CloudProfile).chain(children.into_iter().flatten()) {
             match EffectiveProfile::new(item, parents, sources) {
                 Some(Ok(profile)) => found.push(profile),
                 Some(Err(orphan)) => orphans.push(orphan),
@@ -87,7 +86,7 @@ impl ProfileSource {
             }
         }
         // Restore the input order.
-        found.order_by_key(|profile| (profile.item.file, profile.item.document.index));
+        found.sort_by_key(|profile| (profile.item.file, profile.item.document.index));
         if found.is_empty() && orphans.is_empty() {
             return Err(CliError::input(self.describe_no_profile(landscape)));
         }

@@ -74,9 +74,9 @@ fn execute(
             .get(input)
             .map_or("", |input| sources.get(input.file).name())
     };
-    for (input, refusal) in &plan.refused {
-        io.complain(&format!("{}: {}", name(*input), refusal.why));
-        refusal
+    for (input, rejection) in &plan.refused {
+        io.complain(&format!("{}: {}", name(*input), rejection.why));
+        rejection
             .details
             .iter()
             .for_each(|line| io.complain(&format!("  {line}")));

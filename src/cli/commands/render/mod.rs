@@ -18,7 +18,7 @@ use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::{LintOutcome, describe_uncertainty, lint_parsed};
+use crate::check::lint::{LintOutcome, LintRequest, describe_uncertainty};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
@@ -82,12 +82,14 @@ fn execute(
         ..loaded.settings.clone()
     };
     let pairs = StoredObjects::new(landscape, &stored);
-    let outcome = lint_parsed(
+    let outcome = LintRequest::new(
         sources,
-        [landscape.files(), snapshot.context.files(), stored.files()],
+        landscape.files(),
+        snapshot.context.files(),
         &settings,
-        &mut |_, _| {},
-    );
+    )
+    .updating(stored.files())
+    .run();
     let context = RenderContext {
         landscape,
         context: snapshot.context,
@@ -122,7 +124,7 @@ fn execute(
         }
     }
     let exit = print(args, &rendered, &context, io)?;
-    let ambiguous = input_errors::of_rivals(&outcome.ambiguous, sources, io);
+    let ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
     let mut failed = ambiguous
         || has_ambiguous_parent
         || !loaded.failures.is_empty()
@@ -145,7 +147,7 @@ fn execute(
         .iter()
         .for_each(|message| io.complain(message));
     if rendered.is_empty() && !failed {
-        input_errors::of_nothing(landscape, io);
+        input_errors::print_missing_namespaced_profile(landscape, io);
         failed = true;
     }
     Ok(if failed { Exit::Failure } else { exit })
@@ -294,7 +296,7 @@ fn print_diagnostics(
     let objects = [rendered.item, rendered.parent.item];
     objects
         .into_iter()
-        .for_each(|item| input_errors::of_shape(item, context.sources, io));
+        .for_each(|item| input_errors::print_decoding_error(item, context.sources, io));
     if object.errors > 0 {
         let errors = messages::pluralize(object.errors, "error");
         io.complain(&format!(

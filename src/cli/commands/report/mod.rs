@@ -117,7 +117,10 @@ fn execute(
 
         return Ok(Exit::Failure);
     }
-    unread.splice(0..0, loaded.failures.iter().map(input_errors::of_failure));
+    unread.splice(
+        0..0,
+        loaded.failures.iter().map(input_errors::describe_failure),
+    );
     let contents = SiteContents {
         entries,
         outcome: &outcome,

@@ -6,7 +6,6 @@ use std::io;
 use std::path::Path;
 use std::time::Duration;
 
-use crate::base::ordering::CollectOrdered as _;
 use crate::cli::disk::{self, describe_io_error, is_temporary_file};
 use crate::cli::{CliError, CliResult};
 
@@ -43,7 +42,7 @@ pub(super) fn write(dir: &Path, name: &str, files: &BTreeMap<String, String>) ->
         )));
     }
     // Update the manifest first, so that an interrupted run leaves no unlisted files.
-    let all: BTreeSet<&String> = generated_files.iter().chain(files.keys()).collect_ordered();
+    let all: BTreeSet<&String> = generated_files.iter().chain(files.keys()).collect();
     write_file(dir, MANIFEST_FILE, &format_manifest(&all))
         .map_err(|error| CliError::write(name, error))?;
     for (file, text) in files {

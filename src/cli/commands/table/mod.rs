@@ -125,7 +125,7 @@ fn execute(
         },
         now: loaded.settings.now,
     };
-    let mut sheets = Vec::new();
+    let mut tables = Vec::new();
     for (profile, written) in profiles.iter().copied().zip(&written) {
         let (item, name) = (profile.item, profile.name());
         let subject = TableSubject {
@@ -134,7 +134,7 @@ fn execute(
             name,
         };
         match table::build_regional_table(profile, subject, (&filters, &args.region), options) {
-            Ok(sheet) => sheets.push((profile, *written, sheet)),
+            Ok(table) => tables.push((profile, *written, table)),
             Err(reason) => empty.push(format!(
                 "nothing to show for {} `{}` in {}: {reason}",
                 name.kind.as_str(),
@@ -143,9 +143,9 @@ fn execute(
             )),
         }
     }
-    let shown = sheets.len();
+    let shown = tables.len();
     if shown > 0 {
-        print(args, sheets, &filters, options, io)?;
+        print(args, tables, &filters, options, io)?;
     }
     if unmatched.is_empty() {
         errors.extend(empty);
@@ -192,21 +192,26 @@ fn print<'t>(
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     let ascii = args.ascii;
-    let sheets = |tables: ProfileTables<'_, 't>| -> Vec<ProfileTable<'t>> {
-        tables.into_iter().map(|(_, _, sheet)| sheet).collect()
+    let profile_tables = |tables: ProfileTables<'_, 't>| -> Vec<ProfileTable<'t>> {
+        tables.into_iter().map(|(_, _, table)| table).collect()
     };
     let text = match args.format {
         MatrixFormat::Table => {
             let width = io.render_options(false).width;
-            let document = view::text(&sheets(tables), TableDisplayOptions { width, ascii });
+            let document = view::text(
+                &profile_tables(tables),
+                TableDisplayOptions { width, ascii },
+            );
             io.render(document, args.display.quiet, args.display.color)
         }
         MatrixFormat::Markdown => {
-            let document = view::markdown(&sheets(tables), ascii);
+            let document = view::markdown(&profile_tables(tables), ascii);
             document.quiet(args.display.quiet).markdown()
         }
-        MatrixFormat::Csv => return view::write_csv(&sheets(tables), io.stdout),
-        MatrixFormat::Json => return io.print_json(&view::json(&sheets(tables), options.now)),
+        MatrixFormat::Csv => return view::write_csv(&profile_tables(tables), io.stdout),
+        MatrixFormat::Json => {
+            return io.print_json(&view::json(&profile_tables(tables), options.now));
+        }
         MatrixFormat::Html => {
             let options = pages::ProfilePageOptions {
                 kind: options.kind,

@@ -124,7 +124,7 @@ fn report_ambiguities(
     let is_shown = |item: &DecodedObject<'_>| {
         selected().any(|profile| {
             let mut all = std::iter::once(profile.item).chain(profile.children.iter().copied());
-            all.any(|known| known.standing() == item.standing())
+            all.any(|known| known.object_id() == item.object_id())
         })
     };
     for tie in snapshot

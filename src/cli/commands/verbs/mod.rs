@@ -114,10 +114,11 @@ fn execute(
         false,
         io,
     );
-    let rivals: Vec<AmbiguousPairing> = pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
-    let ambiguous = input_errors::of_rivals(&rivals, sources, io);
+    let pairing: Vec<AmbiguousPairing> =
+        pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
+    let ambiguous = input_errors::print_ambiguous_pairings(&pairing, sources, io);
     if needs.is_empty() && loaded.failures.is_empty() && broken.is_empty() {
-        input_errors::of_nothing(landscape, io);
+        input_errors::print_missing_namespaced_profile(landscape, io);
     } else if args.rbac && !needs.is_empty() && text.is_empty() {
         io.complain("no custom verbs are required, so there is nothing to grant");
     }

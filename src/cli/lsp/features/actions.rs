@@ -55,19 +55,19 @@ pub const FIX_ALL: CodeActionKind = CodeActionKind::new("source.fixAll.cpcap");
 /// The code actions for a range. `findings` pairs each finding in the file with its diagnostic.
 #[must_use]
 pub fn actions(
-    asked: &ActionRequest<'_>,
+    request: &ActionRequest<'_>,
     findings: &[(&Finding, Diagnostic)],
     view: &DocumentAnalysis<'_>,
     ask: &FileRewrites<'_>,
 ) -> Vec<CodeAction> {
     let (file, positions) = (view.file, view.positions);
-    let whole = |edits| build_workspace_edit(asked.names, vec![(file.file, edits)]);
-    let span = positions.span(asked.range);
+    let whole = |edits| build_workspace_edit(request.names, vec![(file.file, edits)]);
+    let span = positions.span(request.range);
     let is_here = |(finding, diagnostic): &&(&Finding, Diagnostic)| {
         let own = finding.place.span;
-        own.start <= span.end && span.start <= own.end && asked.is_about(diagnostic)
+        own.start <= span.end && span.start <= own.end && request.is_about(diagnostic)
     };
-    let here: Vec<&(&Finding, Diagnostic)> = match asked.wants(&CodeActionKind::QUICKFIX) {
+    let here: Vec<&(&Finding, Diagnostic)> = match request.wants(&CodeActionKind::QUICKFIX) {
         true => findings.iter().filter(is_here).take(MAX_FINDINGS).collect(),
         false => Vec::new(),
     };
@@ -99,14 +99,14 @@ pub fn actions(
         }
     }
     let mut all = merge_duplicates(all);
-    all.extend(documentation_actions(asked, &here));
+    all.extend(documentation_actions(request, &here));
     let has_safe = findings
         .iter()
         .any(|(finding, _)| finding.fix.as_ref().is_some_and(|fix| fix.safe));
     // Automatic requests get fix-all only if they ask for that kind, as editors do on save.
     if has_safe
-        && (asked.by_person || asked.only.is_some())
-        && asked.wants(&FIX_ALL)
+        && (request.by_person || request.only.is_some())
+        && request.wants(&FIX_ALL)
         && let Some(text) = (ask.fixed)()
     {
         all.push(CodeAction {
@@ -116,7 +116,7 @@ pub fn actions(
             ..CodeAction::default()
         });
     }
-    if asked.by_person && asked.wants(&CodeActionKind::REFACTOR_REWRITE) {
+    if request.by_person && request.wants(&CodeActionKind::REFACTOR_REWRITE) {
         let rewrites = expirations(view, span);
         let migration = migration(view, span).and_then(|title| Some((title, (ask.migrated)()?)));
         all.extend(
@@ -157,15 +157,15 @@ fn merge_duplicates(all: Vec<CodeAction>) -> Vec<CodeAction> {
 
 /// One action per rule that opens its documentation.
 fn documentation_actions(
-    asked: &ActionRequest<'_>,
+    request: &ActionRequest<'_>,
     findings: &[&(&Finding, Diagnostic)],
 ) -> Vec<CodeAction> {
-    if !asked.shows_pages {
+    if !request.shows_pages {
         return Vec::new();
     }
-    let mut of_rule: BTreeMap<&str, Vec<Diagnostic>> = BTreeMap::new();
+    let mut by_rule: BTreeMap<&str, Vec<Diagnostic>> = BTreeMap::new();
     for (finding, diagnostic) in findings {
-        let known = of_rule.entry(finding.rule).or_default();
+        let known = by_rule.entry(finding.rule).or_default();
         known.push(diagnostic.clone());
     }
     let action = |(rule, diagnostics): (&str, Vec<Diagnostic>)| {
@@ -183,7 +183,7 @@ fn documentation_actions(
             ..CodeAction::default()
         }
     };
-    of_rule.into_iter().map(action).collect()
+    by_rule.into_iter().map(action).collect()
 }
 
 /// Offers the first step of `cpcap retire` for a version without an expiration date. Returns titles

@@ -110,7 +110,7 @@ impl FolderReport {
     }
 
     fn feature_table(&self) -> DocumentTable {
-        let of_kind = |kind: ObjectKind| {
+        let by_kind = |kind: ObjectKind| {
             let found = self.objects.iter().find(|(counted, _)| *counted == kind);
             messages::pluralize(found.map_or(0, |(_, number)| *number), kind.as_str())
         };
@@ -130,7 +130,7 @@ impl FolderReport {
             [
                 "CloudProfile hover and completion",
                 "a CloudProfile",
-                &of_kind(ObjectKind::CloudProfile),
+                &by_kind(ObjectKind::CloudProfile),
             ],
             [
                 "NamespacedCloudProfile hover and completion",
@@ -145,7 +145,7 @@ impl FolderReport {
             [
                 "references, rename and usage counts",
                 "Shoots",
-                &of_kind(ObjectKind::Shoot),
+                &by_kind(ObjectKind::Shoot),
             ],
         ] {
             table.row([feature, needs, here]);

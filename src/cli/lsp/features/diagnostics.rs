@@ -45,7 +45,7 @@ fn diagnostic(
         })
     });
     let related: Vec<DiagnosticRelatedInformation> = related.collect();
-    let text = format!("{}{}", finding.lead(), finding.says());
+    let text = format!("{}{}", finding.lead(), finding.display_message());
     let message = with_help(&text, finding.help.as_deref());
     Diagnostic {
         range: positions(finding.place.file).range(finding.place.span),

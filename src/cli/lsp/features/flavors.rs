@@ -51,11 +51,11 @@ pub(super) fn describe_flavors<'v>(
             .iter()
             .position(|entry| *entry.image.name == image && *entry.version.version() == version)?;
         let entry = &matcher.versions()[at];
-        let asked = flavors
+        let requested = flavors
             .iter()
             .enumerate()
             .filter(|(_, node)| only.is_none_or(|only| only == **node));
-        let told: Vec<String> = asked
+        let descriptions: Vec<String> = requested
             .filter_map(|(near, node)| {
                 let own = Cursor::new(tree, item.text, *node);
                 let own = if in_config {
@@ -69,6 +69,6 @@ pub(super) fn describe_flavors<'v>(
             })
             .take(SHOWN)
             .collect();
-        (!told.is_empty()).then(|| told.join("\n\n"))
+        (!descriptions.is_empty()).then(|| descriptions.join("\n\n"))
     })?
 }

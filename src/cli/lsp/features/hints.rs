@@ -9,7 +9,6 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
-use crate::base::ordering::Order as _;
 use crate::base::sanitize::escape_line as clean;
 use crate::base::source::Span;
 use crate::gardener::capability::SelectionOutcome;
@@ -38,7 +37,7 @@ pub fn hints(view: &DocumentAnalysis<'_>, range: Range, options: HintOptions) ->
         }
     }
     found.retain(|hint| span.start <= hint.at && hint.at <= span.end);
-    found.order_by_key(|hint| hint.at);
+    found.sort_by_key(|hint| hint.at);
     let hint = |hint: PendingHint| InlayHint {
         position: view.positions.position(hint.at),
         label: InlayHintLabel::String(clean(&hint.label).into_owned()),
@@ -57,8 +56,9 @@ pub fn hints(view: &DocumentAnalysis<'_>, range: Range, options: HintOptions) ->
 /// Adds a relative date to each expiration date and lifecycle stage.
 fn dates(profile: &CloudProfile<'_>, now: Time, found: &mut Vec<PendingHint>) {
     let images = profile.machine_images.iter();
-    let of_images = images.flat_map(|image| image.versions.iter().map(|entry| &entry.expirable));
-    for version in profile.kubernetes_versions.iter().chain(of_images) {
+    let image_entries =
+        images.flat_map(|image| image.versions.iter().map(|entry| &entry.expirable));
+    for version in profile.kubernetes_versions.iter().chain(image_entries) {
         let stages = version.stages().iter().map(|stage| &stage.start_time);
         for date in std::iter::once(&version.expiration_date).chain(stages) {
             found.extend(date.time().map(|time| PendingHint {

@@ -64,24 +64,24 @@ fn hover_in_object<'v>(
     if let Err(reason) = view.snapshot.require_unambiguous(item) {
         return Some((escape(&describe_uncertainty(&reason, view.sources)), span));
     }
-    let thing = mention.as_ref().map(|mention| mention.thing);
-    let of_pool = || {
-        let (at, _) = pool.filter(|_| thing.is_none_or(belongs_to_pool))?;
-        describe_pool(view, item, at, thing.is_none())
+    let symbol = mention.as_ref().map(|mention| mention.thing);
+    let pool_value = || {
+        let (at, _) = pool.filter(|_| symbol.is_none_or(belongs_to_pool))?;
+        describe_pool(view, item, at, symbol.is_none())
     };
     let symbol_text = || {
-        let told: Vec<String> = describe_symbol(view, item, mention.as_ref()?);
-        (!told.is_empty()).then(|| told.join("\n\n"))
+        let descriptions: Vec<String> = describe_symbol(view, item, mention.as_ref()?);
+        (!descriptions.is_empty()).then(|| descriptions.join("\n\n"))
     };
-    let all = [of_pool(), symbol_text(), flavor()];
+    let all = [pool_value(), symbol_text(), flavor()];
     let all: Vec<String> = all.into_iter().flatten().collect();
     (!all.is_empty()).then(|| (all.join("\n\n"), span))
 }
 
 /// Whether hovering over this symbol should also show its worker pool.
-fn belongs_to_pool(thing: ProfileSymbol<'_>) -> bool {
+fn belongs_to_pool(symbol: ProfileSymbol<'_>) -> bool {
     matches!(
-        thing,
+        symbol,
         ProfileSymbol::MachineType(_)
             | ProfileSymbol::Image(_)
             | ProfileSymbol::ImageVersion(..)
@@ -106,7 +106,7 @@ fn describe_pool<'v>(
                 let versions = [pool.version.value];
                 let names = [&[machine][..], &[image], &versions];
                 let reasons = run_match(view, profile, names, region, render_match);
-                text.extend(reasons.map(|fits| format!("\n\n{fits}")));
+                text.extend(reasons.map(|compatible| format!("\n\n{compatible}")));
             }
             text
         })
@@ -160,10 +160,10 @@ fn describe_symbol<'v>(
     mention: &SymbolOccurrence<'v>,
 ) -> Vec<String> {
     let uses = view.uses();
-    let thing = mention.resolved_symbol(item, &uses);
-    let told = view.with_profile(item, |profile| {
+    let symbol = mention.resolved_symbol(item, &uses);
+    let descriptions = view.with_profile(item, |profile| {
         let vocabulary = |name, value| describe_capability(&profile.profile, name, value);
-        let mut all: Vec<String> = match thing {
+        let mut all: Vec<String> = match symbol {
             ProfileSymbol::MachineType(name) => {
                 run_match(view, profile, [&[name], &[], &[]], None, render_match)
                     .into_iter()
@@ -187,12 +187,12 @@ fn describe_symbol<'v>(
             ProfileSymbol::KubernetesVersion(version) => {
                 let mut all = profile.profile.kubernetes_versions.iter();
                 let listed = all.find(|entry| *entry.version == version);
-                let life =
+                let timeline =
                     listed.map(|listed| table::describe_lifecycle(listed, view.settings.now));
                 let written = mention.thing.name();
-                let is_filled = life.is_none() || written != version;
+                let is_filled = timeline.is_none() || written != version;
                 let filled = is_filled.then(|| describe_prefix(view, item, profile, written));
-                let all = filled.flatten().into_iter().chain(life);
+                let all = filled.flatten().into_iter().chain(timeline);
                 all.map(|text| escape(&text)).collect()
             }
             ProfileSymbol::Capability(name) => vocabulary(name, None).into_iter().collect(),
@@ -203,10 +203,10 @@ fn describe_symbol<'v>(
                 Vec::new()
             }
         };
-        all.extend(describe_users(view, profile, thing, &uses));
+        all.extend(describe_users(view, profile, symbol, &uses));
         all
     });
-    told.unwrap_or_default()
+    descriptions.unwrap_or_default()
 }
 
 /// Explains which Kubernetes version a prefix resolves to.
@@ -228,10 +228,10 @@ fn describe_prefix<'v>(
 fn describe_users<'u>(
     view: &DocumentAnalysis<'_>,
     profile: &EffectiveProfile<'_>,
-    thing: ProfileSymbol<'u>,
+    symbol: ProfileSymbol<'u>,
     uses: &'u UsageIndex<'u>,
 ) -> Option<String> {
-    let key = key(thing)?;
+    let key = key(symbol)?;
     let mut items = std::iter::once(profile.item).chain(profile.parent);
     let entry = items.find_map(|item| uses.of(item)?.listed(key))?;
     let table = uses_view::UsesView {
@@ -276,8 +276,8 @@ fn run_match<T>(
     let mut regions = profile.regions();
     let region = region.filter(|region| regions.contains(region));
     regions.retain(|known| region.is_none_or(|region| region == *known));
-    let asking = MatchQuery {
-        asked: query.asked(),
+    let match_query = MatchQuery {
+        asked: query.queried_side(),
         version: query.version(),
         regions: &regions,
         in_regions: region.is_some(),
@@ -288,7 +288,13 @@ fn run_match<T>(
     let about = (&matcher, catalog.as_ref());
     let file = view.sources.get(profile.item.file).name();
     let profile = (profile, &written);
-    Some(render(MatchView::new(profile, about, named, asking, file)))
+    Some(render(MatchView::new(
+        profile,
+        about,
+        named,
+        match_query,
+        file,
+    )))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.

@@ -8,7 +8,6 @@ use super::DocumentAnalysis;
 use super::occurrences::{ProfileSymbol, find_occurrences};
 use crate::analysis::landscape::ObjectSpec;
 use crate::analysis::messages::pluralize;
-use crate::base::ordering::CollectOrdered as _;
 
 /// One lens for each entry that at least one Shoot uses.
 #[must_use]
@@ -38,7 +37,7 @@ pub fn lenses(view: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
                 shoots.dedup();
                 (ProfileSymbol::of(entry.key), shoots.len())
             })
-            .collect_ordered();
+            .collect();
         for mention in find_occurrences(item)
             .into_iter()
             .filter(|mention| mention.defines)

@@ -8,7 +8,6 @@ use super::DocumentAnalysis;
 use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences};
 use super::workspace_edit::DocumentUris;
 use crate::analysis::landscape::DecodedObject;
-use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 use crate::check::rules;
 use crate::check::suppress::SuppressionIndex;
@@ -49,7 +48,7 @@ pub fn links(view: &DocumentAnalysis<'_>, names: &dyn DocumentUris) -> Vec<Docum
         link.tooltip = Some(format!("Documentation for {}", rule.name));
         found.push((selector.span, link));
     }
-    found.order_by_key(|(span, _)| *span);
+    found.sort_by_key(|(span, _)| *span);
     found.into_iter().map(|(_, link)| link).collect()
 }
 

@@ -57,10 +57,10 @@ pub fn definitions(
         return Vec::new();
     };
     let uses = view.uses();
-    let thing = mention.resolved_symbol(item, &uses);
+    let symbol = mention.resolved_symbol(item, &uses);
     let mut found = Vec::new();
     for item in view.definers(item) {
-        let defines = |mention: &SymbolOccurrence<'_>| mention.defines && mention.thing == thing;
+        let defines = |mention: &SymbolOccurrence<'_>| mention.defines && mention.thing == symbol;
         let all = find_occurrences(item).into_iter().filter(defines);
         found.extend(all.filter_map(|mention| view.location(item.file, &mention, names)));
     }
@@ -80,7 +80,7 @@ pub fn references(
         return Vec::new();
     };
     let uses = view.uses();
-    let (thing, definers) = (mention.resolved_symbol(item, &uses), view.definers(item));
+    let (symbol, definers) = (mention.resolved_symbol(item, &uses), view.definers(item));
     let is_definer = |item: &DecodedObject<'_>| {
         let mut all = definers.iter();
         all.any(|definer| std::ptr::eq(*definer, item))
@@ -90,10 +90,10 @@ pub fn references(
         if !view.definers(item).into_iter().any(is_definer) {
             continue;
         }
-        let is_meant = |mention: &SymbolOccurrence<'_>| {
-            mention.resolved_symbol(item, &uses) == thing && (declared || !mention.defines)
+        let is_target = |mention: &SymbolOccurrence<'_>| {
+            mention.resolved_symbol(item, &uses) == symbol && (declared || !mention.defines)
         };
-        let all = find_occurrences(item).into_iter().filter(is_meant);
+        let all = find_occurrences(item).into_iter().filter(is_target);
         found.extend(all.filter_map(|mention| view.location(item.file, &mention, names)));
     }
     found
@@ -106,14 +106,14 @@ pub fn highlights(view: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
         return Vec::new();
     };
     let uses = view.uses();
-    let thing = mention.resolved_symbol(item, &uses);
+    let symbol = mention.resolved_symbol(item, &uses);
     let all = view.items.iter();
     let all = all.flat_map(|item| {
         find_occurrences(item)
             .into_iter()
             .map(move |mention| (*item, mention))
     });
-    all.filter(|(item, mention)| mention.resolved_symbol(item, &uses) == thing)
+    all.filter(|(item, mention)| mention.resolved_symbol(item, &uses) == symbol)
         .map(|(_, mention)| view.positions.range(mention.span))
         .collect()
 }

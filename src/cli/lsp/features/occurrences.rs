@@ -4,7 +4,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::{EntryKey, EntryKind, UsageIndex};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::schema::{Shape, root};
-use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 use crate::output::schemas;
@@ -124,7 +123,7 @@ impl<'t> SymbolOccurrence<'t> {
             (ProfileSymbol::ImageVersion(..), Some(whole)) => {
                 ProfileSymbol::ImageVersion(whole.image, whole.name)
             }
-            (thing, _) => thing,
+            (symbol, _) => symbol,
         }
     }
 }
@@ -142,7 +141,7 @@ pub(super) fn find_occurrences<'t>(item: &'t DecodedObject<'_>) -> Vec<SymbolOcc
     };
     let shape = root(item.object.kind.as_str()).map(Shape::Object);
     walk.value(item.object.node, shape);
-    walk.found.order_by_key(|mention| mention.span);
+    walk.found.sort_by_key(|mention| mention.span);
     walk.found
 }
 
@@ -235,11 +234,11 @@ impl<'t> SymbolCollector<'t, '_> {
             }
             (NodeKind::Scalar { .. }, Some(_)) => {
                 if let NodeValue::String(text) = tree.value(node)
-                    && let Some((thing, defines)) = self.classify(text)
+                    && let Some((symbol, defines)) = self.classify(text)
                 {
                     let span = tree.span(node);
                     self.found.push(SymbolOccurrence {
-                        thing,
+                        thing: symbol,
                         span,
                         defines,
                         pool: self.pool,

@@ -6,7 +6,6 @@ use lsp_types::{
 
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::landscape::ParsedFile;
-use crate::base::ordering::Order as _;
 use crate::base::sanitize::escape_name;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
@@ -152,7 +151,7 @@ pub fn folds(view: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
             }
         }
     }
-    found.order_by_key(|fold| (fold.start_line, fold.end_line));
+    found.sort_by_key(|fold| (fold.start_line, fold.end_line));
     found.dedup();
     found
 }
@@ -182,7 +181,7 @@ pub fn selections(view: &DocumentAnalysis<'_>, at: &[Position]) -> Vec<Selection
                 let mut around: Vec<Span> = around
                     .filter(|span| span.start <= byte && byte <= span.end)
                     .collect();
-                around.order_by_key(|span| std::cmp::Reverse(span.len()));
+                around.sort_by_key(|span| std::cmp::Reverse(span.len()));
                 spans.extend(around);
                 spans.dedup();
             }

@@ -20,8 +20,8 @@ impl PositionEncoding {
 
     /// Picks the preferred encoding among those that the client offers.
     #[must_use]
-    pub fn of(offered: &[PositionEncodingKind]) -> Self {
-        if offered.contains(&PositionEncodingKind::UTF8) {
+    pub fn of(available: &[PositionEncodingKind]) -> Self {
+        if available.contains(&PositionEncodingKind::UTF8) {
             Self::Utf8
         } else {
             Self::Utf16

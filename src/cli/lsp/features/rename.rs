@@ -12,7 +12,6 @@ use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::analysis::messages;
 use crate::base::finding::{Edit, Finding, Severity};
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::check::fix::Patch;
 use crate::check::lint::lint_as_update;
@@ -76,8 +75,8 @@ pub fn rename(
     names: &dyn DocumentUris,
 ) -> Result<WorkspaceEdit, RenameError> {
     let (mention, item) = view.mention_at(byte).ok_or(RenameError::NoSymbol)?;
-    let (thing, definers) = (mention.thing, view.definers(item));
-    if matches!(thing, ProfileSymbol::Profile(_)) {
+    let (symbol, definers) = (mention.thing, view.definers(item));
+    if matches!(symbol, ProfileSymbol::Profile(_)) {
         return Err(RenameError::ObjectName);
     }
     if new.trim().is_empty() {
@@ -85,17 +84,17 @@ pub fn rename(
     }
     let ties = view.snapshot.ties();
     if let Some(tie) = ties
-        .of_user(item)
+        .for_user(item)
         .or_else(|| definers.iter().find_map(|profile| ties.of(profile)))
     {
         return Err(RenameError::AmbiguousProfile(
             messages::describe_ambiguous_profile(tie, view.sources),
         ));
     }
-    if new == thing.name() {
+    if new == symbol.name() {
         return Ok(WorkspaceEdit::default());
     }
-    let wanted = thing.renamed(thing, new);
+    let wanted = symbol.renamed(symbol, new);
     let mut edits = RenameEdits::new();
     // The edits in the defining profiles, which are applied to the cluster first.
     let mut first = RenameEdits::new();
@@ -112,7 +111,7 @@ pub fn rename(
                     name: messages::quoted(new),
                 });
             }
-            if mention.thing == thing {
+            if mention.thing == symbol {
                 let written = item.text.get(mention.span.range()).unwrap_or_default();
                 let text = quote_like(written, item.document.json, new);
                 let span = mention.span;
@@ -131,7 +130,7 @@ pub fn rename(
     let documents = definers
         .iter()
         .map(|definer| (definer.file, definer.document.index));
-    verify_rename(view, [&first, &edits], (thing, new), &documents.collect())?;
+    verify_rename(view, [&first, &edits], (symbol, new), &documents.collect())?;
     let text_edits = |(file, edits): (&FileId, &Vec<Edit>)| {
         let positions = PositionConverter::new(view.sources.get(*file), view.encoding);
         let one = |edit: &Edit| TextEdit::new(positions.range(edit.span), edit.text.clone());
@@ -155,7 +154,7 @@ type DocumentId = (FileId, usize);
 fn verify_rename(
     view: &DocumentAnalysis<'_>,
     [first, all]: [&RenameEdits; 2],
-    (thing, new_name): (ProfileSymbol<'_>, &str),
+    (symbol, new_name): (ProfileSymbol<'_>, &str),
     definers: &BTreeSet<DocumentId>,
 ) -> Result<(), RenameError> {
     let mut after: Sources = view.sources.clone();
@@ -189,7 +188,7 @@ fn verify_rename(
     let all_pairs = pairs(&all_files, &all);
     for (new, old) in &all_pairs {
         let actual = describe(new, view, None);
-        let expected = describe(old, view, Some((thing, new_name)));
+        let expected = describe(old, view, Some((symbol, new_name)));
         if actual != expected {
             return Err(RenameError::SideEffect(old.source.name().to_owned()));
         }
@@ -211,7 +210,7 @@ fn new_errors(
     view: &DocumentAnalysis<'_>,
     after: &Sources,
     pairs: &[RenamedFile<'_, '_>],
-    is_asked: impl Fn(DocumentId) -> bool,
+    is_selected: impl Fn(DocumentId) -> bool,
 ) -> Option<String> {
     let is_replaced = |file| pairs.iter().any(|(_, old)| old.file == file);
     let lint = |sources: &Sources, new: &[&ParsedFile<'_>]| {
@@ -230,11 +229,11 @@ fn new_errors(
         (file, document, finding.rule, finding.field.clone())
     };
     let (new, old): (Vec<_>, Vec<_>) = pairs.iter().copied().unzip();
-    let known: BTreeSet<_> = lint(view.sources, &old).iter().map(key).collect_ordered();
+    let known: BTreeSet<_> = lint(view.sources, &old).iter().map(key).collect();
     let found = lint(after, &new);
     let mut new_errors = found.iter().filter(|finding| {
         let document = (old_of(finding.place.file), finding.subject.document);
-        is_asked(document) && !known.contains(&key(finding))
+        is_selected(document) && !known.contains(&key(finding))
     });
     let describe = |finding: &Finding| format!("{}: {}", finding.field, finding.message);
     new_errors.next().map(describe)
@@ -249,8 +248,9 @@ fn describe(
     let landscape = Manifests::with_preview([file], [], view.settings.preview).input;
     let symbols = |item| {
         let describe = |mention: SymbolOccurrence<'_>| {
-            let thing = renamed.map_or(mention.thing, |(old, new)| mention.thing.renamed(old, new));
-            (format!("{thing:?}"), mention.defines)
+            let symbol =
+                renamed.map_or(mention.thing, |(old, new)| mention.thing.renamed(old, new));
+            (format!("{symbol:?}"), mention.defines)
         };
         find_occurrences(item).into_iter().map(describe).collect()
     };

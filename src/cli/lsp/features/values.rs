@@ -10,7 +10,6 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::schema::Shape;
 use crate::base::model::shoot::Worker;
-use crate::base::ordering::Order as _;
 use crate::base::yaml::NodeValue;
 use crate::gardener::matching::Matcher;
 use crate::gardener::shoot::validation::Extension;
@@ -142,13 +141,13 @@ fn profiles(
             None => None,
         })
         .unwrap_or("CloudProfile");
-    let fits = |profile: &&DecodedObject<'_>| {
+    let compatible = |profile: &&DecodedObject<'_>| {
         profile.object.kind.as_str() == kind
             && (!profile.object.kind.namespaced()
                 || *profile.object.meta.namespace == *item.object.meta.namespace)
     };
     let mut all: Vec<CompletionCandidate> = Vec::new();
-    for profile in view.all().filter(fits) {
+    for profile in view.all().filter(compatible) {
         let (name, file) = (*profile.object.meta.name, profile.source.name().to_owned());
         match all.iter_mut().find(|(known, _)| known == name) {
             Some((_, Some(files))) => *files += &format!(", {file}"),
@@ -186,7 +185,7 @@ fn rank_versions(
     let now = view.settings.now;
     let mut all: Vec<&ExpirableVersion<'_>> = versions;
     all.retain(|version| version.classification_at(now) != Classification::Expired);
-    all.order_by_key(|version| version.classification_at(now) != Classification::Supported);
+    all.sort_by_key(|version| version.classification_at(now) != Classification::Supported);
     let named = |version: &&ExpirableVersion<'_>| {
         let detail = version.classification_at(now).as_str().to_owned();
         ((*version.version).to_owned(), Some(detail))
@@ -237,11 +236,11 @@ fn versions<'v>(
             .find(|at| *matcher.versions()[*at].version.version() == version)?;
         Some(&matcher.versions()[at].version.expirable)
     };
-    let fitting = match worker {
-        Some(worker) => prepared.offer.fitting(&stored, worker, image),
+    let compatible = match worker {
+        Some(worker) => prepared.offer.compatible_versions(&stored, worker, image),
         None => Vec::new(),
     };
-    rank_versions(view, fitting.into_iter().filter_map(listed).collect())
+    rank_versions(view, compatible.into_iter().filter_map(listed).collect())
 }
 
 /// The string at a path below a map.

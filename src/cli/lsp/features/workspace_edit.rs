@@ -30,12 +30,13 @@ pub(super) fn build_workspace_edit(
         .into_iter()
         .filter_map(|(file, edits)| Some((names.uri(file)?, names.version(file), edits)));
     if names.is_versioned() {
-        let of_text = |(uri, version, edits): (Uri, Option<i32>, Vec<TextEdit>)| TextDocumentEdit {
-            text_document: OptionalVersionedTextDocumentIdentifier { uri, version },
-            edits: edits.into_iter().map(OneOf::Left).collect(),
-        };
+        let document_edit =
+            |(uri, version, edits): (Uri, Option<i32>, Vec<TextEdit>)| TextDocumentEdit {
+                text_document: OptionalVersionedTextDocumentIdentifier { uri, version },
+                edits: edits.into_iter().map(OneOf::Left).collect(),
+            };
         return WorkspaceEdit {
-            document_changes: Some(DocumentChanges::Edits(named.map(of_text).collect())),
+            document_changes: Some(DocumentChanges::Edits(named.map(document_edit).collect())),
             ..WorkspaceEdit::default()
         };
     }

@@ -95,7 +95,7 @@ pub struct MissingArtifact {
 impl MissingArtifact {
     #[must_use]
     pub fn new(why: NoArtifact, provider: &'static Provider) -> Self {
-        let webhook = provider.lookup.refuses(&why).then_some(provider.name);
+        let webhook = provider.lookup.rejects(&why).then_some(provider.name);
         Self { why, webhook }
     }
 
@@ -120,7 +120,7 @@ pub enum AbsentEntry {
 
 impl NoArtifact {
     /// Compares two errors, ignoring flavor spans, which differ per region in the legacy format.
-    fn says_the_same(&self, other: &Self) -> bool {
+    fn is_equivalent(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Incompatible { flavors: a }, Self::Incompatible { flavors: b }) => a
                 .iter()
@@ -150,7 +150,7 @@ pub(super) fn same_result(
 ) -> bool {
     match (a, b) {
         (Ok(a), Ok(b)) => a.names().eq(b.names()) && a.flavor == b.flavor,
-        (Err(a), Err(b)) => a.says_the_same(b),
+        (Err(a), Err(b)) => a.is_equivalent(b),
         _ => false,
     }
 }

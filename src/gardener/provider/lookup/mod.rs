@@ -175,7 +175,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ///
     /// # Errors
     /// Fails if no image reference can be resolved.
-    pub fn of_machine_type(
+    pub fn for_machine_type(
         &self,
         image: &str,
         version: &str,
@@ -201,8 +201,8 @@ impl<'a, 't> Catalog<'a, 't> {
         architecture: &'t str,
         demand: Option<WorkerRequirements>,
     ) -> Result<Artifact<'t>, NoArtifact> {
-        if let Some(found) = self.unchosen(image, version, region, architecture) {
-            return found.map(|found| self.unchosen_artifact(&found));
+        if let Some(found) = self.lookup_without_flavors(image, version, region, architecture) {
+            return found.map(|found| self.artifact_without_flavors(&found));
         }
         let machine_type = machine_type.ok_or(NoArtifact::UnknownMachineType)?;
         let candidates = self
@@ -210,7 +210,7 @@ impl<'a, 't> Catalog<'a, 't> {
             .map_err(NoArtifact::Absent)?;
         self.select(
             &candidates,
-            &self.asked_row(machine_type, architecture, demand),
+            &self.requested_row(machine_type, architecture, demand),
         )
     }
 
@@ -225,7 +225,7 @@ impl<'a, 't> Catalog<'a, 't> {
     /// flavors or uses the first match for this profile. Returns `None` if flavor selection is
     /// required.
     #[must_use]
-    pub fn unchosen(
+    pub fn lookup_without_flavors(
         &self,
         image: &str,
         version: &str,
@@ -249,7 +249,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Converts a result of `unchosen` to an image reference, ignoring its capabilities.
     #[must_use]
-    pub fn unchosen_artifact(&self, found: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
+    pub fn artifact_without_flavors(&self, found: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
         Artifact {
             capabilities: Vec::new(),
             ..self.artifact(found)
@@ -378,10 +378,10 @@ impl<'a, 't> Catalog<'a, 't> {
         machine_type: &MachineType<'t>,
         architecture: &'t str,
     ) -> CapabilityRow<'t> {
-        self.asked_row(machine_type, architecture, self.demand)
+        self.requested_row(machine_type, architecture, self.demand)
     }
 
-    fn asked_row(
+    fn requested_row(
         &self,
         machine_type: &MachineType<'t>,
         architecture: &'t str,
@@ -465,11 +465,11 @@ impl<'a, 't> Catalog<'a, 't> {
             }
             SelectionOutcome::One(index) => &candidates[*index],
         };
-        let says = chosen
+        let has_architecture = chosen
             .capabilities
             .iter()
             .any(|capability| *capability.name == ARCHITECTURE && !capability.values.is_empty());
-        if self.provider.lookup.needs_architecture && !self.is_for_bastion && !says {
+        if self.provider.lookup.needs_architecture && !self.is_for_bastion && !has_architecture {
             return Err(NoArtifact::NoArchitecture(chosen.at));
         }
         let nameless = || self.names(chosen).iter().all(|(_, value)| value.is_empty());

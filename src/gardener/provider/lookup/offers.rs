@@ -33,7 +33,7 @@ pub struct EquivalentRegions<'a, 't, 'r> {
 impl<'a, 't> Catalog<'a, 't> {
     /// Precomputes a version's candidates for the given regions.
     #[must_use]
-    pub fn offers<'c, 'r>(
+    pub fn regional_artifacts<'c, 'r>(
         &'c self,
         image: &'c str,
         version: &'c str,
@@ -46,7 +46,7 @@ impl<'a, 't> Catalog<'a, 't> {
             .iter()
             .enumerate()
         {
-            let flavors = match self.unchosen(image, version, region, "") {
+            let flavors = match self.lookup_without_flavors(image, version, region, "") {
                 Some(found) => found.map(|flavor| vec![flavor]),
                 None => self
                     .candidates(image, version, region)
@@ -94,7 +94,7 @@ impl<'a, 't> Catalog<'a, 't> {
         regions: &[&'r str],
     ) -> Vec<InRegions<'r, 't>> {
         if !self.is_regional() {
-            let found = self.of_machine_type(image, version, "", machine_type, architecture);
+            let found = self.for_machine_type(image, version, "", machine_type, architecture);
             return vec![InRegions {
                 regions: regions.to_vec(),
                 found,
@@ -102,7 +102,7 @@ impl<'a, 't> Catalog<'a, 't> {
         }
         let mut answers: Vec<InRegions<'r, 't>> = Vec::new();
         for region in regions {
-            let found = self.of_machine_type(image, version, region, machine_type, architecture);
+            let found = self.for_machine_type(image, version, region, machine_type, architecture);
             match answers
                 .iter_mut()
                 .find(|answer| same_result(&answer.found, &found))
@@ -129,9 +129,12 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
     ) {
         if !self.catalog.is_by_flavor() {
             for (position, region) in self.regions.iter().enumerate() {
-                let found = self
-                    .catalog
-                    .unchosen(self.image, self.version, region, architecture);
+                let found = self.catalog.lookup_without_flavors(
+                    self.image,
+                    self.version,
+                    region,
+                    architecture,
+                );
                 if let Some(found) = found {
                     take(position, found.as_ref().map_err(Clone::clone));
                 }

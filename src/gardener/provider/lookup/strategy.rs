@@ -87,7 +87,7 @@ impl ArtifactLookup {
     /// Whether a webhook rejects a Shoot for this lookup error. Only the controller checks the
     /// architecture of the resolved image.
     #[must_use]
-    pub fn refuses(&self, why: &NoArtifact) -> bool {
+    pub fn rejects(&self, why: &NoArtifact) -> bool {
         self.judges_shoots && !matches!(why, NoArtifact::NoArchitecture(_))
     }
 

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
 use crate::gardener::provider::mapping::ImageMapping;
@@ -57,7 +56,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
         .iter()
         .flat_map(|region| region.zones.iter())
         .map(|zone| *zone.name)
-        .collect_ordered();
+        .collect();
     let Some(part) = mapping.part else { return };
     control_planes(part, |_, plane, path| {
         controller_versions(plane.field("firewallControllerVersions"), path, faults);

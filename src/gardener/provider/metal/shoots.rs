@@ -106,7 +106,7 @@ pub(crate) fn check_partition<'t>(
     let known: Vec<_> = partitions.iter().map(|partition| partition.name).collect();
     if is_unlisted(*name, &known) {
         let known = Spanned::new(known, profile_config.field("metalControlPlanes").at());
-        errors.refuse(
+        errors.reject_untyped(
             None,
             &INFRASTRUCTURE.field("partitionID"),
             name,

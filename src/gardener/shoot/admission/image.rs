@@ -19,15 +19,15 @@ impl<'a> PoolAdmission<'_, 'a> {
         let Some(image) = self.worker.image else {
             return;
         };
-        let offer = self.context.offer;
+        let catalog = self.context.offer;
         let at_type = path.field("type");
         let before = faults.list.len();
         self.validate_image_version(path, true, faults);
-        if faults.list.len() > before || offer.matcher.vocabulary().is_empty() {
+        if faults.list.len() > before || catalog.matcher.vocabulary().is_empty() {
             return;
         }
         // Only an unchanged machine type can be missing from the profile at this point.
-        let Some(machine) = offer.machine(*self.worker.machine_type) else {
+        let Some(machine) = catalog.machine(*self.worker.machine_type) else {
             return faults.reject(
                 &at_type,
                 self.worker.machine_type.span,
@@ -35,12 +35,12 @@ impl<'a> PoolAdmission<'_, 'a> {
             );
         };
         let written = Spanned::new(image.version.unwrap_or_default(), image.version.span);
-        if let Some(version) = offer.version(*image.name, *written)
-            && !offer
+        if let Some(version) = catalog.version(*image.name, *written)
+            && !catalog
                 .matcher
                 .answer_for(
-                    offer.machine_at(machine),
-                    offer.version_at(version),
+                    catalog.machine_at(machine),
+                    catalog.version_at(version),
                     self.demand(),
                 )
                 .compatible
@@ -65,7 +65,7 @@ impl<'a> PoolAdmission<'_, 'a> {
         let Some(image) = self.worker.image else {
             return;
         };
-        let offer = self.context.offer;
+        let catalog = self.context.offer;
         let path = path.field("image");
         let at_version = path.field("version");
         let written = Spanned::new(image.version.unwrap_or_default(), image.version.span);
@@ -74,17 +74,17 @@ impl<'a> PoolAdmission<'_, 'a> {
             causes.retain(|cause| certain || !matches!(cause, ImageCause::Architecture { .. }));
             causes
         };
-        let version = offer.version(*image.name, *written);
+        let version = catalog.version(*image.name, *written);
         if !(self.same_architecture() && self.same_image()) {
             let Some(version) = version else {
-                let usable = offer
+                let usable = catalog
                     .versions_of(*image.name)
                     .filter(|at| causes(*at).is_empty());
                 let supported = usable
-                    .map(|at| *offer.version_at(at).version.version())
+                    .map(|at| *catalog.version_at(at).version.version())
                     .take(MAX_LISTED)
                     .collect();
-                let known = offer.image(*image.name).is_some();
+                let known = catalog.image(*image.name).is_some();
                 return faults.add(
                     NotSupported,
                     &at_version,
@@ -131,11 +131,11 @@ impl<'a> PoolAdmission<'_, 'a> {
     }
 
     fn image_causes(self, at: usize) -> Vec<ImageCause<'a>> {
-        let offer = self.context.offer;
-        let version = offer.version_at(at);
+        let catalog = self.context.offer;
+        let version = catalog.version_at(at);
         let name = *version.version.version();
         let mut causes = Vec::new();
-        let state = offer.matcher.current(at, offer.now);
+        let state = catalog.matcher.current(at, catalog.now);
         let current = self.old.map(|old| {
             old.image
                 .and_then(|image| *image.version)
@@ -177,8 +177,8 @@ impl<'a> PoolAdmission<'_, 'a> {
         let Some(image) = self.worker.image else {
             return;
         };
-        let offer = self.context.offer;
-        let Some(at) = offer.version(*image.name, image.version.unwrap_or_default()) else {
+        let catalog = self.context.offer;
+        let Some(at) = catalog.version(*image.name, image.version.unwrap_or_default()) else {
             return;
         };
         if let Some(cri) = &self.worker.cri {
@@ -186,7 +186,7 @@ impl<'a> PoolAdmission<'_, 'a> {
         }
         let kubelet = kubelet_version(self.shoot, self.worker);
         if let (Some(Some(constraint)), Some(number)) =
-            (offer.constraint(at), Version::parse(*kubelet))
+            (catalog.constraint(at), Version::parse(*kubelet))
             && !constraint.check(&number)
         {
             let reason = ShootErrorReason::KubeletConstraint {
@@ -216,8 +216,11 @@ impl<'a> PoolAdmission<'_, 'a> {
             return;
         }
         let path = path.field("cri");
-        let offered = &self.context.offer.version_at(version).version.cri;
-        let Some(found) = offered.iter().find(|offered| *offered.name == *cri.name) else {
+        let available = &self.context.offer.version_at(version).version.cri;
+        let Some(found) = available
+            .iter()
+            .find(|available| *available.name == *cri.name)
+        else {
             return faults.add(
                 Invalid,
                 &path.field("name"),
@@ -231,7 +234,7 @@ impl<'a> PoolAdmission<'_, 'a> {
             if !found
                 .container_runtimes
                 .iter()
-                .any(|offered| offered.value == *name)
+                .any(|available| available.value == *name)
             {
                 let reason = ShootErrorReason::UnsupportedRuntime {
                     version,

@@ -58,10 +58,10 @@ impl<'a> PoolAdmission<'_, 'a> {
 
     /// Whether the architecture itself may be the mistake, so that the image should not be blamed.
     fn is_architecture_suspect(self) -> bool {
-        let offer = self.context.offer;
-        let machine = offer
+        let catalog = self.context.offer;
+        let machine = catalog
             .machine(*self.worker.machine_type)
-            .map(|at| offer.machine_at(at));
+            .map(|at| catalog.machine_at(at));
         !self.knows_architecture()
             || machine.is_none_or(|machine| machine.architecture != Some(*self.architecture()))
     }
@@ -120,8 +120,8 @@ impl<'a> PoolAdmission<'_, 'a> {
     }
 
     fn machine_type_causes(self, at: usize) -> Vec<MachineTypeCause<'a>> {
-        let offer = self.context.offer;
-        let machine = offer.machine_at(at);
+        let catalog = self.context.offer;
+        let machine = catalog.machine_at(at);
         let (machine_type, pool) = (machine.machine_type, *self.architecture());
         let mut causes = Vec::new();
         if self.knows_architecture() && machine.architecture != Some(pool) {
@@ -141,8 +141,9 @@ impl<'a> PoolAdmission<'_, 'a> {
         if *machine_type.usable == Some(false) {
             causes.push(MachineTypeCause::Unusable(machine_type.usable.span));
         }
-        let region = offer.region(*self.shoot.region);
-        let zones = offer.zones_without_machine_type(region, self.zone_names(), *machine_type.name);
+        let region = catalog.region(*self.shoot.region);
+        let zones =
+            catalog.zones_without_machine_type(region, self.zone_names(), *machine_type.name);
         if !zones.is_empty() {
             causes.push(MachineTypeCause::Zones(zones));
         }

@@ -14,7 +14,6 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{KubeletReservations, ProviderConfig, Shoot, Worker};
 use crate::base::model::version::Version;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::error::{PoolSkipReason, ShootErrorReason, ShootErrors};
 use crate::gardener::shoot::request::StoredShoot;
@@ -148,14 +147,14 @@ pub(super) fn validate_pools<'a>(
 pub(super) fn validate_single_pool<'a>(
     stored: &StoredShoot<'a>,
     (worker, kubelet): (&Worker<'a>, Option<&KubeletReservations>),
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     unchanged: bool,
     faults: &mut ShootErrors<'a>,
 ) {
     let (spec, shoot) = (Path::new("spec"), &stored.shoot);
     let provider = spec.field("provider");
     let context = AdmissionContext {
-        offer,
+        offer: catalog,
         old: unchanged.then_some(stored),
     };
     let old = unchanged.then_some(worker);
@@ -193,19 +192,19 @@ fn validate_control_plane_version<'a>(
 fn validate_kubernetes_version<'a>(
     version: Spanned<&'a str>,
     any: bool,
-    offer: &ProfileCatalog<'a>,
+    catalog: &ProfileCatalog<'a>,
     path: &Path<'_>,
     faults: &mut ShootErrors<'a>,
 ) {
-    let known = offer.kubernetes(*version);
-    let state = known.map(|known| known.classification_at(offer.now));
+    let known = catalog.kubernetes(*version);
+    let state = known.map(|known| known.classification_at(catalog.now));
     if state.is_some_and(|state| any || state.is_active()) {
         return;
     }
     let listed: Vec<&ExpirableVersion<'a>> = if any {
-        offer.profile().kubernetes_versions.iter().collect()
+        catalog.profile().kubernetes_versions.iter().collect()
     } else {
-        offer.active_kubernetes().to_vec()
+        catalog.active_kubernetes().to_vec()
     };
     let is_preview = |version: &&&ExpirableVersion<'a>| {
         *version.classification == Some(Classification::Preview.as_str())
@@ -230,15 +229,15 @@ fn validate_region<'a>(
 ) {
     let spec = Path::new("spec");
     let path = spec.field("region");
-    let (offer, name) = (context.offer, shoot.region);
-    let known = offer.region(*name);
+    let (catalog, name) = (context.offer, shoot.region);
+    let known = catalog.region(*name);
     // On create, an empty region is reported only by static validation.
     if known.is_none()
         && context
             .old
             .map_or(!name.is_empty(), |old| *old.shoot.region != *name)
     {
-        let regions = offer
+        let regions = catalog
             .profile()
             .regions
             .iter()
@@ -256,7 +255,7 @@ fn validate_region<'a>(
             .access_restrictions
             .iter()
             .map(|name| name.value)
-            .collect_ordered::<BTreeSet<_>>()
+            .collect::<BTreeSet<_>>()
     };
     if context
         .old
@@ -275,17 +274,17 @@ fn validate_region<'a>(
     };
     let list = spec.field("accessRestrictions");
     for (index, restriction) in shoot.access_restrictions.iter().enumerate() {
-        let offered = &region.access_restrictions;
-        if !offered
+        let available = &region.access_restrictions;
+        if !available
             .iter()
-            .any(|offered| offered.value == restriction.value)
+            .any(|available| available.value == restriction.value)
         {
-            let offered = offered.iter().map(|offered| offered.value).collect();
+            let available = available.iter().map(|available| available.value).collect();
             faults.add(
                 NotSupported,
                 &list.index(index),
                 *restriction,
-                ShootErrorReason::UnknownRestriction(offered),
+                ShootErrorReason::UnknownRestriction(available),
             );
         }
     }

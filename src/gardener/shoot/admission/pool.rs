@@ -62,18 +62,19 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
         let Some(name) = self.worker.volume_type() else {
             return;
         };
-        let offer = self.context.offer;
+        let catalog = self.context.offer;
         let path = path.field("volume");
-        let region = offer.region(*self.shoot.region);
-        let lacking = |name: &str| offer.zones_without_volume_type(region, self.zone_names(), name);
-        let known = offer.volume_type(*name);
+        let region = catalog.region(*self.shoot.region);
+        let lacking =
+            |name: &str| catalog.zones_without_volume_type(region, self.zone_names(), name);
+        let known = catalog.volume_type(*name);
         let unchanged = self
             .old
             .and_then(Worker::volume_type)
             .is_some_and(|old| *old == *name);
         if !unchanged {
             let Some(known) = known else {
-                let usable = offer
+                let usable = catalog
                     .profile()
                     .volume_types
                     .iter()
@@ -99,9 +100,9 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 );
             }
         }
-        let machine = offer
+        let machine = catalog
             .machine(*self.worker.machine_type)
-            .map(|at| offer.machine_at(at).machine_type);
+            .map(|at| catalog.machine_at(at).machine_type);
         let storage = machine
             .and_then(|machine| machine.storage.as_ref())
             .filter(|storage| *storage.storage_type == *name);
@@ -132,10 +133,10 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
         if self.worker.kubernetes.is_none() {
             return;
         }
-        let offer = self.context.offer;
-        let Some(machine) = offer
+        let catalog = self.context.offer;
+        let Some(machine) = catalog
             .machine(*self.worker.machine_type)
-            .map(|at| offer.machine_at(at).machine_type)
+            .map(|at| catalog.machine_at(at).machine_type)
         else {
             return;
         };
@@ -209,15 +210,15 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
             return;
         }
         let region = self.context.offer.region(*self.shoot.region);
-        let offered: Vec<&'a str> = region
+        let available: Vec<&'a str> = region
             .map(|region| region.zones.iter().map(|zone| *zone.name).collect())
             .unwrap_or_default();
         let list = path.field("zones");
         let mut seen = BTreeMap::new();
         for (index, zone) in self.worker.zones.iter().enumerate() {
             let path = list.index(index);
-            if !offered.contains(&zone.value) {
-                let error = if offered.is_empty() {
+            if !available.contains(&zone.value) {
+                let error = if available.is_empty() {
                     Invalid
                 } else {
                     NotSupported
@@ -228,7 +229,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                     *zone,
                     ShootErrorReason::UnknownZone {
                         known_region: region.is_some(),
-                        zones: offered.clone(),
+                        zones: available.clone(),
                     },
                 );
             }

@@ -265,8 +265,8 @@ fn offered_patches<'p>(
     context: &ValidationContext<'_, 'p>,
     minor: u64,
 ) -> impl Iterator<Item = Version<'p>> + use<'p> {
-    let versions = context.profile.map_or(&[][..], |offer| {
-        &offer.profile().kubernetes_versions.value[..]
+    let versions = context.profile.map_or(&[][..], |catalog| {
+        &catalog.profile().kubernetes_versions.value[..]
     });
     versions
         .iter()

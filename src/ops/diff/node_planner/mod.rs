@@ -51,13 +51,15 @@ impl<'a> NodePlan<'a> {
         snapshot: &Snapshot<'_>,
     ) {
         let shoots = self.shoots.iter();
-        let shoots: HashMap<_, _> = shoots.map(|shoot| (shoot.item.standing(), shoot)).collect();
+        let shoots: HashMap<_, _> = shoots
+            .map(|shoot| (shoot.item.object_id(), shoot))
+            .collect();
         let profiles: HashSet<_> = (self.pools())
             .filter(|pool| pool.is_caused_by_profile())
-            .filter_map(|pool| Some(pool.shoot.changed_profile?.standing()))
+            .filter_map(|pool| Some(pool.shoot.changed_profile?.object_id()))
             .collect();
         for (object, details) in objects.iter_mut().zip(details) {
-            let (id, fields) = (object.item.standing(), &mut details.unanalyzed);
+            let (id, fields) = (object.item.object_id(), &mut details.unanalyzed);
             let is_profile_field = |section: &str| PROFILE_FIELDS.contains(&section);
             if let Some(shoot) = shoots.get(&id) {
                 fields.retain(|field| !shoot.explains(&field.path));

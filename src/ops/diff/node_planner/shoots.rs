@@ -61,7 +61,7 @@ pub(super) fn plan_shoots<'a>(
         .iter()
         .filter(|pair| pair.asked && pair.state == ChangeState::Changed)
         .filter_map(|pair| pair.old.zip(pair.new).filter(|(_, new)| !is_shoot(new)))
-        .map(|(old, new)| (new.standing(), [old, new]))
+        .map(|(old, new)| (new.object_id(), [old, new]))
         .collect();
     if !changed_profiles.is_empty() {
         candidates.extend(reached_shoots(pairs, &changed_profiles, revisions));
@@ -71,7 +71,7 @@ pub(super) fn plan_shoots<'a>(
         let mut items = profile
             .into_iter()
             .flat_map(|profile| profile.parent.into_iter().chain([profile.item]));
-        shoot.changed_profile = items.find(|item| changed_profiles.contains_key(&item.standing()));
+        shoot.changed_profile = items.find(|item| changed_profiles.contains_key(&item.object_id()));
     }
     candidates.retain(|candidate| {
         let mut sides = candidate.old.iter().chain(&candidate.new);
@@ -88,7 +88,7 @@ pub(super) fn plan_shoots<'a>(
         let mut seen = HashSet::new();
         shoots
             .filter_map(|shoot| shoot.profile)
-            .filter(|profile| seen.insert(profile.item.standing()))
+            .filter(|profile| seen.insert(profile.item.object_id()))
             .map(|profile| (profile, profile.matcher(revisions.settings.preview)))
             .collect::<Vec<_>>()
     });
@@ -97,7 +97,7 @@ pub(super) fn plan_shoots<'a>(
         let catalogs = profiles.iter().map(|(profile, matcher)| {
             let release = profile.item.release();
             let catalog = ProfileCatalog::for_release(release, matcher, profile.identity(), now);
-            (profile.item.standing(), catalog)
+            (profile.item.object_id(), catalog)
         });
         catalogs.collect()
     });
@@ -127,7 +127,7 @@ fn candidate<'a>(
     scope: ComparisonScope,
     revisions: &'a ComparedRevisions<'a>,
 ) -> Candidate<'a> {
-    let stored = manifests[1].and_then(|new| revisions.stored_shoots.get(&new.standing()));
+    let stored = manifests[1].and_then(|new| revisions.stored_shoots.get(&new.object_id()));
     let [old, new] = [0, 1].map(|side| {
         let content = stored.map(|stored| stored[side]).or(manifests[side])?;
         let profile = revisions.snapshots[side].profile_for(manifests[side].unwrap_or(content));
@@ -229,7 +229,7 @@ impl<'a> ShootRevision<'a> {
     fn catalog<'c>(self, catalogs: &'c Catalogs<'a>) -> ProfileAvailability<'c, 'a> {
         let catalog = self
             .profile
-            .and_then(|profile| catalogs.get(&profile.item.standing()));
+            .and_then(|profile| catalogs.get(&profile.item.object_id()));
         catalog.map_or(
             ProfileAvailability::Absent { family: None },
             ProfileAvailability::Offer,

@@ -146,7 +146,7 @@ impl<'a> NodePlan<'a> {
             grouped.extend(
                 pools
                     .iter()
-                    .map(|pool| (pool.shoot.item.standing(), &pool.change.name)),
+                    .map(|pool| (pool.shoot.item.object_id(), &pool.change.name)),
             );
             if !first.is_caused_by_profile() {
                 steps.push(NodeStep::FleetAction(pools));
@@ -173,7 +173,7 @@ impl<'a> NodePlan<'a> {
             }
             for pool in shoot.planned_pools() {
                 if pool.change.has_action()
-                    && !grouped.contains(&(shoot.item.standing(), &pool.change.name))
+                    && !grouped.contains(&(shoot.item.object_id(), &pool.change.name))
                 {
                     steps.push(NodeStep::Action(pool));
                 }
@@ -204,7 +204,7 @@ impl<'a> NodePlan<'a> {
                     pool.change.is_manual,
                 ),
                 matches!(pool.shoot.event, ShootEvent::Deleted { is_confirmed: true }),
-                profile.map(|profile| profile.standing()),
+                profile.map(|profile| profile.object_id()),
                 causes
                     .map(|cause| (&cause.field, &cause.kind))
                     .collect::<Vec<_>>(),
@@ -219,7 +219,7 @@ impl<'a> NodePlan<'a> {
 
 /// Counts the Shoots of `pools`, in which the pools of each Shoot are adjacent.
 pub(crate) fn count_shoots(pools: &[PlannedPool<'_>]) -> usize {
-    let shoots = pools.chunk_by(|a, b| a.shoot.item.standing() == b.shoot.item.standing());
+    let shoots = pools.chunk_by(|a, b| a.shoot.item.object_id() == b.shoot.item.object_id());
     shoots.count()
 }
 

@@ -43,7 +43,7 @@ impl<'a> EditEffects<'a> {
     }
 
     pub(crate) fn json(&self) -> DiffReport<'a> {
-        self.with(|assessment| DiffReport::of_diff(self.diff, assessment, self.sources))
+        self.with(|assessment| DiffReport::from_diff(self.diff, assessment, self.sources))
     }
 
     fn with<T>(&self, render: impl FnOnce(&Assessment<'_>) -> T) -> T {
@@ -51,7 +51,7 @@ impl<'a> EditEffects<'a> {
             return render(assessment);
         }
         let diff = self.diff;
-        let [unreadable, refused, unchecked, notes] = &[
+        let [unreadable, rejected, unchecked, notes] = &[
             &diff.unreadable,
             &diff.refused,
             &diff.unchecked,
@@ -62,7 +62,7 @@ impl<'a> EditEffects<'a> {
             objects: &diff.objects,
             findings: DiffFindings {
                 unreadable,
-                refused,
+                refused: rejected,
                 unchecked,
                 open: &diff.open,
                 notes,

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity, Subject};
-use crate::base::ordering::Order as _;
 use crate::base::source::{Place, Sources, Span};
 use crate::check::lint::LintOutcome;
 use crate::ops::assessment::Category;
@@ -80,7 +79,7 @@ impl ReportFinding {
             file: source.name().to_owned(),
             line: position.line,
             column: position.column,
-            message: format!("{}{}", finding.relative_lead(), finding.says()),
+            message: format!("{}{}", finding.relative_lead(), finding.display_message()),
             help: finding.help.clone(),
         }
     }
@@ -122,7 +121,7 @@ pub(crate) fn annotations(findings: &[ReportFinding], sources: &Sources) -> Lint
         findings: findings.collect(),
         ..LintOutcome::default()
     };
-    outcome.findings.order_by_key(|finding| finding.place);
+    outcome.findings.sort_by_key(|finding| finding.place);
     outcome.files = (outcome.findings.iter())
         .map(|finding| finding.place.file)
         .collect();

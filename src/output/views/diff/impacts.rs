@@ -113,7 +113,7 @@ impl<'a> ChangeDescription<'a> {
                     self.labelled_machine_types()
                 ),
             },
-            ImpactDetail::Stuck(stuck) => self.upgrade_path(stuck),
+            ImpactDetail::Stuck(dead_end) => self.upgrade_path(dead_end),
             ImpactDetail::Maintenance(_) => self.maintenance(),
             ImpactDetail::Vocabulary if change.causes == [ImpactCause::ReorderedVocabulary] => {
                 format!(
@@ -147,7 +147,7 @@ impl<'a> ChangeDescription<'a> {
         let (change, entry) = (self.change, self.entry());
         let pair = format!("{} with {}", self.machine_types(), self.images());
         match (&change.before, &change.after) {
-            _ if change.refusal() == Some(RejectionScope::Change) => {
+            _ if change.rejection_scope() == Some(RejectionScope::Change) => {
                 "rejected (see the errors)".to_owned()
             }
             _ if change.causes.first() == Some(&ImpactCause::UnavailableInZone) => {
@@ -223,18 +223,18 @@ impl<'a> ChangeDescription<'a> {
         text
     }
 
-    fn upgrade_path(&self, stuck: &MissingUpgradePath<'_>) -> String {
+    fn upgrade_path(&self, dead_end: &MissingUpgradePath<'_>) -> String {
         let mut subject = self.entry();
         if !self.change.machine_types.is_empty() {
             subject += &format!(" on {}", self.labelled_machine_types());
         }
-        if !stuck.kubernetes.is_empty() {
+        if !dead_end.kubernetes.is_empty() {
             subject += &format!(
                 " with Kubernetes {}",
-                name_list(&stuck.kubernetes, "version", self.expand)
+                name_list(&dead_end.kubernetes, "version", self.expand)
             );
         }
-        if stuck.in_place {
+        if dead_end.in_place {
             subject += " (in-place updates only)";
         }
         let expiry = |value: &ChangeValue| match value.expiration() {
@@ -307,7 +307,7 @@ impl<'a> ChangeDescription<'a> {
         if let Some(missing) = change.missing() {
             return Some(describe_consequence(missing.webhook));
         }
-        let effect = match (change.kind(), change.refusal()) {
+        let effect = match (change.kind(), change.rejection_scope()) {
             (ImpactKind::Format, _) => return Some(self.format_effect()),
             (ImpactKind::Vocabulary, _) => return self.capability_effect(),
             (ImpactKind::Classification, _) if self.risk.is_some() && self.lacks_upgrade_path() => {
@@ -404,8 +404,8 @@ impl<'a> ChangeDescription<'a> {
             ImpactCause::ChangedLists | ImpactCause::ChangedParent
         );
         match &change.what {
-            ImpactDetail::Stuck(stuck) if change.after.is_some() => Some(
-                describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain),
+            ImpactDetail::Stuck(dead_end) if change.after.is_some() => Some(
+                describe_missing_upgrade_path(dead_end.fault, QuoteStyle::Plain),
             ),
             ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
             ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => {

@@ -319,7 +319,7 @@ struct JsonPool<'a> {
 
 impl<'a> DiffReport<'a> {
     pub(crate) fn new(assessment: &Assessment<'a>, sources: &'a Sources) -> Self {
-        Self::of_diff(&assessment.comparison.diff, assessment, sources)
+        Self::from_diff(&assessment.comparison.diff, assessment, sources)
     }
 
     /// Omits `findings`, for a report that lists them itself.
@@ -328,7 +328,7 @@ impl<'a> DiffReport<'a> {
         Self { findings, ..self }
     }
 
-    pub(super) fn of_diff(
+    pub(super) fn from_diff(
         diff: &'a Diff<'a>,
         assessment: &Assessment<'_>,
         sources: &'a Sources,
@@ -351,7 +351,7 @@ impl<'a> DiffReport<'a> {
         assessment: &Assessment<'_>,
         sources: &'a Sources,
     ) -> Self {
-        let [unreadable, refused, unchecked, notes] =
+        let [unreadable, rejected, unchecked, notes] =
             findings.map(|all| all.into_iter().map(|one| finding(one, sources)).collect());
         let mut counts = BTreeMap::new();
         for impact in objects.iter().flat_map(|object| &object.impacts) {
@@ -370,7 +370,7 @@ impl<'a> DiffReport<'a> {
             findings: Some(findings.iter().map(|one| one.json(sources)).collect()),
             not_known: open.iter().map(|open| not_known(open, sources)).collect(),
             unreadable,
-            refused,
+            refused: rejected,
             unchecked,
             notes,
             objects: objects
@@ -431,7 +431,7 @@ fn finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
         object: name(&finding.subject),
         field: &finding.field,
         place: place(finding.place, sources),
-        message: finding.says(),
+        message: finding.display_message(),
         help: finding.help.as_deref(),
         related: finding
             .related
@@ -474,7 +474,7 @@ fn object<'v>(
 }
 
 fn impact<'v>(impact: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) -> JsonImpact<'v> {
-    let stuck = impact.stuck();
+    let dead_end = impact.missing_upgrade_path();
     JsonImpact {
         kind: impact.kind(),
         risk: risk.map(|risk| risk.kind),
@@ -488,11 +488,11 @@ fn impact<'v>(impact: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) 
         regions: &impact.regions,
         before: impact.before.as_deref(),
         after: impact.after.as_deref(),
-        fault: stuck.map(|stuck| stuck.fault),
-        in_place: stuck.is_some_and(|stuck| stuck.in_place),
-        kubernetes: stuck.map_or(&[], |stuck| &stuck.kubernetes),
-        gone: impact.is_gone(),
-        refuses: impact.refusal(),
+        fault: dead_end.map(|dead_end| dead_end.fault),
+        in_place: dead_end.is_some_and(|dead_end| dead_end.in_place),
+        kubernetes: dead_end.map_or(&[], |dead_end| &dead_end.kubernetes),
+        gone: impact.is_removed(),
+        refuses: impact.rejection_scope(),
         no_artifact: impact.missing().map(|missing| missing.why.code()),
         old: impact.old.map(|at| place(at, sources)),
         new: impact.new.map(|at| place(at, sources)),

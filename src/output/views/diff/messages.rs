@@ -20,7 +20,7 @@ pub(super) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
     );
     let count_users = |noun| pluralize(open.users.len(), noun);
     match &open.why {
-        OpenReason::Pairing(rivals) => messages::describe_ambiguous_pairing(rivals, sources),
+        OpenReason::Pairing(ambiguous) => messages::describe_ambiguous_pairing(ambiguous, sources),
         OpenReason::NoShoots { removed, elsewhere } => {
             let reason = if *removed {
                 "The change also removes all Shoots of this landscape; wait until they are deleted \

@@ -174,7 +174,7 @@ impl<'a> ReportContext<'a> {
             let subject = &finding.subject;
             let object = format!("{} {}", subject.kind(), subject.qualified());
             object.trim().clone_into(&mut entry.object);
-            entry.text = format!("{}{}", finding.relative_lead(), finding.says());
+            entry.text = format!("{}{}", finding.relative_lead(), finding.display_message());
             entry.location = self.sources.place_of(finding.place);
             entry.add_detail("rule", Some(finding.rule.to_owned()));
         }

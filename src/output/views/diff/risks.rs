@@ -235,7 +235,7 @@ fn describe_effects<'a>(
                 details: vec![("effect", description.effect())],
                 reason: description.cause(),
                 explains_edit: first.missing().is_some()
-                    || first.stuck().is_some()
+                    || first.missing_upgrade_path().is_some()
                     || first.causes.first() == Some(&ImpactCause::KubeletConstraint),
                 is_edit: (assessed.edit)
                     .is_some_and(|edit| (edit.kind(), &edit.entry) == (first.kind(), &first.entry)),

@@ -38,7 +38,7 @@ impl<'a> SiblingKey<'a> {
             | ImpactKind::Removed
             | ImpactKind::Classification => change.before.as_ref(),
             ImpactKind::NoArtifact | ImpactKind::Artifact => None,
-            _ if change.is_gone() => None,
+            _ if change.is_removed() => None,
             _ => return None,
         };
         let (list, scope) = match &change.entry {
@@ -55,7 +55,7 @@ impl<'a> SiblingKey<'a> {
             list,
             values: [before, change.after.as_ref()],
             cause: change.causes.first().copied(),
-            refusal: change.refusal(),
+            refusal: change.rejection_scope(),
             missing: change.missing().map(|missing| missing.why.code()),
             is_used: !change.pools.is_empty(),
             scope,

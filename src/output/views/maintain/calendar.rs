@@ -21,15 +21,15 @@ impl VersionCalendar<'_> {
     /// Lists the forced updates that follow each expiration.
     pub(crate) fn moves(&self, explain: bool) -> Document {
         let mut out = Document::default();
-        let mut lives: Vec<_> = self
+        let mut timelines: Vec<_> = self
             .lives
             .iter()
-            .filter(|life| !life.targets.is_empty())
+            .filter(|timeline| !timeline.targets.is_empty())
             .collect();
-        if lives.is_empty() {
+        if timelines.is_empty() {
             return out;
         }
-        lives.sort_by_key(|life| life.ends);
+        timelines.sort_by_key(|timeline| timeline.ends);
         out.wrapped(
             0,
             "When a version expires, maintenance force-updates the Shoots that run it. \
@@ -37,12 +37,12 @@ impl VersionCalendar<'_> {
              different target.",
         );
         let mut table = DocumentTable::new(MOVES, ColumnWidths::Natural);
-        for life in lives {
-            let [what, version] = version_cells(life.image, life.version);
-            let date = life
+        for timeline in timelines {
+            let [what, version] = version_cells(timeline.image, timeline.version);
+            let date = timeline
                 .ends
                 .map_or_else(|| self.profile.start().to_owned(), |date| date.to_string());
-            for target in &life.targets {
+            for target in &timeline.targets {
                 let all = target.machine_types.is_empty();
                 table.row([
                     date.clone(),
@@ -50,7 +50,7 @@ impl VersionCalendar<'_> {
                     version.clone(),
                     version_cells(None, target.version)[1].clone(),
                     describe_scope(
-                        life.image,
+                        timeline.image,
                         &target.machine_types,
                         (all, false),
                         &target.kubernetes,
@@ -74,41 +74,41 @@ type Row<'c, 'v> = (
 pub(crate) fn changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
     let (before, after) = (old.numbered(), new.numbered());
     let others: BTreeMap<_, _> = before.iter().copied().collect();
-    let is_gone =
-        |(_, life): &&(_, &VersionTimeline<'_>)| life.fate == Some(TimelineChange::Removed);
+    let is_removed =
+        |(_, timeline): &&(_, &VersionTimeline<'_>)| timeline.fate == Some(TimelineChange::Removed);
     let mut rows: Vec<Row<'_, '_>> = Vec::new();
-    for (key, life) in after.iter().filter(|(_, life)| life.fate.is_some()) {
-        rows.push((others.get(key).copied(), Some(life)));
+    for (key, timeline) in after.iter().filter(|(_, timeline)| timeline.fate.is_some()) {
+        rows.push((others.get(key).copied(), Some(timeline)));
     }
     rows.extend(
         before
             .iter()
-            .filter(is_gone)
-            .map(|(_, life)| (Some(*life), None)),
+            .filter(is_removed)
+            .map(|(_, timeline)| (Some(*timeline), None)),
     );
     let mut lists: BTreeMap<Option<&str>, usize> = BTreeMap::new();
-    for life in new.lives.iter().chain(&old.lives) {
+    for timeline in new.lives.iter().chain(&old.lives) {
         let next = lists.len();
-        lists.entry(life.image).or_insert(next);
+        lists.entry(timeline.image).or_insert(next);
     }
     rows.sort_by_key(|(before, after)| {
-        let life = after.or(*before)?;
-        lists.get(&life.image).copied()
+        let timeline = after.or(*before)?;
+        lists.get(&timeline.image).copied()
     });
-    let text = |life: Option<&VersionTimeline<'_>>| {
-        life.map_or_else(
+    let text = |timeline: Option<&VersionTimeline<'_>>| {
+        timeline.map_or_else(
             || "not listed".to_owned(),
-            |life| format_lifecycle(life.first, life.changes.iter().copied()),
+            |timeline| format_lifecycle(timeline.first, timeline.changes.iter().copied()),
         )
     };
     let mut table = DocumentTable::new(CHANGES, ColumnWidths::Natural);
     for (before, after) in rows {
-        let Some(life) = after.or(before) else {
+        let Some(timeline) = after.or(before) else {
             continue;
         };
-        let [what, version] = version_cells(life.image, life.version);
-        let fate = life.fate.map_or("", TimelineChange::as_str).to_owned();
-        table.row([what, version, fate, text(before), text(after)]);
+        let [what, version] = version_cells(timeline.image, timeline.version);
+        let change = timeline.fate.map_or("", TimelineChange::as_str).to_owned();
+        table.row([what, version, change, text(before), text(after)]);
     }
     let mut out = Document::default();
     out.push(DocumentBlock::Table(table));

@@ -93,24 +93,24 @@ pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
                 ],
             );
         }
-        for stuck in &profile.stuck {
-            let in_place = match (stuck.image, stuck.in_place) {
+        for dead_end in &profile.stuck {
+            let in_place = match (dead_end.image, dead_end.in_place) {
                 (None, _) => "",
                 (_, true) => "true",
                 (_, false) => "false",
             };
             let (image, machines, kubernetes) = (
-                stuck.image.unwrap_or_default(),
-                stuck.machine_types.join(" "),
-                stuck.kubernetes.join(" "),
+                dead_end.image.unwrap_or_default(),
+                dead_end.machine_types.join(" "),
+                dead_end.kubernetes.join(" "),
             );
             let start = [
                 file,
                 &name,
                 "stuck",
-                &date(stuck.date),
+                &date(dead_end.date),
                 image,
-                stuck.version,
+                dead_end.version,
                 "",
                 "",
             ];
@@ -118,7 +118,7 @@ pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
                 &mut out,
                 &[
                     &start[..],
-                    &[&machines, &kubernetes, in_place, &stuck.reason],
+                    &[&machines, &kubernetes, in_place, &dead_end.reason],
                 ]
                 .concat(),
             );

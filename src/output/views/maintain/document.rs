@@ -76,11 +76,11 @@ impl ShootForecast<'_> {
             }
         });
         out.blank();
-        let news = self.changed_rows();
+        let has_changes = self.changed_rows();
         let several = self.windows.len() > 1;
         let mut rows = Vec::new();
         let mut last = None;
-        for (window, version) in &news {
+        for (window, version) in &has_changes {
             if several && last.replace(window.at) != Some(window.at) {
                 rows.push(Line::Between(DocumentBlock::Heading(window.when())));
             }
@@ -104,12 +104,12 @@ impl ShootForecast<'_> {
             indent: INDENT,
             rows,
         }));
-        let in_first = news.iter().all(|(window, _)| {
+        let in_first = has_changes.iter().all(|(window, _)| {
             self.windows
                 .first()
                 .is_some_and(|first| std::ptr::eq(first, *window))
         });
-        let is_rejected = news
+        let is_rejected = has_changes
             .iter()
             .any(|(_, version)| version.fault == Some(UPDATE_REJECTED));
         if in_first && !is_rejected && self.windows_are != SimulationMode::Next {
@@ -122,7 +122,7 @@ impl ShootForecast<'_> {
             };
             out.wrapped(0, text);
         }
-        for (window, version) in news
+        for (window, version) in has_changes
             .iter()
             .filter(|(_, version)| explain || version.fails())
         {
@@ -227,7 +227,7 @@ impl ShootForecast<'_> {
     /// Returns all rows of the first window, and the later rows that differ from the preceding
     /// window. Consecutive windows only contribute updates and failures.
     pub(super) fn changed_rows(&self) -> Vec<WindowRow<'_>> {
-        let mut news = Vec::new();
+        let mut has_changes = Vec::new();
         let mut before: &[VersionForecast<'_>] = &[];
         for window in &self.windows {
             for (at, version) in window.versions.iter().enumerate() {
@@ -240,12 +240,12 @@ impl ShootForecast<'_> {
                     && !version.moves()
                     && !version.fails();
                 if before.is_empty() || !(same || idle) {
-                    news.push((window, version));
+                    has_changes.push((window, version));
                 }
             }
             before = &window.versions;
         }
-        news
+        has_changes
     }
 }
 
@@ -394,7 +394,7 @@ impl ProfileForecast<'_> {
         }
         out.blank();
         if self.stuck.is_empty() {
-            out.wrapped(0, self.no_stuck());
+            out.wrapped(0, self.describe_no_dead_ends());
             return;
         }
         out.wrapped(
@@ -404,7 +404,7 @@ impl ProfileForecast<'_> {
         );
         out.blank();
         out.push(DocumentBlock::Table(
-            self.stuck(ColumnWidths::Within, explain),
+            self.dead_ends(ColumnWidths::Within, explain),
         ));
     }
 
@@ -417,12 +417,12 @@ impl ProfileForecast<'_> {
             ));
         }
         if self.stuck.is_empty() {
-            out.paragraph(0, self.no_stuck());
+            out.paragraph(0, self.describe_no_dead_ends());
             return;
         }
         out.paragraph(0, "Versions without an upgrade path:");
         out.push(DocumentBlock::Table(
-            self.stuck(ColumnWidths::Natural, true),
+            self.dead_ends(ColumnWidths::Natural, true),
         ));
     }
 
@@ -436,7 +436,7 @@ impl ProfileForecast<'_> {
     }
 
     /// States that no upgrade path is missing.
-    fn no_stuck(&self) -> &'static str {
+    fn describe_no_dead_ends(&self) -> &'static str {
         if self.expires {
             "Every expiring version has an upgrade path."
         } else {
@@ -486,11 +486,11 @@ impl ProfileForecast<'_> {
         table
     }
 
-    fn stuck(&self, widths: ColumnWidths, expand: bool) -> DocumentTable {
+    fn dead_ends(&self, widths: ColumnWidths, expand: bool) -> DocumentTable {
         let mut table = DocumentTable::new(STUCK, widths);
-        for stuck in &self.stuck {
-            let [what, version] = version_cells(stuck.image, stuck.version);
-            let date = stuck
+        for dead_end in &self.stuck {
+            let [what, version] = version_cells(dead_end.image, dead_end.version);
+            let date = dead_end
                 .date
                 .map_or_else(|| self.start().to_owned(), |date| date.to_string());
             let version = TableCell::new(version, TextStyle::new(Color::Red));
@@ -498,8 +498,8 @@ impl ProfileForecast<'_> {
                 date.into(),
                 what.into(),
                 version,
-                stuck.describe_scope(expand).into(),
-                stuck.reason.as_str().into(),
+                dead_end.describe_scope(expand).into(),
+                dead_end.reason.as_str().into(),
             ]);
         }
         table

@@ -1,7 +1,6 @@
 //! Shows the provider image (artifact) that workers get in each requested region.
 
 use crate::analysis::messages::{artifacts, group_by_key};
-use crate::base::ordering::Order as _;
 use crate::gardener::matching::PairVerdict;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Artifact, Catalog, InRegions, NoArtifact};
@@ -124,9 +123,9 @@ const SHOWN_PLACES: usize = 12;
 /// Renders the artifacts of the requested versions for an editor hover, grouped by machine type.
 pub(crate) fn by_machine_type(
     profile: &MatchView<'_, '_, '_>,
-    look: MatchDisplayOptions,
+    options: MatchDisplayOptions,
 ) -> Option<Document> {
-    let printer = MatchPrinter { look };
+    let printer = MatchPrinter { look: options };
     let mut out = Document::default();
     let lookup = profile
         .artifacts
@@ -134,35 +133,35 @@ pub(crate) fn by_machine_type(
     let mut all: Vec<(Vec<(MatchStatus, String)>, usize)> = Vec::new();
     for group in profile.answers.machines.iter().filter(|group| group.usable) {
         let versions = group.images.iter().flat_map(|image| &image.groups);
-        let fitting: Vec<usize> = versions
+        let compatible: Vec<usize> = versions
             .filter(|versions| versions.verdict == PairVerdict::Fits)
             .flat_map(|versions| versions.versions.iter().copied())
             .collect();
         for machine in &group.machines {
-            let mut said = Vec::new();
-            for version in &fitting {
+            let mut reported = Vec::new();
+            for version in &compatible {
                 for answer in look_up(profile, *machine, *version) {
                     let (mark, text) =
                         self::describe_lookup(profile, (*machine, *version), &answer);
                     let name = version_name(profile.matcher, *version);
                     let place = describe_regions(lookup, &answer, printer);
-                    said.push((mark, format!("{name}{place}: {text}")));
+                    reported.push((mark, format!("{name}{place}: {text}")));
                 }
             }
-            all.push((said, *machine));
+            all.push((reported, *machine));
         }
     }
-    all.retain(|(said, _)| !said.is_empty());
-    all.order_by_key(|(_, machine)| *machine);
+    all.retain(|(reported, _)| !reported.is_empty());
+    all.sort_by_key(|(_, machine)| *machine);
     let is_empty = all.is_empty();
-    for (said, machines) in group_by_key(all) {
+    for (reported, machines) in group_by_key(all) {
         let names = machines.iter().map(|at| machine_name(profile.matcher, *at));
         let names = printer.names(&names.collect::<Vec<_>>());
         out.paragraph(0, StyledText::new(names, TextStyle::BOLD));
-        for (mark, text) in said.iter().take(SHOWN_PLACES) {
+        for (mark, text) in reported.iter().take(SHOWN_PLACES) {
             write_status_line(&mut out, 2, *mark, text);
         }
-        if let Some(more) = said.len().checked_sub(SHOWN_PLACES + 1) {
+        if let Some(more) = reported.len().checked_sub(SHOWN_PLACES + 1) {
             out.paragraph(2, format!("… and {} more", more + 1));
         }
     }
@@ -307,9 +306,9 @@ pub(super) fn is_rejected_by_webhook(
         .artifacts
         .filter(|lookup| lookup.undecodable.is_none())
         .map(|lookup| &lookup.catalog.provider().lookup);
-    let refuses = |answer: &InRegions<'_, '_>| {
-        lookup.is_some_and(|lookup| answer.found.as_ref().is_err_and(|why| lookup.refuses(why)))
+    let rejects = |answer: &InRegions<'_, '_>| {
+        lookup.is_some_and(|lookup| answer.found.as_ref().is_err_and(|why| lookup.rejects(why)))
     };
     let answers = look_up(profile, machine, version);
-    !answers.is_empty() && answers.iter().all(refuses)
+    !answers.is_empty() && answers.iter().all(rejects)
 }

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::messages::join_with_and;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::{CapabilityComparison, ComparedValues, ValuesOrigin};
 use crate::output::views::match_::messages;
@@ -91,8 +90,8 @@ fn is_restricted(comparison: &CapabilityComparison<'_>, index: usize) -> bool {
         .flavors
         .iter()
         .map(|flavor| &flavor.values[index]);
-    let asks = |asked: &Vec<Option<&str>>| asked[index].is_some();
-    comparison.worker.as_ref().is_some_and(asks)
+    let request = |requested: &Vec<Option<&str>>| requested[index].is_some();
+    comparison.worker.as_ref().is_some_and(request)
         || std::iter::once(&comparison.machine[index])
             .chain(flavors)
             .any(|side| side.origin != ValuesOrigin::Defaulted)
@@ -103,11 +102,11 @@ fn blocks(columns: &[CapabilityColumn], available: usize) -> Vec<&[CapabilityCol
     let mut blocks = Vec::new();
     let mut rest = columns;
     while !rest.is_empty() {
-        let fit = (1..=rest.len())
+        let fitting_count = (1..=rest.len())
             .take_while(|count| total(&rest[..*count]) <= available)
             .last()
             .unwrap_or(1);
-        let (block, after) = rest.split_at(fit);
+        let (block, after) = rest.split_at(fitting_count);
         blocks.push(block);
         rest = after;
     }
@@ -125,7 +124,7 @@ fn natural_width(comparison: &CapabilityComparison<'_>, index: usize) -> usize {
             comparison
                 .worker
                 .iter()
-                .map(|asked| requirement_text(asked[index])),
+                .map(|requested| requirement_text(requested[index])),
         )
         .map(|text| width(&text));
     let name = width(comparison.capabilities[index]);
@@ -185,9 +184,9 @@ fn block(
             let index = column.index;
             match (row, &comparison.worker) {
                 (0, _) => cell(&comparison.machine[index], false),
-                (1, Some(asked)) => TableCell::from(requirement_text(asked[index])),
-                (row, asked) => {
-                    let flavor = &comparison.flavors[row - 1 - usize::from(asked.is_some())];
+                (1, Some(requested)) => TableCell::from(requirement_text(requested[index])),
+                (row, requested) => {
+                    let flavor = &comparison.flavors[row - 1 - usize::from(requested.is_some())];
                     cell(&flavor.values[index], flavor.clashes[index])
                 }
             }
@@ -201,8 +200,8 @@ fn block(
 }
 
 /// Formats a worker pool's requirement for one capability.
-fn requirement_text(asked: Option<&str>) -> String {
-    asked.map_or_else(|| "any".to_owned(), |value| messages::values(&[value]))
+fn requirement_text(requested: Option<&str>) -> String {
+    requested.map_or_else(|| "any".to_owned(), |value| messages::values(&[value]))
 }
 
 fn cell_text(side: &ComparedValues<'_>, clash: bool) -> String {
@@ -244,7 +243,7 @@ fn legend(comparison: &CapabilityComparison<'_>, legacy: bool, out: &mut Documen
         .iter()
         .chain(flavors)
         .map(|side| side.origin)
-        .collect_ordered();
+        .collect();
     if origins.contains(&ValuesOrigin::Defaulted) {
         let text = if legacy {
             "* not set; defaults to amd64"

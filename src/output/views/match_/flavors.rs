@@ -13,9 +13,9 @@ pub(crate) fn flavor(
     matcher: &Matcher<'_, '_>,
     version: usize,
     flavor: usize,
-    look: MatchDisplayOptions,
+    options: MatchDisplayOptions,
 ) -> Document {
-    let printer = MatchPrinter { look };
+    let printer = MatchPrinter { look: options };
     let mut out = Document::default();
     let image_version = &matcher.versions()[version];
     let written = image_version.version.capability_flavors.get(flavor);

@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::messages::pluralize;
-use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
 use crate::output::views::match_::printer::{
     MatchPrinter, MatchStatus, machine_name, write_status_line,
@@ -172,7 +171,7 @@ fn entry(
         .iter()
         .filter(ambiguous)
         .flat_map(|group| group.versions.iter().copied())
-        .collect_ordered();
+        .collect();
     let (mark, status) = pairs::status(profile, group, image);
     let (servable, without_artifact): (Vec<usize>, Vec<usize>) = image
         .fitting

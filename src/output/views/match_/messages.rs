@@ -28,7 +28,7 @@ pub(super) fn profile(profile: &MatchView<'_, '_, '_>, out: &mut Document) {
         ),
     );
     if let Some(demand) = profile.matcher.demand() {
-        let asked: Vec<String> = demand
+        let requested: Vec<String> = demand
             .values()
             .map(|(name, value)| format!("{name} {value}"))
             .collect();
@@ -36,7 +36,7 @@ pub(super) fn profile(profile: &MatchView<'_, '_, '_>, out: &mut Document) {
             0,
             format!(
                 "For a worker pool that requires {} (preview feature).",
-                join_with_and(&asked)
+                join_with_and(&requested)
             ),
         );
     }
@@ -101,13 +101,16 @@ pub(super) fn describe_incompatibility(
                 comparison.capabilities[index],
                 &comparison.machine[index].values,
             );
-            let asked = comparison.worker.as_ref().and_then(|asked| asked[index]);
-            if let Some(asked) = asked {
-                if machine.contains(&asked) {
-                    format!("no flavor has {name} {asked}, which the worker pool requires")
+            let requested = comparison
+                .worker
+                .as_ref()
+                .and_then(|requested| requested[index]);
+            if let Some(requested) = requested {
+                if machine.contains(&requested) {
+                    format!("no flavor has {name} {requested}, which the worker pool requires")
                 } else {
                     format!(
-                        "the machine type has no {name} {asked}, which the worker pool requires"
+                        "the machine type has no {name} {requested}, which the worker pool requires"
                     )
                 }
             } else if machine.is_empty() && legacy {
@@ -356,10 +359,10 @@ pub(super) fn describe_default(
                 }
                 _ if !default_can_start(profile, group, default) => {
                     let regions = profile.regions.join(", ");
-                    let refused = default_index(profile.matcher, default).is_some_and(|version| {
+                    let rejected = default_index(profile.matcher, default).is_some_and(|version| {
                         artifacts::is_rejected_by_webhook(profile, group.machines[0], version)
                     });
-                    if refused {
+                    if rejected {
                         let effect = "the provider webhook rejects the Shoot";
                         (
                             MatchStatus::No,

@@ -20,7 +20,6 @@ use std::collections::BTreeSet;
 
 use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::path::FieldPath;
-use crate::base::ordering::Order as _;
 use crate::base::sanitize::escape_line as clean;
 use crate::gardener::matching::{
     BastionSelection, MachineGroup, MatchResults, Matcher, QueriedSide, ValueOrigins,
@@ -73,7 +72,7 @@ impl MatchView<'_, '_, '_> {
     /// Returns whether a new worker pool can use any requested combination, or whether the bastion
     /// can start.
     #[must_use]
-    pub fn any_fits(&self) -> bool {
+    pub fn any_compatible(&self) -> bool {
         if let Some(bastion) = &self.bastion {
             return bastion::can_start(self, bastion);
         }
@@ -88,11 +87,11 @@ impl MatchView<'_, '_, '_> {
         &'g self,
         group: &'g MachineGroup<'_, '_, '_>,
     ) -> impl Iterator<Item = usize> + 'g {
-        let fitting = group
+        let compatible = group
             .images
             .iter()
             .flat_map(|image| image.fitting.iter().copied());
-        fitting.filter(|version| self.can_start(group.machines[0], *version))
+        compatible.filter(|version| self.can_start(group.machines[0], *version))
     }
 
     /// Returns whether a compatible version can start in a requested region.
@@ -124,10 +123,10 @@ pub struct QuietColumns {
 
 /// Renders the results for a terminal.
 #[must_use]
-pub(crate) fn text(profiles: &[MatchView<'_, '_, '_>], look: MatchDisplayOptions) -> Document {
+pub(crate) fn text(profiles: &[MatchView<'_, '_, '_>], options: MatchDisplayOptions) -> Document {
     let mut out = Document::default();
     for (at, profile) in profiles.iter().enumerate() {
-        let printer = MatchPrinter { look };
+        let printer = MatchPrinter { look: options };
         if at > 0 {
             out.blank();
         }
@@ -145,7 +144,7 @@ pub(crate) fn text(profiles: &[MatchView<'_, '_, '_>], look: MatchDisplayOptions
                 .map_or(0, |group| group.images.len()),
         );
         match profile.answers.asked {
-            _ if look.explain => pairs::write(profile, printer, &mut out),
+            _ if options.explain => pairs::write(profile, printer, &mut out),
             QueriedSide::Pairs if machines * images <= MAX_DETAILED_PAIRS => {
                 pairs::write(profile, printer, &mut out);
             }
@@ -201,14 +200,14 @@ pub fn quiet(profiles: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> Strin
 }
 
 fn quiet_machine_types(profile: &MatchView<'_, '_, '_>, lead: &str, out: &mut String) {
-    let fits =
+    let compatible =
         |group: &&MachineGroup<'_, '_, '_>| profile.compatible_versions(group).next().is_some();
-    let groups = profile.answers.machines.iter().filter(fits);
-    let mut fitting: Vec<usize> = groups
+    let groups = profile.answers.machines.iter().filter(compatible);
+    let mut compatible_indices: Vec<usize> = groups
         .flat_map(|group| group.machines.iter().copied())
         .collect();
-    fitting.sort_unstable();
-    for machine in fitting {
+    compatible_indices.sort_unstable();
+    for machine in compatible_indices {
         *out += &format!(
             "{lead}{}\n",
             clean(&profile.matcher.machines()[machine].machine_type.name)
@@ -227,7 +226,7 @@ fn quiet_versions(
     let mut machines: Vec<_> = groups
         .flat_map(|group| group.machines.iter().map(move |machine| (group, machine)))
         .collect();
-    machines.order_by_key(|(_, machine)| **machine);
+    machines.sort_by_key(|(_, machine)| **machine);
     for (group, machine) in machines {
         let name = *matcher.machines()[*machine].machine_type.name;
         let name = if columns.machine_type {

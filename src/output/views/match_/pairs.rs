@@ -73,9 +73,9 @@ pub(super) fn status(
 ) -> (MatchStatus, String) {
     let (mark, status) = by_capabilities(profile, group, image);
     let machine = group.machines[0];
-    let mut fitting = image.fitting.iter();
+    let mut compatible = image.fitting.iter();
     // With `--region`, a version must also be able to start there.
-    if image.fitting.is_empty() || fitting.any(|version| profile.can_start(machine, *version)) {
+    if image.fitting.is_empty() || compatible.any(|version| profile.can_start(machine, *version)) {
         (mark, status.to_owned())
     } else {
         (
@@ -91,7 +91,7 @@ fn by_capabilities(
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, &'static str) {
     let any = |verdict: PairVerdict| image.groups.iter().any(|group| group.verdict == verdict);
-    let fitting = &image.fitting;
+    let compatible = &image.fitting;
     let clear =
         |versions: &&VersionGroup| group_status(profile, group, versions) == MatchStatus::Yes;
     let clear = image
@@ -99,14 +99,14 @@ fn by_capabilities(
         .iter()
         .filter(clear)
         .flat_map(|group| &group.versions)
-        .any(|version| fitting.contains(version));
+        .any(|version| compatible.contains(version));
     if !group.usable {
         (MatchStatus::No, UNUSABLE)
     } else if image.groups.is_empty() {
         (MatchStatus::No, "the image has no versions")
     } else if clear {
         (MatchStatus::Yes, "compatible")
-    } else if !fitting.is_empty() {
+    } else if !compatible.is_empty() {
         (
             MatchStatus::Beware,
             "compatible, but the flavors are ambiguous, so machine creation fails",
@@ -190,11 +190,11 @@ pub(super) fn write_comparison(
             write_status_line(out, 2, MatchStatus::No, text);
         }
         PairVerdict::OtherArchitecture => {
-            let of_version = &matcher.versions()[version];
+            let per_version = &matcher.versions()[version];
             let text = format!(
                 "The capabilities match, but the API server also checks the flavors' \
                  architectures, and {} does not include {}.",
-                messages::values(&of_version.architectures),
+                messages::values(&per_version.architectures),
                 matcher.machines()[machine].architecture.unwrap_or_default()
             );
             write_status_line(out, 2, MatchStatus::No, &text);

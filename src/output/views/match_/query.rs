@@ -34,21 +34,21 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
         (profile, written): (&'m EffectiveProfile<'t>, &'a CloudProfile<'t>),
         (matcher, catalog): (&'m Matcher<'a, 't>, Option<&'m Catalog<'a, 't>>),
         named: ResolvedQuery,
-        asking: MatchQuery<'m>,
+        match_query: MatchQuery<'m>,
         file: &'m str,
     ) -> Self
     where
         'm: 'a,
     {
-        let regions = asking.regions;
+        let regions = match_query.regions;
         let question = MatchRequest {
-            asked: asking.asked,
+            asked: match_query.asked,
             machines: named.machines,
             images: named.images,
             versions: named.versions,
-            version: asking.version,
-            regions: if asking.in_regions { regions } else { &[] },
-            now: asking.now,
+            version: match_query.version,
+            regions: if match_query.in_regions { regions } else { &[] },
+            now: match_query.now,
         };
         let origins = ValueOrigins::new(written);
         let item = profile.item;
@@ -61,16 +61,18 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
             prefix: &item.object.prefix,
             matcher,
             origins,
-            version: asking.version,
+            version: match_query.version,
             artifacts: catalog.map(|catalog| ArtifactContext {
                 catalog,
                 regions,
                 undecodable: artifacts.and_then(|artifacts| artifacts.undecodable.as_ref()),
             }),
             regions,
-            in_regions: asking.in_regions,
+            in_regions: match_query.in_regions,
             answers: ask(matcher, origins, &question),
-            bastion: asking.bastion.then(|| select_bastion(matcher, asking.now)),
+            bastion: match_query
+                .bastion
+                .then(|| select_bastion(matcher, match_query.now)),
         }
     }
 }

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
-use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::sanitize::escape_line as clean;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, Matcher};
 use crate::output::views::match_::MatchView;
@@ -53,7 +52,7 @@ pub(super) fn write(
             states.push(state);
         }
     }
-    states.order_by_key(|state| rank(*state));
+    states.sort_by_key(|state| rank(*state));
     for state in states {
         let alike: Vec<usize> = listed
             .versions
@@ -79,8 +78,8 @@ pub(super) fn write(
         .unwrap_or(0);
     for line in lines {
         let pad = column + 2 - width(&line.version);
-        let fits = indent + 4 + column + width(&line.description) <= printer.look.width;
-        let description = if fits {
+        let compatible = indent + 4 + column + width(&line.description) <= printer.look.width;
+        let description = if compatible {
             format!("{:pad$}{}", "", line.description)
         } else {
             String::new()
@@ -90,7 +89,7 @@ pub(super) fn write(
             line.mark.span(),
             StyledText::from(format!(" {}{description}", line.version)),
         ]);
-        if !fits {
+        if !compatible {
             out.paragraph(indent + 4, line.description);
         }
     }
@@ -140,7 +139,7 @@ fn summary_line(
                 .first()
                 .map(|next| next.0)
         })
-        .collect_ordered();
+        .collect();
     match (dates.first(), dates.last()) {
         (Some(first), Some(last)) if first == last => {
             description += &format!("; next change {}", date(*first));

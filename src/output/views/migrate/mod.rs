@@ -226,15 +226,15 @@ impl<'a> ProofReport<'a> {
 /// Builds the JSON report.
 pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> MigrateReport<'a> {
     let profile = |migration: &'a ProfileMigration| Profile::new(name(migration.input), migration);
-    let refused = |(input, refusal): &(usize, MigrationFailure)| RefusedReport {
+    let rejected = |(input, rejection): &(usize, MigrationFailure)| RefusedReport {
         file: name(*input),
-        reason: refusal.to_string(),
+        reason: rejection.to_string(),
     };
     MigrateReport {
         schema_version: SCHEMA_VERSION,
         profiles: plan.profiles.iter().map(profile).collect(),
         pools: plan.pools.as_ref().map(PoolsReport::new),
-        refused: plan.refused.iter().map(refused).collect(),
+        refused: plan.refused.iter().map(rejected).collect(),
     }
 }
 

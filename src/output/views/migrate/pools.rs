@@ -159,10 +159,10 @@ fn text(result: &PoolImageResult) -> String {
         Some(Err(why)) => format!(" without an image reference ({why})"),
         None => String::new(),
     };
-    let refused = if result.is_refused {
+    let rejected = if result.is_refused {
         ", rejected in new Shoots"
     } else {
         ""
     };
-    format!("{} {}{artifact}{refused}", result.image, result.version)
+    format!("{} {}{artifact}{rejected}", result.image, result.version)
 }

@@ -108,24 +108,24 @@ pub(super) fn lines(all: &[CapabilitySuggestion], lines: &mut Vec<String>) {
                 messages::quoted_short_list(names.iter().map(String::as_str), SHOWN)
             ));
         }
-        for united in suggestion.united.iter().take(SHOWN) {
-            let members = united.members.iter();
+        for merge in suggestion.united.iter().take(SHOWN) {
+            let members = merge.members.iter();
             let members: Vec<String> = members
                 .map(|(version, value)| format!("`{version}` ({value})"))
                 .collect();
             lines.push(format!(
                 "  image {}: {} become flavors of version `{}`",
-                messages::quoted(&united.image),
+                messages::quoted(&merge.image),
                 messages::join_with_and(&members),
-                united.version
+                merge.version
             ));
-            if !united.users.is_empty() {
-                let users = messages::join_truncated(&united.users, MAX_USERS, MAX_USERS);
-                lines.push(if united.keeps_variants() {
+            if !merge.users.is_empty() {
+                let users = messages::join_truncated(&merge.users, MAX_USERS, MAX_USERS);
+                lines.push(if merge.keeps_variants() {
                     format!(
                         "    in use: {users}; the suffixed version remains until they use `{}` \
                          and you migrate again",
-                        united.version
+                        merge.version
                     )
                 } else {
                     format!(

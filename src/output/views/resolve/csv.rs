@@ -14,14 +14,14 @@ const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_r
 pub fn csv(views: &[ResolvedShoot<'_>]) -> String {
     let mut out = format!("{HEADING}\n");
     for view in views {
-        let of_shoot: Vec<String> = view
-            .refusals(None)
+        let shoot_values: Vec<String> = view
+            .rejections(None)
             .map(messages::describe_rejection)
             .collect();
-        let of_shoot = of_shoot.join("; ");
+        let shoot_values = shoot_values.join("; ");
         for (at, pool) in view.pools.iter().enumerate() {
             let rule = |field: ResolvedValue<'_>| field.rule.map_or("", |rule| rule.code());
-            let reasons = view.refusals(Some(at)).map(messages::describe_rejection);
+            let reasons = view.rejections(Some(at)).map(messages::describe_rejection);
             let beside = messages::describe_unknown(pool.admitted)
                 .map(str::to_owned)
                 .into_iter()
@@ -51,7 +51,7 @@ pub fn csv(views: &[ResolvedShoot<'_>]) -> String {
                     word(pool.admitted),
                     &reasons.join("; "),
                     word(view.admitted),
-                    &of_shoot,
+                    &shoot_values,
                 ],
             );
         }

@@ -37,7 +37,7 @@ pub(crate) fn explain_pools(
         let demand = preview
             .worker_capabilities
             .then(|| WorkerRequirements::of(worker, *manifest.provider.provider_type));
-        let matcher = profile.matcher(preview).asked_by(demand);
+        let matcher = profile.matcher(preview).with_requirements(demand);
         let entries = match find_entries(&matcher, pool) {
             _ if shoot.unread.is_some() => Err("part of the profile could not be read"),
             entries => entries,

@@ -25,11 +25,10 @@ pub(crate) fn document(views: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -
                 .into_iter()
                 .map(|text| DefinitionEntry::name(pool.name, &text))
         });
-        let refusals = view
-            .refusals
-            .iter()
-            .map(|refusal| DefinitionEntry::name(refusal.field.to_string(), &refusal.message));
-        out.list(refusals.chain(beside));
+        let rejections = view.refusals.iter().map(|rejection| {
+            DefinitionEntry::name(rejection.field.to_string(), &rejection.message)
+        });
+        out.list(rejections.chain(beside));
         details(view, &mut out);
     }
     if let Some(legend) = messages::legend(views) {

@@ -68,7 +68,7 @@ fn shoot(view: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
             let rules = vec![paragraph(2 * INDENT, rules)];
             rows.push(GridRow::Between(DocumentBlock::Remark(rules)));
         }
-        let below = view.refusals(Some(at)).map(refusal).chain(beside);
+        let below = view.rejections(Some(at)).map(refusal).chain(beside);
         rows.extend(below.map(|text| GridRow::Between(paragraph(2 * INDENT, text))));
     }
     out.push(DocumentBlock::Grid(Grid {
@@ -80,7 +80,7 @@ fn shoot(view: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
         rows,
     }));
     out.wrapped(0, messages::verdict(view));
-    view.refusals(None)
+    view.rejections(None)
         .for_each(|error| out.push(paragraph(INDENT, refusal(error))));
     // Errors in hidden pools also explain the verdict.
     let hidden = view.pools.iter().enumerate();
@@ -92,7 +92,7 @@ fn shoot(view: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
                 messages::describe_rejection(error)
             )
         };
-        view.refusals(Some(at))
+        view.rejections(Some(at))
             .for_each(|error| out.push(paragraph(INDENT, describe(error))));
     }
 }

@@ -227,10 +227,10 @@ impl RetirementEditJson<'_> {
         for error in self.errors {
             out.wrapped(3, format!("The API server would reject this edit: {error}"));
         }
-        if let Some(refusal) =
+        if let Some(rejection) =
             describe_existing_errors(self.remaining, step == RetirementAction::Children)
         {
-            out.wrapped(3, capitalize(&refusal));
+            out.wrapped(3, capitalize(&rejection));
         }
         if !self.possible {
             let rest = if is_last {
@@ -540,14 +540,14 @@ fn removal<'a>(plan: &'a Retirement<'a>, state: RetirementState) -> Option<Retir
 
 /// Explains that existing errors get the edit rejected.
 pub(crate) fn describe_existing_errors(remaining: usize, is_of_children: bool) -> Option<String> {
-    let who = if is_of_children {
+    let subject = if is_of_children {
         "these NamespacedCloudProfiles already have"
     } else {
         "the profile already has"
     };
     (remaining > 0).then(|| {
         format!(
-            "{who} {}, so the API server would reject this edit; run `cpcap lint` to see {}.",
+            "{subject} {}, so the API server would reject this edit; run `cpcap lint` to see {}.",
             pluralize(remaining, "error"),
             if remaining == 1 { "it" } else { "them" },
         )

@@ -138,7 +138,7 @@ impl RetireReport<'_> {
             EntryKind::ImageVersion => ", including any `providerConfig` entry",
             _ => "",
         };
-        let refusal = match plan.entry.what {
+        let rejection = match plan.entry.what {
             EntryKind::MachineType => {
                 "The API server does not check whether a worker pool still uses it (`cpcap \
                  explain change/machine-type-in-use`)."
@@ -149,7 +149,7 @@ impl RetireReport<'_> {
             &mut steps,
             RetirementAction::Remove,
             end,
-            format!("{last}: remove {title} from {profile}{part}. {refusal}{write}"),
+            format!("{last}: remove {title} from {profile}{part}. {rejection}{write}"),
         );
         steps
     }
@@ -166,12 +166,12 @@ impl RetireReport<'_> {
     /// Describes what happens before and after the expiration date.
     fn forced(&self, day: &str) -> String {
         let manual = "Shoots are upgraded manually";
-        let (mut stuck, mut others) = (Vec::new(), !self.unjudged.is_empty());
+        let (mut dead_end, mut others) = (Vec::new(), !self.unjudged.is_empty());
         for user in &self.shoots {
             let shoot = &user.maintenance;
             match self.outlook(user) {
                 ShootOutlook::Fails(..) => {
-                    stuck.push(qualified_name(
+                    dead_end.push(qualified_name(
                         shoot.namespace.unwrap_or_default(),
                         shoot.name,
                     ));
@@ -183,11 +183,11 @@ impl RetireReport<'_> {
             let all: Vec<String> = self
                 .stuck
                 .iter()
-                .map(|stuck| {
+                .map(|dead_end| {
                     format!(
                         "maintenance fails for {} because {}",
-                        stuck.describe_scope(false),
-                        stuck.reason
+                        dead_end.describe_scope(false),
+                        dead_end.reason
                     )
                 })
                 .collect();
@@ -196,13 +196,13 @@ impl RetireReport<'_> {
                 all.join("; ")
             );
         }
-        if stuck.is_empty() {
+        if dead_end.is_empty() {
             return format!(
                 "Until {day}: {manual} or by automatic updates. After {day}, maintenance \
                  force-updates the remaining Shoots."
             );
         }
-        let names = messages::quoted_short_list(stuck.iter().map(String::as_str), NAMED);
+        let names = messages::quoted_short_list(dead_end.iter().map(String::as_str), NAMED);
         let rest = if others {
             " or by automatic updates"
         } else {

@@ -14,15 +14,15 @@ use crate::output::views::table::json::fit;
 ///
 /// # Errors
 /// Returns the writer's error.
-pub fn write(sheets: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()> {
+pub fn write(tables: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()> {
     // Buffering avoids a dynamic call for each part of a record.
     let mut out = BufWriter::with_capacity(1 << 16, out);
-    let Some(first) = sheets.first() else {
+    let Some(first) = tables.first() else {
         return Ok(());
     };
     writeln!(out, "{}", heading(first.kind))?;
-    for sheet in sheets {
-        lines(sheet, &mut out)?;
+    for table in tables {
+        lines(table, &mut out)?;
     }
     out.flush()
 }
@@ -44,42 +44,42 @@ fn heading(kind: TableKind) -> &'static str {
 }
 
 /// Writes the records, formatting each row, column and distinct cell only once.
-fn lines(sheet: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
-    if sheet.kind == TableKind::Regions {
-        return sheet
+fn lines(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
+    if table.kind == TableKind::Regions {
+        return table
             .rows
             .iter()
-            .try_for_each(|row| artifacts(sheet, row, out));
+            .try_for_each(|row| artifacts(table, row, out));
     }
-    let columns: Vec<String> = sheet
+    let columns: Vec<String> = table
         .columns
         .iter()
-        .map(|column| column_text(sheet, column))
+        .map(|column| column_text(table, column))
         .collect();
-    let cells: Vec<String> = sheet
+    let cells: Vec<String> = table
         .marks
         .iter()
-        .map(|mark| cell_text(sheet.kind, mark))
+        .map(|mark| cell_text(table.kind, mark))
         .collect();
-    for row in &sheet.rows {
-        let start = row_text(sheet, row);
-        for (column, middle) in sheet.columns.iter().zip(&columns) {
+    for row in &table.rows {
+        let start = row_text(table, row);
+        for (column, middle) in table.columns.iter().zip(&columns) {
             out.write_all(start.as_bytes())?;
             out.write_all(middle.as_bytes())?;
-            out.write_all(cells[sheet.index(row, column)].as_bytes())?;
+            out.write_all(cells[table.index(row, column)].as_bytes())?;
         }
     }
     Ok(())
 }
 
 /// Writes one record per region for a version and flavor.
-fn artifacts(sheet: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write) -> io::Result<()> {
+fn artifacts(table: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write) -> io::Result<()> {
     let Some(listed) = &row.listed else {
         return Ok(());
     };
     let mut start = String::new();
-    field(&mut start, sheet.subject.file);
-    field(&mut start, &sheet.subject.name.qualified());
+    field(&mut start, table.subject.file);
+    field(&mut start, &table.subject.name.qualified());
     field(&mut start, listed.image);
     field(&mut start, &row.names.join(" "));
     field(&mut start, listed.classification.as_str());
@@ -107,7 +107,7 @@ fn artifacts(sheet: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write)
     for placed in &listed.artifacts {
         by_region.extend(placed.regions.iter().map(|region| (*region, placed)));
     }
-    for column in &sheet.columns {
+    for column in &table.columns {
         let region = column.names.first().copied().unwrap_or_default();
         let placed = by_region.get(region).copied().or_else(everywhere);
         let mut line = start.clone();
@@ -134,29 +134,29 @@ fn artifacts(sheet: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write)
     Ok(())
 }
 
-fn row_text(sheet: &ProfileTable<'_>, row: &TableRow<'_>) -> String {
+fn row_text(table: &ProfileTable<'_>, row: &TableRow<'_>) -> String {
     let mut text = String::new();
-    field(&mut text, sheet.subject.file);
-    field(&mut text, &sheet.subject.name.qualified());
+    field(&mut text, table.subject.file);
+    field(&mut text, &table.subject.name.qualified());
     field(&mut text, &row.names.join(" "));
-    if !matches!(sheet.kind, TableKind::MachineTypes | TableKind::VolumeTypes) {
+    if !matches!(table.kind, TableKind::MachineTypes | TableKind::VolumeTypes) {
         field(&mut text, row.architecture.unwrap_or_default());
     }
     field(&mut text, format_bool(row.usable));
     text
 }
 
-fn column_text(sheet: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
+fn column_text(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
     let mut text = String::new();
     field(&mut text, column.group);
-    if sheet.kind == TableKind::Images {
+    if table.kind == TableKind::Images {
         return text;
     }
     field(&mut text, &column.names.join(" "));
     if let Some(classification) = column.classification {
         field(&mut text, classification.as_str());
     }
-    if sheet.kind == TableKind::Flavors {
+    if table.kind == TableKind::Flavors {
         field(
             &mut text,
             &column
@@ -165,7 +165,7 @@ fn column_text(sheet: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
         );
         let flavor_values = column
             .flavor
-            .and_then(|(_, flavor_values)| sheet.flavors.get(flavor_values));
+            .and_then(|(_, flavor_values)| table.flavors.get(flavor_values));
         field(
             &mut text,
             &flavor_values.map_or_else(String::new, |flavor_values| capabilities(flavor_values)),

@@ -268,18 +268,18 @@ struct DefaultVersion<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'a>(sheets: &'a [ProfileTable<'_>], now: Time) -> Tables<'a> {
+pub fn json<'a>(tables: &'a [ProfileTable<'_>], now: Time) -> Tables<'a> {
     Tables {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
-        tables: sheets.iter().map(table).collect(),
+        tables: tables.iter().map(table).collect(),
     }
 }
 
-fn table<'a>(sheet: &'a ProfileTable<'_>) -> JsonTable<'a> {
-    let columns = sheet.columns.iter();
+fn table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
+    let columns = table.columns.iter();
     let zones = || {
-        sheet
+        table
             .columns
             .iter()
             .map(|column| ZoneColumn {
@@ -288,14 +288,14 @@ fn table<'a>(sheet: &'a ProfileTable<'_>) -> JsonTable<'a> {
             })
             .collect()
     };
-    let content = match sheet.kind {
+    let content = match table.kind {
         TableKind::Versions => Content::Versions {
             columns: columns.map(version_column).collect(),
-            rows: machine_rows(sheet, fit),
+            rows: machine_rows(table, fit),
         },
         TableKind::Flavors => Content::Flavors {
-            columns: columns.map(|column| flavor_column(sheet, column)).collect(),
-            rows: machine_rows(sheet, flavor_fit),
+            columns: columns.map(|column| flavor_column(table, column)).collect(),
+            rows: machine_rows(table, flavor_fit),
         },
         TableKind::Images => {
             let columns = columns.map(|column| ImageColumn {
@@ -303,39 +303,39 @@ fn table<'a>(sheet: &'a ProfileTable<'_>) -> JsonTable<'a> {
             });
             Content::Images {
                 columns: columns.collect(),
-                rows: machine_rows(sheet, default_version),
+                rows: machine_rows(table, default_version),
             }
         }
         TableKind::MachineTypes => Content::MachineTypeAvailability {
             columns: zones(),
-            rows: availability_rows(sheet),
+            rows: availability_rows(table),
         },
         TableKind::VolumeTypes => Content::VolumeTypeAvailability {
             columns: zones(),
-            rows: availability_rows(sheet),
+            rows: availability_rows(table),
         },
         TableKind::Regions => {
             let columns = columns.map(|column| RegionColumn {
                 regions: &column.names,
             });
-            let rows = sheet
+            let rows = table
                 .rows
                 .iter()
-                .filter_map(|row| Some(listed_row(sheet, row, row.listed.as_deref()?)));
+                .filter_map(|row| Some(listed_row(table, row, row.listed.as_deref()?)));
             Content::Regions {
                 columns: columns.collect(),
                 rows: rows.collect(),
             }
         }
     };
-    let subject = sheet.subject;
+    let subject = table.subject;
     JsonTable {
         file: subject.file,
         document: subject.document,
         profile: subject.name.name,
         namespace: Some(subject.name.namespace).filter(|namespace| !namespace.is_empty()),
         parent: subject.name.parent,
-        legacy: sheet.legacy,
+        legacy: table.legacy,
         table: content,
     }
 }
@@ -349,10 +349,10 @@ fn version_column<'a>(column: &'a TableColumn<'_>) -> VersionColumn<'a> {
     }
 }
 
-fn flavor_column<'a>(sheet: &'a ProfileTable<'_>, column: &'a TableColumn<'_>) -> FlavorColumn<'a> {
+fn flavor_column<'a>(table: &'a ProfileTable<'_>, column: &'a TableColumn<'_>) -> FlavorColumn<'a> {
     let flavor_values = column
         .flavor
-        .and_then(|(_, flavor_values)| sheet.flavors.get(flavor_values));
+        .and_then(|(_, flavor_values)| table.flavors.get(flavor_values));
     let capabilities = flavor_values
         .into_iter()
         .flatten()
@@ -366,37 +366,37 @@ fn flavor_column<'a>(sheet: &'a ProfileTable<'_>, column: &'a TableColumn<'_>) -
 }
 
 fn machine_rows<'a, Cell>(
-    sheet: &'a ProfileTable<'_>,
+    table: &'a ProfileTable<'_>,
     cell: fn(&'a CellValue<'_>) -> Cell,
 ) -> Vec<MachineRow<'a, Cell>> {
     let row = |row: &'a TableRow<'_>| MachineRow {
         machine_types: &row.names[..],
         architecture: row.architecture,
         usable: row.usable,
-        cells: sheet
+        cells: table
             .columns
             .iter()
-            .map(|column| cell(sheet.mark(row, column)))
+            .map(|column| cell(table.mark(row, column)))
             .collect(),
     };
-    sheet.rows.iter().map(row).collect()
+    table.rows.iter().map(row).collect()
 }
 
-fn availability_rows<'a>(sheet: &'a ProfileTable<'_>) -> Vec<AvailabilityRow<'a>> {
+fn availability_rows<'a>(table: &'a ProfileTable<'_>) -> Vec<AvailabilityRow<'a>> {
     let row = |row: &'a TableRow<'_>| AvailabilityRow {
         names: &row.names,
         usable: row.usable,
-        cells: sheet
+        cells: table
             .columns
             .iter()
-            .map(|column| *sheet.mark(row, column) == CellValue::Available)
+            .map(|column| *table.mark(row, column) == CellValue::Available)
             .collect(),
     };
-    sheet.rows.iter().map(row).collect()
+    table.rows.iter().map(row).collect()
 }
 
 fn listed_row<'a>(
-    sheet: &'a ProfileTable<'_>,
+    table: &'a ProfileTable<'_>,
     row: &'a TableRow<'_>,
     listed: &'a RegionRowDetails<'_>,
 ) -> ListedRow<'a> {
@@ -406,7 +406,7 @@ fn listed_row<'a>(
             .map(|(name, values)| JsonCapability { name, values })
             .collect()
     });
-    let cell = |column| match sheet.mark(row, column) {
+    let cell = |column| match table.mark(row, column) {
         CellValue::Listed(ArtifactAvailability::Artifact) => JsonFound::Artifact,
         CellValue::Listed(ArtifactAvailability::Global) => JsonFound::Global,
         CellValue::Listed(ArtifactAvailability::Nameless) => JsonFound::Nameless,
@@ -425,13 +425,13 @@ fn listed_row<'a>(
         },
         flavor: listed.flavor,
         capabilities: flavor_values,
-        cells: sheet.columns.iter().map(cell).collect(),
+        cells: table.columns.iter().map(cell).collect(),
         artifacts: listed.artifacts.iter().map(artifact).collect(),
     }
 }
 
 pub(super) fn fit(mark: &CellValue<'_>) -> Fit {
-    let mut fit = Fit {
+    let mut compatible = Fit {
         compatible: true,
         flavor: None,
         ambiguous_flavors: Vec::new(),
@@ -439,14 +439,14 @@ pub(super) fn fit(mark: &CellValue<'_>) -> Fit {
     };
     match mark {
         CellValue::Flavor { taken, documented } => {
-            fit.flavor = Some(*taken);
-            fit.documented_flavors.clone_from(documented);
+            compatible.flavor = Some(*taken);
+            compatible.documented_flavors.clone_from(documented);
         }
-        CellValue::Ambiguous(flavors) => fit.ambiguous_flavors.clone_from(flavors),
-        CellValue::Unfit | CellValue::Unavailable => fit.compatible = false,
+        CellValue::Ambiguous(flavors) => compatible.ambiguous_flavors.clone_from(flavors),
+        CellValue::Unfit | CellValue::Unavailable => compatible.compatible = false,
         _ => {}
     }
-    fit
+    compatible
 }
 
 fn flavor_fit(mark: &CellValue<'_>) -> FlavorFit {

@@ -5,60 +5,67 @@ use crate::output::views::table::names::{group_of, listed_names, notes};
 use crate::output::views::table::notation::TableNotation;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
-pub(crate) fn document(sheets: &[ProfileTable<'_>], ascii: bool) -> Document {
+pub(crate) fn document(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
     let mut out = Document::default();
-    sheets.iter().for_each(|sheet| draw(sheet, ascii, &mut out));
+    tables.iter().for_each(|table| draw(table, ascii, &mut out));
     out
 }
 
-fn draw(sheet: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
+fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
     let words = TableNotation::new(ascii);
-    out.heading(TableNotation::title(sheet));
-    out.paragraph(0, words.subtitle(sheet));
+    out.heading(TableNotation::title(profile_table));
+    out.paragraph(0, words.subtitle(profile_table));
     let before = [
-        Some(TableNotation::row_heading(sheet)),
-        TableNotation::second_row_heading(sheet),
+        Some(TableNotation::row_heading(profile_table)),
+        TableNotation::second_row_heading(profile_table),
     ]
     .into_iter()
     .flatten()
     .map(str::to_owned);
-    let columns = sheet
+    let columns = profile_table
         .columns
         .iter()
-        .map(|column| heading(&words, sheet, column));
+        .map(|column| heading(&words, profile_table, column));
     let mut table = DocumentTable {
         aligned: true,
         ..DocumentTable::new(before.chain(columns), ColumnWidths::Natural)
     };
-    let cells: Vec<TableCell> = sheet
+    let cells: Vec<TableCell> = profile_table
         .marks
         .iter()
         .map(|mark| TableCell::lines(words.cell(mark), TextStyle::PLAIN))
         .collect();
-    let mut listed = listed_names(sheet).into_iter();
-    for row in &sheet.rows {
+    let mut listed = listed_names(profile_table).into_iter();
+    for row in &profile_table.rows {
         let before = std::iter::once(words.row(row)).chain(listed.next());
         table.row(
             before.map(TableCell::from).chain(
-                sheet
+                profile_table
                     .columns
                     .iter()
-                    .map(|column| cells[sheet.index(row, column)].clone()),
+                    .map(|column| cells[profile_table.index(row, column)].clone()),
             ),
         );
     }
     out.push(DocumentBlock::Table(table));
-    out.remark(|out| out.list(words.legend(sheet).into_iter().chain(notes(sheet))));
+    out.remark(|out| {
+        out.list(
+            words
+                .legend(profile_table)
+                .into_iter()
+                .chain(notes(profile_table)),
+        )
+    });
 }
 
 /// `gardenlinux 1.0.0 … 1.4.0 (5 deprecated)`
-fn heading(words: &TableNotation, sheet: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
-    if sheet.kind == TableKind::Regions {
-        return words.regions(sheet, column).join(" ");
+fn heading(words: &TableNotation, table: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
+    if table.kind == TableKind::Regions {
+        return words.regions(table, column).join(" ");
     }
     let mut text = group_of(column);
     let names = words.names(column);
-    if names.is_empty() && sheet.kind != TableKind::Images {
+    if names.is_empty() && table.kind != TableKind::Images {
         text.push_str(" (no zones)");
     }
     for name in names {

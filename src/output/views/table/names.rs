@@ -48,13 +48,13 @@ pub(crate) fn lists_all(column: &TableColumn<'_>) -> bool {
 }
 
 /// Returns footnotes that spell out the abbreviated headings.
-pub(crate) fn notes(sheet: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
-    if sheet.kind == TableKind::Regions && sheet.columns.len() == 1 {
+pub(crate) fn notes(table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
+    if table.kind == TableKind::Regions && table.columns.len() == 1 {
         return Vec::new();
     }
     let mut notes = Vec::new();
     let mut last: Option<(&str, &[&str])> = None;
-    for column in &sheet.columns {
+    for column in &table.columns {
         // Adjacent flavor columns of the same versions share one footnote.
         if column.names.len() <= 2
             || column.range.is_some()
@@ -65,7 +65,7 @@ pub(crate) fn notes(sheet: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
         }
         last = Some((column.group, &column.names));
         let names = names_of(column);
-        let group = if sheet.kind == TableKind::Regions {
+        let group = if table.kind == TableKind::Regions {
             String::new()
         } else {
             format!("{} ", group_of(column))
@@ -80,9 +80,9 @@ pub(crate) fn notes(sheet: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
 
 /// Returns the flavor label of each row in a region table. Labels that would be identical get the
 /// flavor index.
-pub(crate) fn listed_names(sheet: &ProfileTable<'_>) -> Vec<String> {
+pub(crate) fn listed_names(table: &ProfileTable<'_>) -> Vec<String> {
     let mut names = Vec::new();
-    for rows in sheet.rows.chunk_by(|before, row| row.continues(before)) {
+    for rows in table.rows.chunk_by(|before, row| row.continues(before)) {
         let listed: Vec<_> = rows
             .iter()
             .filter_map(|row| row.listed.as_deref())

@@ -5,7 +5,6 @@ use std::fmt::Write as _;
 
 use crate::analysis::messages::{format_document, numbered_name, pluralize};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::ordering::CollectOrdered as _;
 use crate::base::sanitize::escape_name as clean;
 use crate::ops::table::{
     ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
@@ -142,12 +141,12 @@ impl TableNotation {
     /// Formats the heading of a region column.
     pub(crate) fn regions(
         &self,
-        sheet: &ProfileTable<'_>,
+        table: &ProfileTable<'_>,
         column: &TableColumn<'_>,
     ) -> Vec<String> {
         match column.names.len() {
             0 => vec!["all regions".to_owned()],
-            more if more > 1 && sheet.columns.len() == 1 => vec![format!("all {more} regions")],
+            more if more > 1 && table.columns.len() == 1 => vec![format!("all {more} regions")],
             _ => self.names(column),
         }
     }
@@ -231,8 +230,8 @@ impl TableNotation {
     }
 
     /// Returns the heading of the row labels.
-    pub(crate) fn row_heading(sheet: &ProfileTable<'_>) -> &'static str {
-        match sheet.kind {
+    pub(crate) fn row_heading(table: &ProfileTable<'_>) -> &'static str {
+        match table.kind {
             TableKind::VolumeTypes => "Volume type",
             TableKind::Regions => "Image version",
             _ => "Machine type",
@@ -240,34 +239,34 @@ impl TableNotation {
     }
 
     /// Returns the heading of the second label column in a region table.
-    pub(crate) fn second_row_heading(sheet: &ProfileTable<'_>) -> Option<&'static str> {
+    pub(crate) fn second_row_heading(table: &ProfileTable<'_>) -> Option<&'static str> {
         let by_architecture = |row: &TableRow<'_>| {
             row.listed
                 .as_ref()
                 .and_then(|listed| listed.says.as_ref())
                 .is_none_or(|flavor_values| flavor_values.len() == 1)
         };
-        let architectures = sheet.legacy && sheet.rows.iter().all(by_architecture);
-        (sheet.kind == TableKind::Regions).then_some(if architectures { "Arch" } else { "Flavor" })
+        let architectures = table.legacy && table.rows.iter().all(by_architecture);
+        (table.kind == TableKind::Regions).then_some(if architectures { "Arch" } else { "Flavor" })
     }
 
-    pub(crate) fn title(sheet: &ProfileTable<'_>) -> String {
+    pub(crate) fn title(table: &ProfileTable<'_>) -> String {
         format!(
             "{} ({})",
-            clean(&sheet.subject.name.to_string()),
-            clean(&format_document(sheet.subject.file, sheet.subject.document))
+            clean(&table.subject.name.to_string()),
+            clean(&format_document(table.subject.file, table.subject.document))
         )
     }
 
     /// Describes the table's dimensions.
-    pub(crate) fn subtitle(&self, sheet: &ProfileTable<'_>) -> String {
-        if sheet.kind == TableKind::Regions {
-            let starts = |at: &usize| *at == 0 || !sheet.rows[*at].continues(&sheet.rows[*at - 1]);
-            let versions = (0..sheet.rows.len())
+    pub(crate) fn subtitle(&self, table: &ProfileTable<'_>) -> String {
+        if table.kind == TableKind::Regions {
+            let starts = |at: &usize| *at == 0 || !table.rows[*at].continues(&table.rows[*at - 1]);
+            let versions = (0..table.rows.len())
                 .filter(starts)
-                .map(|at| sheet.rows[at].names.len())
+                .map(|at| table.rows[at].names.len())
                 .sum();
-            let regions: usize = sheet.columns.iter().map(|column| column.names.len()).sum();
+            let regions: usize = table.columns.iter().map(|column| column.names.len()).sum();
             let by = if regions == 0 {
                 "all regions".to_owned()
             } else {
@@ -277,13 +276,13 @@ impl TableNotation {
                 "Provider images of {} {} {by}, classifications as of {}",
                 pluralize(versions, "image version"),
                 self.by,
-                sheet.now
+                table.now
             );
         }
-        let rows = sheet.rows.iter().map(|row| row.names.len()).sum();
+        let rows = table.rows.iter().map(|row| row.names.len()).sum();
         let types = pluralize(
             rows,
-            if sheet.kind == TableKind::VolumeTypes {
+            if table.kind == TableKind::VolumeTypes {
                 "volume type"
             } else {
                 "machine type"
@@ -295,12 +294,12 @@ impl TableNotation {
                 .map(|column| column.names.len())
                 .sum::<usize>()
         };
-        let by = match sheet.kind {
-            TableKind::Versions => pluralize(names(&sheet.columns), "image version"),
+        let by = match table.kind {
+            TableKind::Versions => pluralize(names(&table.columns), "image version"),
             TableKind::Flavors => {
                 let first =
                     |column: &&TableColumn<'_>| column.flavor.is_none_or(|(flavor, _)| flavor == 0);
-                let versions = sheet
+                let versions = table
                     .columns
                     .iter()
                     .filter(first)
@@ -310,15 +309,12 @@ impl TableNotation {
             }
             TableKind::Images => format!(
                 "the default version of {}",
-                pluralize(sheet.columns.len(), "image")
+                pluralize(table.columns.len(), "image")
             ),
             TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => {
-                let regions: BTreeSet<&str> = sheet
-                    .columns
-                    .iter()
-                    .map(|column| column.group)
-                    .collect_ordered();
-                let zones = names(&sheet.columns);
+                let regions: BTreeSet<&str> =
+                    table.columns.iter().map(|column| column.group).collect();
+                let zones = names(&table.columns);
                 return format!(
                     "{types} {} {} in {}",
                     self.by,
@@ -329,14 +325,14 @@ impl TableNotation {
         };
         format!(
             "{types} {} {by}, classifications as of {}",
-            self.by, sheet.now
+            self.by, table.now
         )
     }
 
     /// Explains the symbols that appear in the table.
-    pub(crate) fn legend(&self, sheet: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
+    pub(crate) fn legend(&self, table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
         let mut meanings = BTreeSet::new();
-        for mark in sheet.visible_cells() {
+        for mark in table.visible_cells() {
             meanings.insert(LegendItem::of(mark));
             if let CellValue::Default {
                 fit,
@@ -352,23 +348,23 @@ impl TableNotation {
         }
         let mut legend: Vec<DefinitionEntry> = meanings
             .into_iter()
-            .map(|meaning| self.explain(meaning, sheet))
+            .map(|meaning| self.explain(meaning, table))
             .collect();
-        let rows = sheet.rows.iter().flat_map(|row| &row.nth);
-        let columns = sheet.columns.iter();
+        let rows = table.rows.iter().flat_map(|row| &row.nth);
+        let columns = table.columns.iter();
         let columns = columns.flat_map(|column| column.nth.iter().chain([&column.group_nth]));
         if rows.chain(columns).any(|nth| *nth > 1) {
             let text = "the nth occurrence of a duplicate name";
             legend.push(DefinitionEntry::symbol("#n", text));
         }
-        let flavor_values = sheet.flavors.iter().enumerate();
+        let flavor_values = table.flavors.iter().enumerate();
         legend.extend(flavor_values.map(|(at, flavor_values)| {
             DefinitionEntry::symbol(format!("({})", letter(at)), flavor_text(flavor_values))
         }));
         legend
     }
 
-    fn explain(&self, meaning: LegendItem, sheet: &ProfileTable<'_>) -> DefinitionEntry {
+    fn explain(&self, meaning: LegendItem, table: &ProfileTable<'_>) -> DefinitionEntry {
         let (yes, no, taken) = (self.yes, self.no, self.taken);
         let (symbol, text) = match meaning {
             LegendItem::Default => (
@@ -394,7 +390,7 @@ impl TableNotation {
                     "compatible; Gardener selects flavor n, but the operator guide predicts m",
                 )
             }
-            LegendItem::Fits if sheet.legacy => (
+            LegendItem::Fits if table.legacy => (
                 yes.to_owned(),
                 "compatible architecture (the profile has no machineCapabilities)",
             ),
@@ -416,7 +412,7 @@ impl TableNotation {
                 "o".to_owned(),
                 "no default; the pool must specify a compatible version",
             ),
-            LegendItem::Unfit if sheet.kind == TableKind::Images => {
+            LegendItem::Unfit if table.kind == TableKind::Images => {
                 (no.to_owned(), "no compatible version")
             }
             LegendItem::Unfit => (no.to_owned(), "incompatible"),

@@ -21,27 +21,27 @@ const NAMES: usize = 16;
 /// The total horizontal padding of a cell.
 const PADDING: usize = 2;
 
-pub(crate) fn document(sheets: &[ProfileTable<'_>], look: TableDisplayOptions) -> Document {
+pub(crate) fn document(tables: &[ProfileTable<'_>], options: TableDisplayOptions) -> Document {
     let mut out = Document::default();
-    for (at, sheet) in sheets.iter().enumerate() {
+    for (at, table) in tables.iter().enumerate() {
         if at > 0 {
             out.blank();
         }
-        draw(sheet, look, &mut out);
+        draw(table, options, &mut out);
     }
     out
 }
 
-fn draw(sheet: &ProfileTable<'_>, look: TableDisplayOptions, out: &mut Document) {
-    let words = TableNotation::new(look.ascii);
-    out.heading(TableNotation::title(sheet));
-    out.wrapped(0, words.subtitle(sheet));
-    let page = TableLayout::new(sheet, &words, look);
+fn draw(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut Document) {
+    let words = TableNotation::new(options.ascii);
+    out.heading(TableNotation::title(table));
+    out.wrapped(0, words.subtitle(table));
+    let page = TableLayout::new(table, &words, options);
     for block in page.blocks() {
         out.blank();
         page.block(block, out);
     }
-    for entries in [words.legend(sheet), notes(sheet)] {
+    for entries in [words.legend(table), notes(table)] {
         if !entries.is_empty() {
             out.remark(|out| {
                 out.blank();
@@ -57,7 +57,7 @@ fn wrap(text: &str, limit: usize) -> Vec<String> {
 
 /// The layout that all blocks of a table share.
 struct TableLayout<'p, 't> {
-    sheet: &'p ProfileTable<'t>,
+    table: &'p ProfileTable<'t>,
     words: &'p TableNotation,
     look: TableDisplayOptions,
     /// The names of the rows, wrapped.
@@ -82,15 +82,15 @@ struct ColumnHeading {
 impl<'p, 't> TableLayout<'p, 't> {
     /// Tries successively narrower row names and headings until the table fits.
     fn new(
-        sheet: &'p ProfileTable<'t>,
+        table: &'p ProfileTable<'t>,
         words: &'p TableNotation,
-        look: TableDisplayOptions,
+        options: TableDisplayOptions,
     ) -> Self {
-        let headings = sheet
+        let headings = table
             .columns
             .iter()
             .map(|column| longest_word(words, column));
-        let versions = sheet.marks.iter().map(|mark| {
+        let versions = table.marks.iter().map(|mark| {
             if let CellValue::Default { version, .. } = mark {
                 width(&clean(version))
             } else {
@@ -99,20 +99,26 @@ impl<'p, 't> TableLayout<'p, 't> {
         });
         let longest = headings.chain(versions).max().unwrap_or(0);
         for (names, heading) in [
-            (look.width * 2 / 5, longest),
-            (look.width * 2 / 5, HEADING),
-            (look.width * 3 / 10, longest),
+            (options.width * 2 / 5, longest),
+            (options.width * 2 / 5, HEADING),
+            (options.width * 3 / 10, longest),
         ] {
-            let page = Self::with(sheet, words, look, names.max(NAMES), heading.max(HEADING));
-            if page.width() <= look.width {
+            let page = Self::with(
+                table,
+                words,
+                options,
+                names.max(NAMES),
+                heading.max(HEADING),
+            );
+            if page.width() <= options.width {
                 return page;
             }
         }
         let mut page = Self::with(
-            sheet,
+            table,
             words,
-            look,
-            (look.width * 3 / 10).max(NAMES),
+            options,
+            (options.width * 3 / 10).max(NAMES),
             HEADING,
         );
         page.widen();
@@ -121,17 +127,17 @@ impl<'p, 't> TableLayout<'p, 't> {
 
     /// Lays out the table with the given maximum widths for row names and headings.
     fn with(
-        sheet: &'p ProfileTable<'t>,
+        table: &'p ProfileTable<'t>,
         words: &'p TableNotation,
-        look: TableDisplayOptions,
+        options: TableDisplayOptions,
         names: usize,
         headings: usize,
     ) -> Self {
-        let seconds = second_label_column(sheet, names);
+        let seconds = second_label_column(table, names);
         let starts = |at: usize| {
             at == 0
-                || sheet.rows[at].listed.is_none()
-                || !sheet.rows[at].continues(&sheet.rows[at - 1])
+                || table.rows[at].listed.is_none()
+                || !table.rows[at].continues(&table.rows[at - 1])
         };
         let name = |(at, row)| {
             if starts(at) {
@@ -140,9 +146,9 @@ impl<'p, 't> TableLayout<'p, 't> {
                 String::new()
             }
         };
-        let names: Vec<String> = sheet.rows.iter().enumerate().map(name).collect();
+        let names: Vec<String> = table.rows.iter().enumerate().map(name).collect();
         let mut left = widest(names.iter().map(String::as_str))
-            .max(width(TableNotation::row_heading(sheet)))
+            .max(width(TableNotation::row_heading(table)))
             + PADDING;
         if let Some((heading, all)) = &seconds {
             left += widest(all.iter().map(String::as_str)).max(width(heading)) + PADDING;
@@ -155,17 +161,17 @@ impl<'p, 't> TableLayout<'p, 't> {
                 .collect::<Vec<String>>()
                 .join("\n")
         };
-        let cells: Vec<String> = sheet.marks.iter().map(cell).collect();
+        let cells: Vec<String> = table.marks.iter().map(cell).collect();
         let widths: Vec<usize> = cells.iter().map(|cell| widest(cell.lines())).collect();
-        let columns = sheet
+        let columns = table
             .columns
             .iter()
-            .map(|column| heading(sheet, words, column, &widths, headings))
+            .map(|column| heading(table, words, column, &widths, headings))
             .collect();
         Self {
-            sheet,
+            table: table,
             words,
-            look,
+            look: options,
             names,
             seconds,
             cells,
@@ -193,8 +199,8 @@ impl<'p, 't> TableLayout<'p, 't> {
                 .sum();
             let mut spare = self.look.width.saturating_sub(self.left + used);
             for at in block.clone() {
-                let group = self.sheet.columns[at].group;
-                let same = |at: usize| block.contains(&at) && self.sheet.columns[at].group == group;
+                let group = self.table.columns[at].group;
+                let same = |at: usize| block.contains(&at) && self.table.columns[at].group == group;
                 if !same(at + 1) && !at.checked_sub(1).is_some_and(same) {
                     let more = width(&clean(group))
                         .min(HEADING)
@@ -241,18 +247,18 @@ impl<'p, 't> TableLayout<'p, 't> {
             rule: self.words.rule.chars().next(),
             ..DocumentTable::new(self.header(block.clone()), widths)
         };
-        for (at, row) in self.sheet.rows.iter().enumerate() {
+        for (at, row) in self.table.rows.iter().enumerate() {
             let mut line = vec![TableCell::lines(self.names[at].lines(), TextStyle::PLAIN)];
             line.extend(
                 self.seconds
                     .iter()
                     .map(|(_, all)| TableCell::lines(all[at].lines(), TextStyle::PLAIN)),
             );
-            line.extend(self.sheet.columns[block.clone()].iter().map(|column| {
-                let index = self.sheet.index(row, column);
+            line.extend(self.table.columns[block.clone()].iter().map(|column| {
+                let index = self.table.index(row, column);
                 TableCell::lines(
                     self.cells[index].lines(),
-                    colour(cell_tone(&self.sheet.marks[index])),
+                    colour(cell_tone(&self.table.marks[index])),
                 )
             }));
             table.row(line);
@@ -268,7 +274,7 @@ impl<'p, 't> TableLayout<'p, 't> {
             .max()
             .unwrap_or(0);
         let mut header = vec![TableCell::new(
-            TableNotation::row_heading(self.sheet),
+            TableNotation::row_heading(self.table),
             TextStyle::BOLD,
         )];
         header.extend(
@@ -279,7 +285,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         header.extend(
             headings
                 .iter()
-                .zip(&self.sheet.columns[block])
+                .zip(&self.table.columns[block])
                 .map(|(heading, column)| {
                     // Align the classifications of adjacent columns.
                     let blank = vec![String::new(); lines - heading.names.len()];
@@ -298,9 +304,9 @@ impl<'p, 't> TableLayout<'p, 't> {
         let mut start = self.left;
         let mut at = block.start;
         while at < block.end {
-            let group = self.sheet.columns[at].group;
+            let group = self.table.columns[at].group;
             let end = at
-                + self.sheet.columns[at..block.end]
+                + self.table.columns[at..block.end]
                     .iter()
                     .take_while(|column| column.group == group)
                     .count();
@@ -309,7 +315,7 @@ impl<'p, 't> TableLayout<'p, 't> {
                 .map(|column| column.width + PADDING)
                 .sum();
             // In these tables, the images or regions are the column headings themselves.
-            if !matches!(self.sheet.kind, TableKind::Images | TableKind::Regions) {
+            if !matches!(self.table.kind, TableKind::Images | TableKind::Regions) {
                 self.group(group, start, available, end - at, &mut lines);
             }
             start += available;
@@ -348,7 +354,7 @@ impl<'p, 't> TableLayout<'p, 't> {
 
 /// Lays out a column heading, wrapping it at `limit`.
 fn heading(
-    sheet: &ProfileTable<'_>,
+    table: &ProfileTable<'_>,
     words: &TableNotation,
     column: &TableColumn<'_>,
     widths: &[usize],
@@ -360,9 +366,9 @@ fn heading(
             .flat_map(|line| wrap(line, limit))
             .collect::<Vec<String>>()
     };
-    let names = match sheet.kind {
+    let names = match table.kind {
         TableKind::Images => vec![group_of(column)],
-        TableKind::Regions => words.regions(sheet, column),
+        TableKind::Regions => words.regions(table, column),
         _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
         _ => words.names(column),
     };
@@ -374,10 +380,10 @@ fn heading(
             .collect(),
     );
     let headings = widest(names.iter().chain(&rest).map(String::as_str));
-    let cells = sheet
+    let cells = table
         .rows
         .iter()
-        .map(|row| widths[sheet.index(row, column)])
+        .map(|row| widths[table.index(row, column)])
         .max()
         .unwrap_or(0);
     // A group that has only this column in a block should not break inside a word.
@@ -387,7 +393,7 @@ fn heading(
         .max()
         .unwrap_or(0)
         + 1;
-    let group = if sheet.kind == TableKind::Regions {
+    let group = if table.kind == TableKind::Regions {
         0
     } else {
         words.min(width(&group_of(column))).min(HEADING)
@@ -401,19 +407,19 @@ fn heading(
 
 /// Returns the heading and cells of the second label column.
 fn second_label_column(
-    sheet: &ProfileTable<'_>,
+    table: &ProfileTable<'_>,
     limit: usize,
 ) -> Option<(&'static str, Vec<String>)> {
-    if let Some(heading) = TableNotation::second_row_heading(sheet) {
+    if let Some(heading) = TableNotation::second_row_heading(table) {
         let text = |name: String| wrap(&name, limit).join("\n");
-        return Some((heading, listed_names(sheet).into_iter().map(text).collect()));
+        return Some((heading, listed_names(table).into_iter().map(text).collect()));
     }
-    let first = sheet.rows.first().and_then(|row| row.architecture);
-    let differ = sheet.rows.iter().any(|row| row.architecture != first);
+    let first = table.rows.first().and_then(|row| row.architecture);
+    let differ = table.rows.iter().any(|row| row.architecture != first);
     differ.then(|| {
         (
             "Arch",
-            sheet
+            table
                 .rows
                 .iter()
                 .map(|row| clean(row.architecture.unwrap_or("unknown")).into_owned())

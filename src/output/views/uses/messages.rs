@@ -191,9 +191,9 @@ pub(super) fn children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
         }
     }
     let items: Vec<&DecodedObject<'_>> = all.iter().map(|(item, _)| *item).collect();
-    let who = ObjectNamer::new(view, &items);
+    let subject = ObjectNamer::new(view, &items);
     let named = all.iter().map(|(item, how)| {
-        let (name, place) = who.of(item);
+        let (name, place) = subject.of(item);
         let place = place.map_or_else(String::new, |place| format!("{place}; "));
         format!("{name} ({place}{how})")
     });
@@ -203,15 +203,15 @@ pub(super) fn children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
 /// Lists the Shoots with their pools, such as `garden-x/a (pool1, pool2)`.
 pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
     let expand = view.expand;
-    let of_shoots: Vec<&EntryUser<'_>> = users
+    let shoot_entries: Vec<&EntryUser<'_>> = users
         .iter()
         .filter(|user| matches!(user.how, UsageKind::Shoot { .. }))
         .collect();
-    let groups = || of_shoots.chunk_by(|a, b| std::ptr::eq(a.item, b.item));
+    let groups = || shoot_entries.chunk_by(|a, b| std::ptr::eq(a.item, b.item));
     let items: Vec<&DecodedObject<'_>> = groups().map(|group| group[0].item).collect();
-    let who = ObjectNamer::new(view, &items);
+    let subject = ObjectNamer::new(view, &items);
     let named = groups().map(|group| {
-        let (name, place) = who.of(group[0].item);
+        let (name, place) = subject.of(group[0].item);
         let mut pools: Vec<&str> = group.iter().filter_map(|user| pool(user)).collect();
         if !pools.is_empty() && group.iter().any(|user| is_control_plane(user)) {
             pools.insert(0, CONTROL_PLANE);
@@ -275,9 +275,9 @@ pub(super) fn dangling(view: &UsesView<'_>) -> Option<String> {
         return None;
     }
     let items: Vec<&DecodedObject<'_>> = all.iter().map(|dangling| dangling.item).collect();
-    let who = ObjectNamer::new(*view, &items);
+    let subject = ObjectNamer::new(*view, &items);
     let names = all.iter().map(|dangling| {
-        let (name, place) = who.of(dangling.item);
+        let (name, place) = subject.of(dangling.item);
         format!(
             "{} {name}{} → {} {}",
             dangling.item.object.kind.as_str(),

@@ -2,7 +2,6 @@
 
 use crate::analysis::messages::{join_truncated, pluralize};
 use crate::analysis::uses::{EntryKind, EntryPresence, EntryUsage, ProfileUses};
-use crate::base::ordering::Order as _;
 use crate::output::views::uses::{UsageFilter, UsesView, messages};
 use crate::output::{Color, Document, DocumentBlock, Paragraph, StyledText, TextStyle};
 
@@ -43,7 +42,7 @@ fn used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) 
         .filter(|entry| !entry.users.is_empty())
         .map(|entry| (entry, name(entry)))
         .collect();
-    used.order_by_key(|(entry, _)| entry.key.what);
+    used.sort_by_key(|(entry, _)| entry.key.what);
     let column = used
         .iter()
         .map(|(_, name)| name.width())

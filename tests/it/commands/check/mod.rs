@@ -1,9 +1,9 @@
 //! `cpcap check`, landscapes and git. Transcripts that need no renderer are in `testdata/cases/check`.
 
-mod formats;
 #[cfg(unix)]
 mod confinement;
 mod flux;
+mod formats;
 #[cfg(unix)]
 mod git_trees;
 mod layouts;

@@ -12,10 +12,10 @@ fn report(text: &str) -> Value {
 }
 
 fn git(dir: &Dir, args: &[&str]) {
-    let who = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
+    let subject = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
     assert!(
         Command::new("git")
-            .args(who)
+            .args(subject)
             .args(args)
             .current_dir(dir.path())
             .status()
@@ -36,27 +36,27 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
     for format in formats_but("diff", &["json"]) {
         let ran = diff(SHOOT, &new, &[], &["-f", &format]);
         assert_eq!(ran.exit.code(), 0);
-        let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+        let output = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(
-            said.contains(
+            output.contains(
                 "the CloudProfile `aws` is not in the input, so cpcap did not check the Shoot"
             ),
-            "{said}"
+            "{output}"
         );
         assert!(
-            said.contains("`--with FILE`") && said.contains("Could not be checked"),
-            "{said}"
+            output.contains("`--with FILE`") && output.contains("Could not be checked"),
+            "{output}"
         );
         assert!(
-            !said.contains("would accept this change") && !said.contains('✅'),
-            "{said}"
+            !output.contains("would accept this change") && !output.contains('✅'),
+            "{output}"
         );
     }
-    let told = json(SHOOT, &new, &[]);
+    let findings = json(SHOOT, &new, &[]);
     assert_eq!(
         (
-            told["unchecked"][0]["rule"].as_str(),
-            told["exitCode"].as_u64()
+            findings["unchecked"][0]["rule"].as_str(),
+            findings["exitCode"].as_u64()
         ),
         (Some("shoot/unknown-profile"), Some(0))
     );
@@ -82,10 +82,10 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
 #[test]
 fn a_child_with_a_missing_parent_is_not_reported_as_accepted() {
     let new = CHILD.replace("4152.2.3", "4152.2.4");
-    let told = json(CHILD, &new, &[]);
+    let findings = json(CHILD, &new, &[]);
     assert_eq!(
-        told["unchecked"][0]["rule"], "namespaced/unknown-parent",
-        "{told:#}"
+        findings["unchecked"][0]["rule"], "namespaced/unknown-parent",
+        "{findings:#}"
     );
     assert!(
         diff(CHILD, &new, &[], &["-f", "markdown"])
@@ -128,10 +128,14 @@ fn unreadable_documents_are_reported_and_not_compared() {
                 ran.stdout
             );
         }
-        let told = report(&diff(old, new, &[], &["-f", "json"]).stdout);
-        assert_eq!(told["unreadable"][0]["rule"], "yaml/syntax-error");
+        let findings = report(&diff(old, new, &[], &["-f", "json"]).stdout);
+        assert_eq!(findings["unreadable"][0]["rule"], "yaml/syntax-error");
         assert_eq!(
-            (&told["objects"], &told["refused"], &told["exitCode"]),
+            (
+                &findings["objects"],
+                &findings["refused"],
+                &findings["exitCode"]
+            ),
             (&value!([]), &value!([]), &value!(2))
         );
     }
@@ -147,15 +151,15 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
             &format!("{BROKEN}---\n{}", SHOOT.replace("maximum: 6", "maximum: 5")),
         ),
     ]);
-    let told = report(
+    let findings = report(
         &dir.run(&["diff", "old.yaml", "new.yaml", "-f", "json"])
             .stdout,
     );
-    let objects = told["objects"].as_array().unwrap();
+    let objects = findings["objects"].as_array().unwrap();
     assert_eq!(
         (objects.len(), &objects[0]["kind"]),
         (1, &value!("Shoot")),
-        "{told:#}"
+        "{findings:#}"
     );
     assert!(
         dir.run(&["diff", "old.yaml", "new.yaml"])
@@ -202,32 +206,35 @@ fn deleting_a_profile_in_use_lists_the_blocking_objects() {
     ]);
     let check = |ran: &crate::common::Ran| {
         assert_eq!(ran.exit.code(), 1, "{}", ran.stdout);
-        let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(said.contains("its finalizer blocks the deletion"), "{said}");
+        let output = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(
-            said.contains("move garden-shop/web to another profile")
-                && said.contains("parent of garden-shop/shop"),
-            "{said}"
+            output.contains("its finalizer blocks the deletion"),
+            "{output}"
         );
         assert!(
-            said.contains("deletes 1 profile still in use")
-                && !said.contains("would accept this change"),
-            "{said}"
+            output.contains("move garden-shop/web to another profile")
+                && output.contains("parent of garden-shop/shop"),
+            "{output}"
+        );
+        assert!(
+            output.contains("deletes 1 profile still in use")
+                && !output.contains("would accept this change"),
+            "{output}"
         );
     };
     check(&dir.run(&["diff", "a", "b"]));
     let markdown = dir.run(&["diff", "a", "b", "-f", "markdown"]);
     check(&markdown);
     assert!(markdown.stdout.starts_with("### ❌"));
-    let told = report(&dir.run(&["diff", "a", "b", "-f", "json"]).stdout);
-    let names: Vec<&str> = told["objects"][0]["inUse"]
+    let findings = report(&dir.run(&["diff", "a", "b", "-f", "json"]).stdout);
+    let names: Vec<&str> = findings["objects"][0]["inUse"]
         .as_array()
         .unwrap()
         .iter()
-        .map(|of| of["name"].as_str().unwrap())
+        .map(|item| item["name"].as_str().unwrap())
         .collect();
     assert_eq!(
-        (names, told["exitCode"].as_u64()),
+        (names, findings["exitCode"].as_u64()),
         (vec!["web", "shop"], Some(1))
     );
     // A renamed profile is a different object.
@@ -237,7 +244,7 @@ fn deleting_a_profile_in_use_lists_the_blocking_objects() {
     );
     check(&dir.run(&["diff", "a", "b"]));
     // The referencing objects are removed too.
-    let gone = Dir::with(&[
+    let removed = Dir::with(&[
         ("a/p.yaml", PROFILE),
         ("a/s.yaml", SHOOT),
         (
@@ -245,7 +252,10 @@ fn deleting_a_profile_in_use_lists_the_blocking_objects() {
             PROFILE.replace("name: aws\n", "name: q\n").as_str(),
         ),
     ]);
-    assert_eq!(gone.run(&["diff", "a", "b", "-f", "json"]).exit.code(), 0);
+    assert_eq!(
+        removed.run(&["diff", "a", "b", "-f", "json"]).exit.code(),
+        0
+    );
 }
 
 const LEGACY: &str = r#"apiVersion: core.gardener.cloud/v1beta1
@@ -275,28 +285,28 @@ fn a_pure_migration_is_reported_as_such() {
         &["--deny-impact", "flavor"],
     );
     assert_eq!(ran.exit.code(), 0, "{}", ran.stdout);
-    let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+    let output = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
-        said.contains("architectures to capabilities. Compatibility")
-            && !said.contains("has no flavors"),
-        "{said}"
+        output.contains("architectures to capabilities. Compatibility")
+            && !output.contains("has no flavors"),
+        "{output}"
     );
     assert!(
-        said.contains("provider images are unchanged")
-            && said.matches("converts the profile").count() == 1,
-        "{said}"
+        output.contains("provider images are unchanged")
+            && output.matches("converts the profile").count() == 1,
+        "{output}"
     );
     let several = format!(
         "{LEGACY}  machineCapabilities: [{{name: architecture, values: [amd64, arm64]}}]\n"
     );
-    let said = diff(LEGACY, &several, &[], &[])
+    let output = diff(LEGACY, &several, &[], &[])
         .stdout
         .split_whitespace()
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        said.contains("cannot create a new profile because it lists no flavors"),
-        "{said}"
+        output.contains("cannot create a new profile because it lists no flavors"),
+        "{output}"
     );
 }
 
@@ -320,9 +330,10 @@ fn denied_impacts_are_listed_in_the_heading() {
     assert!(diff(PROFILE, &new, &[], &denied).stdout.starts_with(
         "✗ Denied: the API server would accept this change, but it matches --deny-impact flavor\n"
     ));
-    let told = report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
+    let findings =
+        report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
     assert_eq!(
-        (&told["denied"], &told["exitCode"]),
+        (&findings["denied"], &findings["exitCode"]),
         (&value!(["flavor"]), &value!(1))
     );
     let other = diff(
@@ -370,13 +381,13 @@ fn a_removed_override_is_shown_at_its_old_location() {
             impact[side]["line"].as_u64().unwrap(),
         )
     };
-    let told = json(&dates, &child(""), &with);
-    let impact = of_kind(&told, "classification")[0];
+    let findings = json(&dates, &child(""), &with);
+    let impact = of_kind(&findings, "classification")[0];
     assert_eq!(place(impact, "old"), ("old.yaml".to_owned(), 9));
     assert_eq!(place(impact, "new").0, "profile.yaml");
-    let told = json(&child(""), &dates, &with);
+    let findings = json(&child(""), &dates, &with);
     assert_eq!(
-        place(of_kind(&told, "classification")[0], "new"),
+        place(of_kind(&findings, "classification")[0], "new"),
         ("new.yaml".to_owned(), 9)
     );
 }
@@ -427,31 +438,34 @@ fn lint_settings_apply_to_diff() {
         ),
     ]);
     git(&dir, &["init", "-q", "-b", "main"]);
-    let told = report(&dir.run(&["diff", "a", "b", "-f", "json"]).stdout);
-    assert_eq!(told["objects"].as_array().unwrap().len(), 1);
+    let findings = report(&dir.run(&["diff", "a", "b", "-f", "json"]).stdout);
+    assert_eq!(findings["objects"].as_array().unwrap().len(), 1);
     assert!(
-        told["unchecked"].as_array().unwrap().is_empty()
-            && !told["refused"].as_array().unwrap().is_empty(),
-        "{told:#}"
+        findings["unchecked"].as_array().unwrap().is_empty()
+            && !findings["refused"].as_array().unwrap().is_empty(),
+        "{findings:#}"
     );
     // The same applies to git revisions, which ignore the profile in the working tree.
     commit(&dir);
     dir.write("a/s.yaml", SHOOT.replace("1592.9.0", "1.2.3"));
     commit(&dir);
     dir.write("profiles/aws.yaml", PROFILE.replace("1592.9.0", "1.2.3"));
-    let told = report(
+    let findings = report(
         &dir.run(&["diff", "--git", "HEAD~1..HEAD", "a", "-f", "json"])
             .stdout,
     );
     assert_eq!(
         (
-            told["objects"].as_array().unwrap().len(),
-            &told["unchecked"]
+            findings["objects"].as_array().unwrap().len(),
+            &findings["unchecked"]
         ),
         (1, &value!([])),
-        "{told:#}"
+        "{findings:#}"
     );
-    assert!(!told["refused"].as_array().unwrap().is_empty(), "{told:#}");
+    assert!(
+        !findings["refused"].as_array().unwrap().is_empty(),
+        "{findings:#}"
+    );
     let all = report(&dir.run(&["diff", "--git", "HEAD~1..", "-f", "json"]).stdout);
     assert!(
         refused(&all, "yaml/syntax-error").is_empty()

@@ -60,16 +60,16 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
             .collect()
     };
     let report = json(PROFILE, &caught_up, &[("child.yaml", &child)]);
-    let told = shadows(&report);
-    assert_eq!(told.len(), 2, "{told:?}");
+    let findings = shadows(&report);
+    assert_eq!(findings.len(), 2, "{findings:?}");
     assert!(
-        told[0].contains("1900.0.0") && told[0].contains("`classification` is lost"),
-        "{told:?}"
+        findings[0].contains("1900.0.0") && findings[0].contains("`classification` is lost"),
+        "{findings:?}"
     );
     assert!(
-        told[1].contains("`own.large` completely replaces the entry in the parent")
-            && told[1].contains("`storage` are lost"),
-        "{told:?}"
+        findings[1].contains("`own.large` completely replaces the entry in the parent")
+            && findings[1].contains("`storage` are lost"),
+        "{findings:?}"
     );
     let note = report["notes"]
         .as_array()
@@ -204,11 +204,11 @@ fn shoot_changes_are_reported_per_pool() {
     );
     let changes: Vec<(&str, &str, &str, &str)> = of_kind(&report, "changed")
         .into_iter()
-        .map(|of| {
-            let text = |key: &str| of[key].as_str().unwrap();
+        .map(|item| {
+            let text = |key: &str| item[key].as_str().unwrap();
             (
                 text("list"),
-                of["pools"][0]["pool"].as_str().unwrap_or_default(),
+                item["pools"][0]["pool"].as_str().unwrap_or_default(),
                 text("before"),
                 text("after"),
             )
@@ -288,26 +288,26 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
         &[],
     );
     let artifacts = of_kind(&report, "artifact");
-    let of_pool = |name: &str| -> Vec<&Value> {
-        let of = |impact: &&&Value| {
+    let pool_part = |name: &str| -> Vec<&Value> {
+        let item = |impact: &&&Value| {
             impact["pools"]
                 .as_array()
                 .unwrap()
                 .iter()
                 .any(|pool| pool["pool"] == name)
         };
-        artifacts.iter().filter(of).copied().collect()
+        artifacts.iter().filter(item).copied().collect()
     };
-    let (blue, green) = (of_pool("blue"), of_pool("green"));
+    let (blue, green) = (pool_part("blue"), pool_part("green"));
     assert_eq!(blue.len(), 1, "{report:#}");
     assert_eq!(causes(blue[0]), ["changedShoot"]);
     // The profile's effect on an unchanged pool is reported once, under the profile.
     assert_eq!(
-        green.iter().map(|of| causes(of)).collect::<Vec<_>>(),
+        green.iter().map(|item| causes(item)).collect::<Vec<_>>(),
         [["reorderedVocabulary"]]
     );
     // The Shoot is reported as invalid, with the cause.
-    let gone = without(
+    let removed = without(
         PROFILE,
         "    - version: 1877.2.0\n      cri",
         "    - version: 1592.9.0\n",
@@ -315,7 +315,7 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
     let changed = SHOOT.replacen("m5.large", "m4.large", 1);
     let report = json(
         &format!("{PROFILE}---\n{SHOOT}"),
-        &format!("{gone}---\n{changed}"),
+        &format!("{removed}---\n{changed}"),
         &[],
     );
     let impossible = one(&report, "impossible");
@@ -449,14 +449,14 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
         "1592.0.0}\n      kubeletVersionConstraint: \">= 1.33\"\n      cri",
     );
     let report = json(&ends, &kubelet, &with);
-    let stuck = one(&report, "stuck");
+    let dead_ends = one(&report, "stuck");
     assert_eq!(
-        (&stuck["name"], &stuck["kubernetes"]),
+        (&dead_ends["name"], &dead_ends["kubernetes"]),
         (&value!("gardenlinux 1592.9.0"), &value!(["1.32.5"])),
         "{report:#}"
     );
     assert_eq!(
-        stuck["pools"],
+        dead_ends["pools"],
         value!([{"namespace": "garden-shop", "shoot": "web", "pool": "blue", "file": "s.yaml"}])
     );
     let text = diff(&ends, &kubelet, &with, &["--expand"]).stdout;
@@ -477,9 +477,13 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
         "minVersionForUpdate: 1600.0.0",
     );
     let report = json(&ends, &later, &with);
-    let stuck = one(&report, "stuck");
+    let dead_ends = one(&report, "stuck");
     assert_eq!(
-        (&stuck["inPlace"], &stuck["kubernetes"], &stuck["pools"]),
+        (
+            &dead_ends["inPlace"],
+            &dead_ends["kubernetes"],
+            &dead_ends["pools"]
+        ),
         (&value!(true), &Value::Null, &value!([])),
         "{report:#}"
     );
@@ -499,12 +503,12 @@ fn maintenance_impacts_report_the_correct_cause() {
         )
         .unwrap()
     };
-    let of = |report: &Value, name: &str| -> Vec<String> {
+    let item = |report: &Value, name: &str| -> Vec<String> {
         let found = of_kind(report, "maintenance")
             .into_iter()
-            .find(|of| of["name"] == name);
-        found.map_or_else(Vec::new, |of| {
-            causes(of).into_iter().map(str::to_owned).collect()
+            .find(|item| item["name"] == name);
+        found.map_or_else(Vec::new, |item| {
+            causes(item).into_iter().map(str::to_owned).collect()
         })
     };
     // An expiration date has no effect until it passes.
@@ -512,9 +516,9 @@ fn maintenance_impacts_report_the_correct_cause() {
         "- version: 1.32.5",
         "- version: 1.32.5\n      expirationDate: \"2030-01-01T00:00:00Z\"",
     );
-    assert!(of(&shoot(&dated, &[]), "1.32.5").is_empty());
+    assert!(item(&shoot(&dated, &[]), "1.32.5").is_empty());
     assert_eq!(
-        of(
+        item(
             &shoot(&dated, &["--against-now", "2031-01-01T00:00:00Z"]),
             "1.32.5"
         ),
@@ -526,7 +530,7 @@ fn maintenance_impacts_report_the_correct_cause() {
         "    - version: 1877.2.0\n      classification: preview\n      cri",
     );
     assert_eq!(
-        of(&shoot(&preview, &[]), "gardenlinux 1592.9.0"),
+        item(&shoot(&preview, &[]), "gardenlinux 1592.9.0"),
         ["changedDates"]
     );
     // An added version.
@@ -534,11 +538,11 @@ fn maintenance_impacts_report_the_correct_cause() {
         "    - version: 1.32.5\n",
         "    - version: 1.32.6\n    - version: 1.32.5\n",
     );
-    assert_eq!(of(&shoot(&added, &[]), "1.32.5"), ["changedLists"]);
+    assert_eq!(item(&shoot(&added, &[]), "1.32.5"), ["changedLists"]);
     // The strategy.
     let strategy = PROFILE.replace("updateStrategy: major", "updateStrategy: minor");
     assert_eq!(
-        of(&shoot(&strategy, &[]), "gardenlinux 1592.9.0"),
+        item(&shoot(&strategy, &[]), "gardenlinux 1592.9.0"),
         ["changedStrategy"]
     );
     // The target's kubelet constraint.
@@ -547,7 +551,7 @@ fn maintenance_impacts_report_the_correct_cause() {
         "    - version: 1877.2.0\n      kubeletVersionConstraint: \">= 1.33\"\n      cri",
     );
     assert_eq!(
-        of(&shoot(&kubelet, &[]), "gardenlinux 1592.9.0"),
+        item(&shoot(&kubelet, &[]), "gardenlinux 1592.9.0"),
         ["changedConditions"]
     );
     // The machine type.
@@ -571,14 +575,14 @@ fn maintenance_impacts_report_the_correct_cause() {
     );
     let report = json(&typed_old, &other, &[("s.yaml", SHOOT)]);
     assert_eq!(
-        of(&report, "gardenlinux 1877.2.0"),
+        item(&report, "gardenlinux 1877.2.0"),
         ["changedMachineType"],
         "{report:#}"
     );
     assert!(
         of_kind(&report, "impossible")
             .iter()
-            .all(|of| causes(of) == ["changedMachineType"]),
+            .all(|item| causes(item) == ["changedMachineType"]),
         "{report:#}"
     );
 }
@@ -621,26 +625,26 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
             "    - version: 1592.9.0\n      expirationDate: \"2031-01-01T00:00:00Z\"\n",
             1,
         );
-    let gone = without(
+    let removed = without(
         &dated,
         "    - version: 1877.2.0\n      cri",
         "    - version: 1592.9.0\n",
     )
     .replace("    - version: 1.33.1\n", "");
-    let report = json(&dated, &gone, &[]);
-    let stuck: Vec<(&str, &str, &str, Vec<&str>)> = of_kind(&report, "stuck")
+    let report = json(&dated, &removed, &[]);
+    let dead_ends: Vec<(&str, &str, &str, Vec<&str>)> = of_kind(&report, "stuck")
         .into_iter()
-        .map(|of| {
+        .map(|item| {
             (
-                of["name"].as_str().unwrap(),
-                of["after"].as_str().unwrap(),
-                of["fault"].as_str().unwrap(),
-                causes(of),
+                item["name"].as_str().unwrap(),
+                item["after"].as_str().unwrap(),
+                item["fault"].as_str().unwrap(),
+                causes(item),
             )
         })
         .collect();
     assert_eq!(
-        stuck,
+        dead_ends,
         [
             (
                 "1.32.5",
@@ -661,11 +665,11 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
         value!(["m4.large", "m5.large"])
     );
     // Reverting the change restores the upgrade path.
-    let back = json(&gone, &dated, &[]);
+    let back = json(&removed, &dated, &[]);
     assert_eq!(
         of_kind(&back, "stuck")
             .iter()
-            .filter(|of| of["before"].is_string() && of["after"].is_null())
+            .filter(|item| item["before"].is_string() && item["after"].is_null())
             .count(),
         2,
         "{back:#}"
@@ -680,14 +684,17 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
         &ends,
         &[("s.yaml", &SHOOT.replace("1.32.5", "1.33.1"))],
     );
-    let stuck = one(&last, "stuck");
+    let dead_ends = one(&last, "stuck");
     assert_eq!(
-        (stuck["name"].as_str(), causes(stuck)),
+        (dead_ends["name"].as_str(), causes(dead_ends)),
         (Some("1.33.1"), vec!["changedDates"])
     );
-    assert_eq!(stuck["pools"][0]["shoot"], "web");
+    assert_eq!(dead_ends["pools"][0]["shoot"], "web");
     assert_eq!(
-        (stuck["old"]["line"].as_u64(), stuck["new"]["line"].as_u64()),
+        (
+            dead_ends["old"]["line"].as_u64(),
+            dead_ends["new"]["line"].as_u64()
+        ),
         (Some(9), Some(9))
     );
     let text = diff(PROFILE, &ends, &[], &[])
@@ -744,11 +751,11 @@ fn harmless_reordering_is_reported_in_one_line() {
         &alone.replace("values: [uefi, bios]", "values: [bios, uefi, net]"),
         &[],
     );
-    let told: Vec<Vec<&str>> = of_kind(&more, "vocabulary")
+    let findings: Vec<Vec<&str>> = of_kind(&more, "vocabulary")
         .into_iter()
         .map(causes)
         .collect();
-    assert_eq!(told, [["reorderedVocabulary"], ["addedValue"]]);
+    assert_eq!(findings, [["reorderedVocabulary"], ["addedValue"]]);
 }
 
 #[test]
@@ -787,7 +794,7 @@ fn two_files_with_one_object_each_are_compared_whatever_their_names() {
         .as_array()
         .unwrap()
         .iter()
-        .map(|of| of["change"].as_str().unwrap())
+        .map(|item| item["change"].as_str().unwrap())
         .collect();
     assert_eq!(changes, ["removed", "added"]);
 }
@@ -842,13 +849,13 @@ fn a_missing_git_executable_is_reported() {
         .env("PATH", dir.path())
         .output()
         .unwrap();
-    let said = String::from_utf8_lossy(&ran.stderr).into_owned();
+    let output = String::from_utf8_lossy(&ran.stderr).into_owned();
     assert_eq!(
         (ran.status.code(), ran.stdout.is_empty()),
         (Some(2), true),
-        "{said}"
+        "{output}"
     );
-    assert!(said.contains("`git` was not found in PATH"), "{said}");
+    assert!(output.contains("`git` was not found in PATH"), "{output}");
 }
 
 #[test]
@@ -869,28 +876,28 @@ fn zone_pinning_and_access_restrictions_list_affected_shoots() {
     let other = SHOOT.replace("name: web,", "name: other,");
     let with = [("shoot.yaml", shoot.as_str()), ("other.yaml", &other)];
     let report = json(&allowing, PROFILE, &with);
-    let (setting, gone) = (one(&report, "changed"), one(&report, "removed"));
+    let (setting, removed) = (one(&report, "changed"), one(&report, "removed"));
     assert_eq!(
         ["list", "name", "before", "after"].map(|of| setting[of].as_str().unwrap()),
         ["setting", "allowZonePinning", "true", "false"]
     );
     assert_eq!(
-        ["list", "name"].map(|of| gone[of].as_str().unwrap()),
+        ["list", "name"].map(|of| removed[of].as_str().unwrap()),
         ["accessRestriction", "eu eu-only"]
     );
-    for impact in [setting, gone] {
+    for impact in [setting, removed] {
         let pools = impact["pools"].as_array().unwrap();
         assert_eq!(pools.len(), 1, "{impact:#}");
         assert_eq!(pools[0]["shoot"], "web");
     }
     for args in [&[][..], &["-f", "markdown"]] {
         let printed = diff(&allowing, PROFILE, &with, args).stdout;
-        for said in [
+        for output in [
             "allowZonePinning",
             "eu-only of region eu",
             "garden-shop/web",
         ] {
-            assert!(printed.contains(said), "{said}: {printed}");
+            assert!(printed.contains(output), "{output}: {printed}");
         }
     }
     let report = json(PROFILE, &allowing, &[]);
@@ -911,20 +918,23 @@ fn parent_and_provider_config_changes_are_reported_as_causes() {
     );
     let report = json(PROFILE, &less, &[("child.yaml", &child)]);
     let objects = report["objects"].as_array().unwrap();
-    let of = |kind: &str| {
+    let item = |kind: &str| {
         let object = objects.iter().find(|object| object["kind"] == kind);
         let impacts = object.unwrap_or_else(|| panic!("{report:#}"))["impacts"].as_array();
-        let defaults = impacts.unwrap().iter().filter(|of| of["kind"] == "default");
+        let defaults = impacts
+            .unwrap()
+            .iter()
+            .filter(|item| item["kind"] == "default");
         defaults.map(causes).collect::<Vec<_>>()
     };
-    assert!(!of("CloudProfile").is_empty() && !of("NamespacedCloudProfile").is_empty());
+    assert!(!item("CloudProfile").is_empty() && !item("NamespacedCloudProfile").is_empty());
     assert!(
-        of("CloudProfile")
+        item("CloudProfile")
             .iter()
             .all(|causes| causes[0] == "changedLists")
     );
     assert!(
-        of("NamespacedCloudProfile")
+        item("NamespacedCloudProfile")
             .iter()
             .all(|causes| causes[0] == "changedParent")
     );

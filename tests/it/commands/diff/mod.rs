@@ -26,35 +26,35 @@ fn equal_files_have_no_change() {
 
 #[test]
 fn removing_an_entry_in_use_lists_the_blocking_objects() {
-    let gone = without(
+    let removed = without(
         PROFILE,
         "    - version: 1592.9.0\n      cri",
         "  machineTypes:",
     );
-    let gone = without(
-        &format!("{gone}# end\n"),
+    let removed = without(
+        &format!("{removed}# end\n"),
         "      - version: 1592.9.0\n",
         "# end",
     )
     .replace("    - version: 1.32.5\n", "");
-    let report = json(PROFILE, &gone, &[("shoot.yaml", SHOOT)]);
-    let refusals = refused(&report, "change/removed-in-use");
-    assert_eq!(refusals.len(), 2);
+    let report = json(PROFILE, &removed, &[("shoot.yaml", SHOOT)]);
+    let rejections = refused(&report, "change/removed-in-use");
+    assert_eq!(rejections.len(), 2);
     assert_eq!(
         report["refused"][0]["rule"], "change/removed-in-use",
         "who must move first comes first"
     );
     assert!(
-        refusals[0]["message"]
+        rejections[0]["message"]
             .as_str()
             .unwrap()
             .contains("Shoot `garden-shop/web`")
     );
-    let places: Vec<&str> = refusals[1]["related"]
+    let places: Vec<&str> = rejections[1]["related"]
         .as_array()
         .unwrap()
         .iter()
-        .map(|of| of["place"]["file"].as_str().unwrap())
+        .map(|refusal| refusal["place"]["file"].as_str().unwrap())
         .collect();
     assert_eq!(places, ["old.yaml", "shoot.yaml"]);
     assert_eq!(
@@ -62,13 +62,13 @@ fn removing_an_entry_in_use_lists_the_blocking_objects() {
         "blue"
     );
     assert_eq!(
-        diff(PROFILE, &gone, &[("shoot.yaml", SHOOT)], &[])
+        diff(PROFILE, &removed, &[("shoot.yaml", SHOOT)], &[])
             .exit
             .code(),
         1
     );
     assert_eq!(
-        diff(PROFILE, &gone, &[], &[]).exit.code(),
+        diff(PROFILE, &removed, &[], &[]).exit.code(),
         0,
         "nobody uses it"
     );
@@ -474,25 +474,30 @@ fn a_revision_is_compared_with_the_work_tree() {
     git(&dir, &["init", "-q", "-b", "main"]);
     git(&dir, &["add", "-A"]);
     git(&dir, &["commit", "-q", "-m", "first"]);
-    let told = |args: &[&str]| -> (u8, Vec<String>) {
+    let findings = |args: &[&str]| -> (u8, Vec<String>) {
         let ran = dir.run(&[&["diff", "-f", "json", "--git"], args].concat());
         let report: Value = serde_json::from_str(&ran.stdout)
             .unwrap_or_else(|_| panic!("{args:?}: {}", ran.stderr));
         let objects = report["objects"].as_array().unwrap().iter();
-        let told = objects.map(|of| {
-            let words = ["file", "change"].map(|key| of[key].as_str().unwrap());
+        let findings = objects.map(|item| {
+            let words = ["file", "change"].map(|key| item[key].as_str().unwrap());
             words.join(" ")
         });
-        (ran.exit.code(), told.collect())
+        (ran.exit.code(), findings.collect())
     };
-    let is = |code: u8, told: &[&str]| (code, told.iter().map(|of| (*of).to_owned()).collect());
-    assert_eq!(told(&["HEAD"]), is(0, &[]), "nothing changes");
+    let is = |code: u8, findings: &[&str]| {
+        (
+            code,
+            findings.iter().map(|item| (*item).to_owned()).collect(),
+        )
+    };
+    assert_eq!(findings(&["HEAD"]), is(0, &[]), "nothing changes");
 
     dir.write("profiles/aws.yaml", &later);
     dir.write("new/other.yaml", &other);
     let both = is(1, &["profiles/aws.yaml changed", "new/other.yaml added"]);
-    assert_eq!(told(&["HEAD"]), both, "changed and untracked");
-    assert_eq!(told(&["HEAD", "new"]), is(0, &["new/other.yaml added"]));
+    assert_eq!(findings(&["HEAD"]), both, "changed and untracked");
+    assert_eq!(findings(&["HEAD", "new"]), is(0, &["new/other.yaml added"]));
     assert_eq!(
         run_in(&dir.path().join("new"), &["diff", "--git", "HEAD"], "", &[])
             .exit
@@ -501,32 +506,36 @@ fn a_revision_is_compared_with_the_work_tree() {
         "also from below"
     );
     git(&dir, &["add", "-A"]);
-    assert_eq!(told(&["HEAD"]), both, "staged");
-    assert_eq!(told(&["HEAD..HEAD"]), is(0, &[]), "two revisions");
-    assert_eq!(told(&["HEAD...HEAD"]), is(0, &[]), "from where they part");
+    assert_eq!(findings(&["HEAD"]), both, "staged");
+    assert_eq!(findings(&["HEAD..HEAD"]), is(0, &[]), "two revisions");
+    assert_eq!(
+        findings(&["HEAD...HEAD"]),
+        is(0, &[]),
+        "from where they part"
+    );
     git(&dir, &["commit", "-q", "-m", "second"]);
-    assert_eq!(told(&["HEAD"]), is(0, &[]));
-    assert_eq!(told(&["HEAD~1"]), both, "committed, as in CI");
+    assert_eq!(findings(&["HEAD"]), is(0, &[]));
+    assert_eq!(findings(&["HEAD~1"]), both, "committed, as in CI");
 
     dir.write(
         "drafts/draft.yaml",
         PROFILE.replace("name: aws\n", "name: draft\n"),
     );
     dir.write(".gitignore", "drafts/\n");
-    assert_eq!(told(&["HEAD"]), is(0, &[]), "ignored");
+    assert_eq!(findings(&["HEAD"]), is(0, &[]), "ignored");
     let gone = |path: &str| std::fs::remove_file(dir.path().join(path)).unwrap();
     gone("new/other.yaml");
-    assert_eq!(told(&["HEAD"]), is(0, &["HEAD:new/other.yaml removed"]));
+    assert_eq!(findings(&["HEAD"]), is(0, &["HEAD:new/other.yaml removed"]));
     gone("profiles/aws.yaml");
-    let (code, removed) = told(&["HEAD"]);
+    let (code, removed) = findings(&["HEAD"]);
     assert_eq!((code, removed.len()), (1, 2), "{removed:?}");
     git(&dir, &["rm", "-q", "-r", "--cached", "new", "profiles"]);
-    assert_eq!(told(&["HEAD"]).1, removed, "also from the index");
+    assert_eq!(findings(&["HEAD"]).1, removed, "also from the index");
     git(&dir, &["checkout", "-q", "HEAD", "--", "."]);
     // Files outside a sparse checkout do not count as deleted.
     git(&dir, &["sparse-checkout", "set", "--no-cone", "/shoots/"]);
     assert!(!dir.path().join("profiles/aws.yaml").exists());
-    assert_eq!(told(&["HEAD"]), is(0, &[]));
+    assert_eq!(findings(&["HEAD"]), is(0, &[]));
     git(&dir, &["sparse-checkout", "disable"]);
 
     let missing = dir.run(&["diff", "--git", "HEAD", "nosuchpath"]);
@@ -539,13 +548,13 @@ fn a_revision_is_compared_with_the_work_tree() {
         missing.stderr
     );
     // Two revisions as separate arguments, which `git diff` accepts.
-    for (args, meant) in [
+    for (args, intended) in [
         (["HEAD~1", "HEAD"], "; did you mean `HEAD~1..HEAD`?\n"),
         (["HEAD~1..HEAD", "HEAD"], "HEAD~1 or HEAD\n"),
     ] {
         let ran = dir.run(&[&["diff", "--git"], &args[..]].concat());
         assert_eq!(ran.exit.code(), 2, "{}", ran.stderr);
-        assert!(ran.stderr.ends_with(meant), "{}", ran.stderr);
+        assert!(ran.stderr.ends_with(intended), "{}", ran.stderr);
     }
     let bare = run_in(
         &dir.path().join(".git"),
@@ -573,7 +582,12 @@ fn objects_are_paired_by_name_in_directories() {
         .as_array()
         .unwrap()
         .iter()
-        .map(|of| (of["kind"].as_str().unwrap(), of["change"].as_str().unwrap()))
+        .map(|item| {
+            (
+                item["kind"].as_str().unwrap(),
+                item["change"].as_str().unwrap(),
+            )
+        })
         .collect();
     assert_eq!(
         changes,

@@ -47,26 +47,31 @@ fn one<'r>(report: &'r Value, kind: &str) -> &'r Value {
 }
 
 fn pools(impact: &Value) -> Vec<String> {
-    let of = |pool: &Value| {
+    let item = |pool: &Value| {
         format!(
             "{} {}",
             pool["shoot"].as_str().unwrap(),
             pool["pool"].as_str().unwrap_or_default()
         )
     };
-    impact["pools"].as_array().unwrap().iter().map(of).collect()
+    impact["pools"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(item)
+        .collect()
 }
 
 #[test]
 fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
-    let gone = without(
+    let removed = without(
         PROFILE,
         "    - version: 1877.2.0\n      cri",
         "    - version: 1592.9.0\n",
     );
     let all = shoots(11, &["m5", "m4"], "1877.2.0", "eu");
     let with = [("shoots.yaml", all.as_str())];
-    let report = json(PROFILE, &gone, &with);
+    let report = json(PROFILE, &removed, &with);
     let impossible = one(&report, "impossible");
     assert_eq!(impossible["machineTypes"], value!(["m4.large", "m5.large"]));
     let named = pools(impossible);
@@ -89,33 +94,33 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
         value!({"shoots": 11, "workerPools": 22})
     );
 
-    let told = text(PROFILE, &gone, &with, &[]);
+    let findings = text(PROFILE, &removed, &with, &[]);
     assert!(
-        told.contains(
+        findings.contains(
             "old.yaml:20:16: defined here before the change affects: 22 worker pools in 11 Shoots ("
         ),
-        "{told}"
+        "{findings}"
     );
     assert!(
-        !told.contains("maintenance will"),
-        "a rejected removal never reaches maintenance: {told}"
+        !findings.contains("maintenance will"),
+        "a rejected removal never reaches maintenance: {findings}"
     );
     assert!(
-        told.contains(
+        findings.contains(
             "Shoot `garden-shop/s1` (pools m5, m4), Shoot `garden-shop/s2` (pools m5, m4), \
         Shoot `garden-shop/s3`"
         ),
-        "{told}"
+        "{findings}"
     );
     assert!(
-        text(PROFILE, &gone, &with, &["--expand"])
+        text(PROFILE, &removed, &with, &["--expand"])
             .contains("still used here, and in 17 more places"),
-        "{told}"
+        "{findings}"
     );
     let end = "1 object changed; 1 error; 11 Shoots affected (22 worker pools)";
-    assert!(told.ends_with(end), "{told}");
+    assert!(findings.ends_with(end), "{findings}");
     assert!(
-        text(PROFILE, &gone, &with, &["--expand"]).contains("garden-shop/s11 (pools m4, m5)"),
+        text(PROFILE, &removed, &with, &["--expand"]).contains("garden-shop/s11 (pools m4, m5)"),
         "everybody"
     );
 }
@@ -126,20 +131,26 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
         .lines()
         .find(|line| line.contains("name: m4.large"))
         .unwrap();
-    let gone = PROFILE.replace(&format!("{line}\n"), "");
+    let removed = PROFILE.replace(&format!("{line}\n"), "");
     let all = shoots(3, &["m4"], "1592.9.0", "eu")
         + &shoots(2, &["m4"], "1877.2.0", "eu").replace("name: s", "name: t");
-    let report = json(PROFILE, &gone, &[("shoots.yaml", &all)]);
+    let report = json(PROFILE, &removed, &[("shoots.yaml", &all)]);
     let names = |kind: &str| -> Vec<(Value, Value, usize)> {
         of_kind(&report, kind)
             .into_iter()
-            .map(|of| (of["list"].clone(), of["name"].clone(), pools(of).len()))
+            .map(|item| {
+                (
+                    item["list"].clone(),
+                    item["name"].clone(),
+                    pools(item).len(),
+                )
+            })
             .collect()
     };
-    let of = |number| (value!("machineType"), value!("m4.large"), number);
-    assert_eq!(names("impossible"), [of(5)]);
+    let item = |number| (value!("machineType"), value!("m4.large"), number);
+    assert_eq!(names("impossible"), [item(5)]);
     // Pools that previously had an update target, and pools that did not.
-    assert_eq!(names("maintenance"), [of(3), of(2)]);
+    assert_eq!(names("maintenance"), [item(3), item(2)]);
     assert_eq!(
         one(&report, "impossible")["imageVersions"]
             .as_array()
@@ -148,10 +159,10 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
         2
     );
     // A long list of pools is abbreviated.
-    let told = text(PROFILE, &gone, &[("shoots.yaml", &all)], &[]);
+    let findings = text(PROFILE, &removed, &[("shoots.yaml", &all)], &[]);
     assert!(
-        told.contains("affects: 5 Shoots (garden-shop/s1, garden-shop/s2, garden-shop/s3, …)"),
-        "{told}"
+        findings.contains("affects: 5 Shoots (garden-shop/s1, garden-shop/s2, garden-shop/s3, …)"),
+        "{findings}"
     );
 }
 
@@ -199,7 +210,7 @@ fn regional(versions: usize) -> String {
             flavor("bios")
         )
     };
-    let part = |of: &dyn Fn(usize) -> String| (1..=versions).map(of).collect::<String>();
+    let part = |string: &dyn Fn(usize) -> String| (1..=versions).map(string).collect::<String>();
     let (head, rest) = PROFILE
         .split_once("    - version: 1877.2.0\n      cri")
         .unwrap();
@@ -232,14 +243,14 @@ fn provider_image_changes_from_a_flavor_switch_are_one_impact() {
             {"region": "us", "before": "ami ami-7-us-uefi", "after": "ami ami-7-us-bios"},
         ])
     );
-    let told = text(&old, &new, &[], &[]);
+    let findings = text(&old, &new, &[], &[]);
     assert!(
-        told.contains(
+        findings.contains(
             "provider image changed for m5.large with 12 image versions (gardenlinux \
              1.1.0, gardenlinux 1.10.0, gardenlinux 1.11.0, …) in eu, us: ami-1-eu-uefi → \
              ami-1-eu-bios (gardenlinux 1.1.0 in eu), …"
         ),
-        "{told}"
+        "{findings}"
     );
     assert!(
         text(&old, &new, &[], &["--expand"])
@@ -278,26 +289,26 @@ fn provider_config_changes_are_one_impact_per_version() {
             .len(),
         1
     );
-    let told = text(&old, &new, &[], &[]);
+    let findings = text(&old, &new, &[], &[]);
     assert!(
-        told.contains(
+        findings.contains(
             "provider image changed for m4.large with gardenlinux 1.2.0 in eu, us: ami-2-eu-bios → \
              ami-new (eu), ami-2-us-bios → ami-other (us)"
         ),
-        "{told}"
+        "{findings}"
     );
     assert!(
-        told.contains(
+        findings.contains(
             "provider image changed for m4.large with gardenlinux 1.3.0 in us: \
         ami-3-us-bios → ami-last"
         ),
-        "{told}"
+        "{findings}"
     );
 }
 
 #[test]
 fn the_parent_reports_effects_on_shoots_of_its_children() {
-    let gone = without(
+    let removed = without(
         PROFILE,
         "    - version: 1877.2.0\n      cri",
         "    - version: 1592.9.0\n",
@@ -306,7 +317,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
         "{CHILD}  machineTypes:\n  - {{name: own.large, cpu: \"2\", gpu: \"0\", memory: 8Gi, \
          capabilities: {{architecture: [amd64]}}}}\n"
     );
-    let of = |name: &str| {
+    let item = |name: &str| {
         let shoots =
             shoots(2, &["m5"], "1877.2.0", "eu").replace("name: s", &format!("name: {name}-"));
         shoots.replace(
@@ -317,10 +328,10 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
     let all = format!(
         "{child}---\n{}---\n{}{}",
         child.replace("name: shop,", "name: other,"),
-        of("shop"),
-        of("other")
+        item("shop"),
+        item("other")
     );
-    let report = json(PROFILE, &gone, &[("all.yaml", &all)]);
+    let report = json(PROFILE, &removed, &[("all.yaml", &all)]);
     for child in &report["objects"].as_array().unwrap()[1..] {
         let impacts = child["impacts"].as_array().unwrap();
         assert!(
@@ -346,7 +357,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
     // Children report only the impacts on their own entries.
     let turned = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     let report = json(PROFILE, &turned, &[("all.yaml", &all)]);
-    let told: Vec<(Option<&str>, Vec<&Value>)> = report["objects"]
+    let findings: Vec<(Option<&str>, Vec<&Value>)> = report["objects"]
         .as_array()
         .unwrap()
         .iter()
@@ -364,7 +375,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
         .collect();
     let (own, parent) = (value!(["own.large"]), value!(["m5.large"]));
     assert_eq!(
-        told,
+        findings,
         [
             (Some("aws"), vec![&parent]),
             (Some("other"), vec![&own]),
@@ -382,8 +393,11 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
     let lost = &PROFILE[..at];
     for (old, new, kind) in [(PROFILE, lost, "noArtifact"), (lost, PROFILE, "artifact")] {
         let report = json(old, new, &[("all.yaml", &all)]);
-        let told = of_kind(&report, kind);
-        let types: Vec<&Value> = told.iter().map(|impact| &impact["machineTypes"]).collect();
+        let findings = of_kind(&report, kind);
+        let types: Vec<&Value> = findings
+            .iter()
+            .map(|impact| &impact["machineTypes"])
+            .collect();
         assert_eq!(
             types,
             [&value!(["m4.large", "m5.large"]), &own, &own],
@@ -423,12 +437,12 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
     let many: String = (0..3000)
         .map(|n| format!("    - version: 1.33.{}\n", n + 2))
         .collect();
-    let gone = without(
+    let removed = without(
         PROFILE,
         "    - version: 1592.9.0\n      cri",
         "  machineTypes:",
     );
-    let new = gone.replace(
+    let new = removed.replace(
         "    - version: 1.32.5\n",
         &format!("    - version: 1.32.5\n{many}"),
     );
@@ -439,13 +453,13 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
         &[("shoots.yaml", &with)],
         &["-f", "markdown", "--expand"],
     );
-    let told = ran.stdout;
-    assert!(told.len() < 60_000, "{}", told.len());
+    let findings = ran.stdout;
+    assert!(findings.len() < 60_000, "{}", findings.len());
     assert!(
-        told.contains("version `1592.9.0` of the image `gardenlinux` cannot be removed"),
-        "{told}"
+        findings.contains("version `1592.9.0` of the image `gardenlinux` cannot be removed"),
+        "{findings}"
     );
-    let last = told.lines().find(|line| line.starts_with('_')).unwrap();
+    let last = findings.lines().find(|line| line.starts_with('_')).unwrap();
     let left_out: usize = last
         .trim_start_matches('_')
         .split(" more not shown")
@@ -453,28 +467,31 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
         .unwrap()
         .parse()
         .unwrap();
-    let shown = told
+    let shown = findings
         .lines()
         .filter(|line| line.contains("- added "))
         .count();
     assert_eq!(left_out + shown, 3000, "{last}");
     assert!(shown > 100, "as many as there is room for: {shown}");
     assert_eq!(
-        told.matches("<details>").count(),
-        told.matches("</details>").count()
+        findings.matches("<details>").count(),
+        findings.matches("</details>").count()
     );
     // The verdict comes first, then the errors, which are not collapsed.
-    let lines: Vec<&str> = told.lines().filter(|line| !line.is_empty()).collect();
+    let lines: Vec<&str> = findings.lines().filter(|line| !line.is_empty()).collect();
     assert!(
         lines[0].starts_with("### ❌")
             && lines[1].starts_with("**Rejected: the API server would reject this change"),
-        "{told}"
+        "{findings}"
     );
     assert!(
         lines[3] == "#### Errors" && lines[5].starts_with("- ❌ spec.machineImages"),
-        "{told}"
+        "{findings}"
     );
-    assert!(told.contains("<summary>Changes (3000)</summary>"), "{told}");
+    assert!(
+        findings.contains("<summary>Changes (3000)</summary>"),
+        "{findings}"
+    );
 }
 
 #[test]
@@ -492,8 +509,8 @@ fn large_reports_show_the_most_severe_impacts_and_count_the_rest() {
             child.replace("name: shop,", &format!("name: s{n},"))
         )
     });
-    let told = diff(PROFILE, &new, &[], &[]).stdout;
-    let lines: Vec<&str> = told.lines().collect();
+    let findings = diff(PROFILE, &new, &[], &[]).stdout;
+    let lines: Vec<&str> = findings.lines().collect();
     assert!(lines.len() < 400, "{}", lines.len());
     assert_eq!(
         lines
@@ -501,22 +518,22 @@ fn large_reports_show_the_most_severe_impacts_and_count_the_rest() {
             .filter(|line| line.trim_start().starts_with(['+', '-']))
             .count(),
         100,
-        "{told}"
+        "{findings}"
     );
     assert!(
-        told.contains("    - removed Kubernetes version 1.32.5"),
-        "the worst: {told}"
+        findings.contains("    - removed Kubernetes version 1.32.5"),
+        "the worst: {findings}"
     );
     assert!(
-        told.contains("\n  2951 more not shown (use --max-impacts 0 to show all)\n"),
-        "{told}"
+        findings.contains("\n  2951 more not shown (use --max-impacts 0 to show all)\n"),
+        "{findings}"
     );
 
     let shown = |args: &[&str]| {
-        let told = diff(PROFILE, &new, &[], args).stdout;
+        let findings = diff(PROFILE, &new, &[], args).stdout;
         (
-            told.matches("    + added Kubernetes version").count(),
-            told.contains("ot shown"),
+            findings.matches("    + added Kubernetes version").count(),
+            findings.contains("ot shown"),
         )
     };
     for all in [&["--max-impacts", "0"][..], &["--expand"]] {
@@ -541,11 +558,11 @@ fn long_error_lists_are_truncated() {
     let all = |region: &str| (0..3).map(|n| shoot(n, region)).collect::<String>();
     let (old, new) = (all("eu"), all("us"));
     let with = [("profile.yaml", PROFILE)];
-    let told = text(&old, &new, &with, &["--max-impacts", "1"]);
-    assert_eq!(told.matches("rule: ").count(), 1, "{told}");
+    let findings = text(&old, &new, &with, &["--max-impacts", "1"]);
+    assert_eq!(findings.matches("rule: ").count(), 1, "{findings}");
     assert!(
-        told.contains("more not shown (use --max-impacts 0 to show all) Changes"),
-        "{told}"
+        findings.contains("more not shown (use --max-impacts 0 to show all) Changes"),
+        "{findings}"
     );
     assert!(
         !text(&old, &new, &with, &["--max-impacts", "0"]).contains("not shown"),
@@ -563,8 +580,8 @@ fn pools_count_for_their_own_shoots_only() {
         shoots(3, &["m4"], version, "eu").replace("name: s", &format!("name: {name}"))
     };
     let [here, elsewhere] = [named("a", "1877.2.0"), named("b", "1592.9.0")];
-    let told = |with: &str| text(PROFILE, &new, &[("shoots.yaml", with)], &[]);
-    for (with, concerned) in [
+    let findings = |with: &str| text(PROFILE, &new, &[("shoots.yaml", with)], &[]);
+    for (with, affected) in [
         (here.clone(), "3 Shoots affected (3 worker pools)"),
         (
             format!("{here}{elsewhere}"),
@@ -572,9 +589,9 @@ fn pools_count_for_their_own_shoots_only() {
         ),
         (elsewhere.clone(), "3 Shoots affected"),
     ] {
-        let told = told(&with);
-        let end = format!("; {concerned}");
-        assert!(told.ends_with(&end), "{end}: {told}");
+        let findings = findings(&with);
+        let end = format!("; {affected}");
+        assert!(findings.ends_with(&end), "{end}: {findings}");
     }
     assert_eq!(
         json(
@@ -585,10 +602,10 @@ fn pools_count_for_their_own_shoots_only() {
         value!({"shoots": 6, "workerPools": 3})
     );
     // Whole Shoots are not counted as worker pools.
-    let told = told(&format!("{here}{elsewhere}"));
+    let findings = findings(&format!("{here}{elsewhere}"));
     assert!(
-        told.contains("old.yaml:10:16: defined here before the change affects: 6 Shoots"),
-        "{told}"
+        findings.contains("old.yaml:10:16: defined here before the change affects: 6 Shoots"),
+        "{findings}"
     );
 }
 
@@ -621,18 +638,18 @@ fn unreadable_names_are_labelled() {
         let new = PROFILE.replacen(&format!("- {named}"), &format!("- {unreadable}"), 1);
         assert_ne!(new, PROFILE);
         for (old, new) in [(PROFILE, &*new), (&*new, PROFILE)] {
-            let said = text(old, new, &[], &[]);
+            let output = text(old, new, &[], &[]);
             assert!(
-                said.contains("image version of gardenlinux without a readable name"),
-                "{said}"
+                output.contains("image version of gardenlinux without a readable name"),
+                "{output}"
             );
         }
     }
     let new = PROFILE.replace("regions:\n", "regions:\n  - {name: [x]}\n");
     assert_ne!(new, PROFILE);
-    let said = text(PROFILE, &new, &[], &[]);
+    let output = text(PROFILE, &new, &[], &[]);
     assert!(
-        said.contains("added region without a readable name"),
-        "{said}"
+        output.contains("added region without a readable name"),
+        "{output}"
     );
 }

@@ -80,7 +80,7 @@ fn pools(impact: &Value) -> Vec<&str> {
 
 /// An impact's cause, list, entry name and rejected operations.
 fn told(impact: &Value) -> [&str; 4] {
-    let text = |of: &str| impact[of].as_str().unwrap_or_default();
+    let text = |item: &str| impact[item].as_str().unwrap_or_default();
     [
         impact["causes"][0].as_str().unwrap(),
         text("list"),
@@ -124,7 +124,7 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
         ["notUsable", "volumeType", "gp2", "newPools"]
     );
     let with = shoot();
-    let told = text(
+    let findings = text(
         "{name: m5.large,",
         "{name: m5.large, usable: false,",
         &[("shoot.yaml", &with)],
@@ -132,7 +132,7 @@ fn an_unusable_machine_type_blocks_only_new_pools() {
     let line = "machine type m5.large: usable → not usable (new.yaml:33:30) effect: existing worker \
                 pools are kept, but no other pool can use it affects: \
                 garden-shop/web (pools blue, green)";
-    assert!(told.contains(line), "{told}");
+    assert!(findings.contains(line), "{findings}");
     // No pool has this one.
     let other = self::report("{name: io1,", "{name: io1, usable: false,");
     assert!(of_kind(&other, "impossible").is_empty(), "{other:#}");
@@ -206,10 +206,10 @@ fn a_larger_minimum_volume_size_blocks_all_updates() {
         (&value!("minSize 20Gi"), &value!("minSize 100Gi"))
     );
     let with = shoot();
-    let told = text("minSize: 20Gi", "minSize: 100Gi", &[("shoot.yaml", &with)]);
+    let findings = text("minSize: 20Gi", "minSize: 100Gi", &[("shoot.yaml", &with)]);
     assert!(
-        told.contains("cannot be updated unless the update also fixes the worker pool"),
-        "{told}"
+        findings.contains("cannot be updated unless the update also fixes the worker pool"),
+        "{findings}"
     );
     // The volumes are large enough for this.
     assert!(
@@ -310,7 +310,7 @@ fn modified_entries_are_reported_without_shoots() {
         let (old, new) = changed(from, to);
         let report = json(&old, &new, &[]);
         let impact = one(&report, "changed");
-        let words = ["list", "name", "before", "after"].map(|of| impact[of].as_str().unwrap());
+        let words = ["list", "name", "before", "after"].map(|item| impact[item].as_str().unwrap());
         assert_eq!(words, [list, name, before, after]);
     }
     let (old, new) = changed("cpu: \"2\"", "cpu: 2000m");
@@ -421,9 +421,9 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     let lost = of_kind(&report, "noArtifact");
     let impact = *lost
         .iter()
-        .find(|of| of["machineTypes"] == value!(["m5.large"]))
+        .find(|item| item["machineTypes"] == value!(["m5.large"]))
         .unwrap();
-    let words = ["noArtifact", "refuses"].map(|of| impact[of].as_str().unwrap());
+    let words = ["noArtifact", "refuses"].map(|item| impact[item].as_str().unwrap());
     assert_eq!(
         (words, pools(impact)),
         (["notInRegion", "webhook"], vec!["green"])
@@ -453,35 +453,35 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     let lost = of_kind(&ran, "noArtifact");
     let ambiguous = lost
         .iter()
-        .find(|of| of["noArtifact"] == "ambiguous")
+        .find(|item| item["noArtifact"] == "ambiguous")
         .unwrap();
     assert_eq!(
         (pools(ambiguous), ambiguous["new"]["file"].as_str()),
         (vec!["green"], Some("new.yaml"))
     );
-    let told = diff(&old_lost.0, &old_lost.1, &[("shoot.yaml", &with)], &[]).stdout;
-    let told = told.split_whitespace().collect::<Vec<_>>().join(" ");
+    let findings = diff(&old_lost.0, &old_lost.1, &[("shoot.yaml", &with)], &[]).stdout;
+    let findings = findings.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
-        told.contains(
+        findings.contains(
             "provider image is missing for m5.large with gardenlinux 1877.2.0 in eu: ami-1 → none "
         ),
-        "{told}"
+        "{findings}"
     );
     assert!(
-        told.contains("the provider-aws webhook rejects such Shoots")
-            && told.contains("affects: garden-shop/web (pools blue, green)"),
-        "{told}"
+        findings.contains("the provider-aws webhook rejects such Shoots")
+            && findings.contains("affects: garden-shop/web (pools blue, green)"),
+        "{findings}"
     );
     // The Shoot cannot be updated any more.
     let ran = diff(&old_lost.0, &old_lost.1, &[("shoot.yaml", &with)], &[]);
-    assert_eq!(i32::from(ran.exit.code()), 1, "{told}");
+    assert_eq!(i32::from(ran.exit.code()), 1, "{findings}");
     assert!(
-        told.contains("blocks all further updates of 1 Shoot"),
-        "{told}"
+        findings.contains("blocks all further updates of 1 Shoot"),
+        "{findings}"
     );
     // Without Shoots, the change passes.
-    let nobody = diff(&old_lost.0, &old_lost.1, &[], &[]);
-    assert_eq!(i32::from(nobody.exit.code()), 0, "{}", nobody.stdout);
+    let unused = diff(&old_lost.0, &old_lost.1, &[], &[]);
+    assert_eq!(i32::from(unused.exit.code()), 0, "{}", unused.stdout);
 }
 
 #[test]
@@ -494,7 +494,7 @@ fn a_maintenance_target_without_a_provider_image_is_reported() {
     let moves = of_kind(&report, "maintenance");
     assert!(!moves.is_empty());
     for impact in moves {
-        let words = ["after", "noArtifact", "refuses"].map(|of| impact[of].as_str().unwrap());
+        let words = ["after", "noArtifact", "refuses"].map(|item| impact[item].as_str().unwrap());
         assert_eq!(
             (words, &impact["regions"]),
             (["2000.0.0", "noVersion", "webhook"], &value!(["eu"]))
@@ -510,9 +510,9 @@ fn a_maintenance_target_without_a_provider_image_is_reported() {
         "-f",
         "markdown",
     ]);
-    let told = "no version changes: in pool blue, gardenlinux 2000.0.0 has no provider image";
+    let findings = "no version changes: in pool blue, gardenlinux 2000.0.0 has no provider image";
     assert!(
-        ran.stdout.contains("| fails |") && ran.stdout.contains(told),
+        ran.stdout.contains("| fails |") && ran.stdout.contains(findings),
         "{}{}",
         ran.stdout,
         ran.stderr
@@ -558,9 +558,9 @@ fn shoot_zone_volume_and_auto_update_changes_are_reported() {
     let report = json(&shoot, &new, &[("profile.yaml", &profile())]);
     let changed: Vec<[&str; 3]> = of_kind(&report, "changed")
         .into_iter()
-        .map(|of| ["list", "before", "after"].map(|key| of[key].as_str().unwrap()))
+        .map(|item| ["list", "before", "after"].map(|key| item[key].as_str().unwrap()))
         .collect();
-    let told = [
+    let findings = [
         [
             "autoUpdate",
             "Kubernetes version and machine images",
@@ -569,7 +569,7 @@ fn shoot_zone_volume_and_auto_update_changes_are_reported() {
         ["zone", "eu-a", "eu-a, eu-b"],
         ["volume", "50Gi", "60Gi"],
     ];
-    assert_eq!(changed, told);
+    assert_eq!(changed, findings);
 }
 
 /// An Azure machine type that no longer requires basic networking gets accelerated networking. This

@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
 use crate::common::Dir;
-use cpcap::capability::Selected;
-use cpcap::config::ProviderRules;
-use cpcap::landscape::{Input, Landscape, read};
-use cpcap::matching::Matcher;
-use cpcap::model::cloudprofile::Capabilities;
-use cpcap::resolution::parents::Parents;
-use cpcap::resolution::usable::Usable;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap::analysis::resolution::parents::ParentIndex;
+use cpcap::base::config::ProviderRules;
+use cpcap::base::model::cloudprofile::Capabilities;
+use cpcap::base::source::{Source, Sources};
+use cpcap::gardener::capability::SelectionOutcome;
+use cpcap::gardener::matching::Matcher;
 use serde_json::Value;
 
 /// Capabilities: values by name.
@@ -120,7 +120,7 @@ impl Model {
             // Remove a capability value and all references to it.
             3 => {
                 let name = self.vocabulary[axis].0.clone();
-                let gone = self.vocabulary[axis].1.pop().unwrap();
+                let removed = self.vocabulary[axis].1.pop().unwrap();
                 let all = self
                     .types
                     .values_mut()
@@ -129,7 +129,7 @@ impl Model {
                     let Some(values) = map.get_mut(&name) else {
                         continue;
                     };
-                    values.retain(|value| *value != gone);
+                    values.retain(|value| *value != removed);
                     if values.is_empty() {
                         map.remove(&name);
                     }
@@ -171,7 +171,7 @@ impl Model {
     }
 
     fn text(&self) -> String {
-        let of_map = |map: &Map| {
+        let for_map = |map: &Map| {
             let entries: Vec<String> = map
                 .iter()
                 .map(|(name, values)| format!("{name}: [{}]", values.join(", ")))
@@ -189,7 +189,7 @@ impl Model {
         for (name, map) in &self.types {
             text += &format!(
                 "  - {{name: {name}, cpu: \"2\", gpu: \"0\", memory: 8Gi, capabilities: {}}}\n",
-                of_map(map)
+                for_map(map)
             );
         }
         text += "  regions:\n";
@@ -203,7 +203,7 @@ impl Model {
                  capabilityFlavors:\n"
             );
             for flavor in flavors {
-                text += &format!("      - {}\n", of_map(flavor));
+                text += &format!("      - {}\n", for_map(flavor));
             }
         }
         text += "  providerConfig:\n    apiVersion: \
@@ -218,7 +218,7 @@ impl Model {
                     .collect();
                 text += &format!(
                     "        - {{capabilities: {}, regions: [{}]}}\n",
-                    of_map(map),
+                    for_map(map),
                     regions.join(", ")
                 );
             }
@@ -245,7 +245,7 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
         texts.sort();
         texts.join(with)
     };
-    let values = |all: &[cpcap::model::cursor::Spanned<&str>]| {
+    let values = |all: &[cpcap::base::model::cursor::Spanned<&str>]| {
         sorted(
             all.iter().map(|value| value.value.to_owned()).collect(),
             "|",
@@ -263,14 +263,14 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
 /// Looks up each pair individually. Also returns the regions.
 fn table(text: &str) -> (BTreeMap<Pair, Gets>, BTreeSet<String>) {
     let mut sources = Sources::default();
-    let input = [Input {
+    let input = [InputFile {
         file: sources.add(Source::new("x.yaml", text)),
         fault: None,
     }];
-    let files = read(&sources, &input);
+    let files = parse_files(&sources, &input);
     let (landscape, context) = (Landscape::new(&files), Landscape::default());
-    let parents = Parents::new(&landscape, &context, &ProviderRules::default());
-    let usable = Usable::new(&landscape.items[0], &parents, &sources)
+    let parents = ParentIndex::new(&landscape, &context, &ProviderRules::default());
+    let usable = EffectiveProfile::new(&landscape.items[0], &parents, &sources)
         .unwrap()
         .unwrap();
     let matcher = Matcher::new(&usable.profile);
@@ -296,9 +296,9 @@ fn table(text: &str) -> (BTreeMap<Pair, Gets>, BTreeSet<String>) {
             };
             let text = |at: &usize| flavor(&version.version.capability_flavors[*at].capabilities);
             gets.flavor = match &answer.selected {
-                Selected::Nothing => None,
-                Selected::One(at) => Some(text(at)),
-                Selected::Ambiguous(several) => {
+                SelectionOutcome::Nothing => None,
+                SelectionOutcome::One(at) => Some(text(at)),
+                SelectionOutcome::Ambiguous(several) => {
                     Some(several.iter().map(text).collect::<Vec<_>>().join(" or "))
                 }
             };
@@ -567,7 +567,7 @@ fn kind_of(impact: &Value) -> &str {
 /// The compatibility, flavor and provider image of each pool.
 fn of_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<String, Gets> {
     let table = table(text).0;
-    let of = |(machine, version, architecture): &Pool| {
+    let item = |(machine, version, architecture): &Pool| {
         let mut gets = table
             .get(&(machine.clone(), version.clone()))
             .filter(|gets| gets.fits && architecture == "amd64")
@@ -581,7 +581,7 @@ fn of_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<String, Gets
     };
     pools
         .iter()
-        .map(|(name, pool)| (name.clone(), of(pool)))
+        .map(|(name, pool)| (name.clone(), item(pool)))
         .collect()
 }
 
@@ -636,7 +636,7 @@ fn shoot_impacts_reproduce_the_new_pools() {
         for impact in impacts {
             let (kind, list) = (kind_of(impact), impact["list"].as_str().unwrap_or_default());
             let is = impact["after"].as_str().map(str::to_owned);
-            for of in impact["pools"]
+            for item in impact["pools"]
                 .as_array()
                 .unwrap()
                 .iter()
@@ -650,42 +650,44 @@ fn shoot_impacts_reproduce_the_new_pools() {
                         // The architecture is not reported, so copy it and the result from the
                         // added pool.
                         pools.insert(
-                            of.to_owned(),
-                            (machine.to_owned(), version.to_owned(), new[of].2.clone()),
+                            item.to_owned(),
+                            (machine.to_owned(), version.to_owned(), new[item].2.clone()),
                         );
-                        gets.insert(of.to_owned(), gets_after[of].clone());
+                        gets.insert(item.to_owned(), gets_after[item].clone());
                     }
                     ("removed", "workerPool") => {
-                        pools.remove(of);
-                        gets.remove(of);
+                        pools.remove(item);
+                        gets.remove(item);
                     }
                     ("changed", "machineType") => {
-                        pools.get_mut(of).unwrap().0 = is.clone().unwrap();
+                        pools.get_mut(item).unwrap().0 = is.clone().unwrap();
                     }
                     ("changed", "imageVersion") => {
-                        pools.get_mut(of).unwrap().1 =
+                        pools.get_mut(item).unwrap().1 =
                             is.clone().unwrap().trim_start_matches("gl ").to_owned();
                     }
                     ("changed", "architecture") => {
-                        pools.get_mut(of).unwrap().2 = is.clone().unwrap();
+                        pools.get_mut(item).unwrap().2 = is.clone().unwrap();
                     }
-                    ("impossible", _) => drop(gets.insert(of.to_owned(), Gets::default())),
+                    ("impossible", _) => drop(gets.insert(item.to_owned(), Gets::default())),
                     // A newly compatible pair gets its new result.
-                    ("compatible", _) => drop(gets.insert(of.to_owned(), gets_after[of].clone())),
-                    ("flavor", _) if gets[of].fits => {
-                        gets.get_mut(of).unwrap().flavor.clone_from(&is);
+                    ("compatible", _) => {
+                        drop(gets.insert(item.to_owned(), gets_after[item].clone()))
                     }
-                    ("artifact", _) if gets[of].fits => {
+                    ("flavor", _) if gets[item].fits => {
+                        gets.get_mut(item).unwrap().flavor.clone_from(&is);
+                    }
+                    ("artifact", _) if gets[item].fits => {
                         // For a profile impact, use the entry for the pool's version.
                         let mut versions = impact["imageVersions"].as_array().unwrap().iter();
                         let version = versions
-                            .find(|version| version["version"] == pools[of].1.as_str())
+                            .find(|version| version["version"] == pools[item].1.as_str())
                             .unwrap();
                         let mut moves = version["artifacts"].as_array().unwrap().iter();
                         let moved = moves
                             .find(|moved| moved["region"] == "eu")
                             .expect("only pools of the region are named");
-                        let artifacts = &mut gets.get_mut(of).unwrap().artifacts;
+                        let artifacts = &mut gets.get_mut(item).unwrap().artifacts;
                         match moved["after"].as_str() {
                             Some(is) => drop(artifacts.insert("eu".to_owned(), is.to_owned())),
                             None => drop(artifacts.remove("eu")),
@@ -792,7 +794,7 @@ fn comments_and_key_order_are_not_changes() {
     let mut rng = fastrand::Rng::with_seed(14);
     for _ in 0..30 {
         let text = Model::new(&mut rng).text();
-        let documents = cpcap::yaml::read(&text);
+        let documents = cpcap::base::yaml::read(&text);
         let json = documents[0].tree.to_json(documents[0].tree.root().unwrap());
         let mut other = String::new();
         shuffled(&json, &mut rng, &mut other);
@@ -836,7 +838,7 @@ fn public_files_do_not_differ_from_themselves() {
                 "{name}"
             );
             compared += 1;
-            let documents = cpcap::yaml::read(&text);
+            let documents = cpcap::base::yaml::read(&text);
             if let [document] = &documents[..]
                 && !document
                     .problems

@@ -3,8 +3,8 @@
 
 use std::path::Path;
 
-use cpcap::config::{ProviderRules, Settings};
-use cpcap::model::time::Time;
+use cpcap::base::config::{ProviderRules, Settings};
+use cpcap::base::model::time::Time;
 use serde_json::Value;
 
 use crate::commands::fix::property::{Case, hold};

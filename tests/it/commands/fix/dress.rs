@@ -1,6 +1,7 @@
 //! A fix produces the same object in every YAML style, and preserves the style.
 
-use cpcap::yaml::{self, Kind, NodeId, Tree, Value};
+use cpcap::base::yaml;
+use cpcap::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 use serde_json::Value as Json;
 
 use crate::commands::fix::property::{Case, hold};
@@ -78,14 +79,14 @@ fn anchored(text: &str) -> String {
 /// Parses a manifest to JSON, unwrapping a `List`.
 fn json(text: &str) -> Option<Json> {
     let documents = yaml::read(text);
-    let of = |document: &yaml::Document<'_>| {
+    let item = |document: &yaml::YamlDocument<'_>| {
         let root = document
             .tree
             .root()
             .filter(|_| document.readable() && !document.incomplete)?;
         Some(value(&document.tree, root))
     };
-    let all: Vec<Json> = documents.iter().map(of).collect::<Option<_>>()?;
+    let all: Vec<Json> = documents.iter().map(item).collect::<Option<_>>()?;
     let object = all.into_iter().find(|json| json.get("kind").is_some())?;
     Some(match object.get("items").and_then(|items| items.get(0)) {
         Some(inner) => inner.clone(),
@@ -97,20 +98,20 @@ fn json(text: &str) -> Option<Json> {
 /// keys.
 fn value(tree: &Tree<'_>, node: NodeId) -> Json {
     match tree.value(node) {
-        Value::Sequence => tree
+        NodeValue::Sequence => tree
             .items(node)
             .iter()
             .map(|item| value(tree, *item))
             .collect(),
-        Value::Mapping => Json::Object(
+        NodeValue::Mapping => Json::Object(
             tree.entries(node)
                 .map(|entry| (tree.key(entry.key).to_owned(), value(tree, entry.value)))
                 .collect(),
         ),
-        Value::String(text) => Json::String(text.to_owned()),
+        NodeValue::String(text) => Json::String(text.to_owned()),
         // Keep the number as written.
         _ => match tree.node(tree.target(node)).kind {
-            Kind::Scalar { text, .. } => serde_json::from_str(text).ok(),
+            NodeKind::Scalar { text, .. } => serde_json::from_str(text).ok(),
             _ => None,
         }
         .unwrap_or_else(|| {
@@ -442,14 +443,14 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
 #[ignore = "slow sweep"]
 fn two_fixes_can_be_combined() {
     let mut cases = Vec::new();
-    for (first, of_first) in MISTAKES {
-        for (second, of_second) in MISTAKES.iter().chain(KEPT) {
-            let room = |text: &str| of_second.iter().all(|(from, _)| text.contains(from));
-            let once = whole(of_first);
+    for (first, for_first) in MISTAKES {
+        for (second, for_second) in MISTAKES.iter().chain(KEPT) {
+            let room = |text: &str| for_second.iter().all(|(from, _)| text.contains(from));
+            let once = whole(for_first);
             if !room(&once) {
                 continue;
             }
-            let twice = of_second
+            let twice = for_second
                 .iter()
                 .fold(once, |text, (from, to)| text.replacen(from, to, 1));
             for (dress, dressed) in DRESSES.iter().step_by(recorded::step(5)) {

@@ -3,8 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::finding::{Finding, Origin};
-use cpcap::yaml::{self, Document, Kind, NodeId, Tree};
+use cpcap::base::finding::{Finding, Origin};
+use cpcap::base::yaml;
+use cpcap::base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
 
 /// The differences between two files that the fixed findings do not explain.
 pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
@@ -205,11 +206,11 @@ fn not_in(a: &[String], b: &[String]) -> Vec<String> {
 const BEHIND: &str = "…";
 
 /// The comments in a file, in order.
-fn comments(text: &str, documents: &[Document<'_>]) -> Vec<String> {
+fn comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<String> {
     let mut scalars: Vec<_> = documents
         .iter()
         .flat_map(|document| document.tree.ids().map(|id| document.tree.node(id)))
-        .filter(|node| matches!(node.kind, Kind::Scalar { .. }))
+        .filter(|node| matches!(node.kind, NodeKind::Scalar { .. }))
         .map(|node| (node.span.start as usize, node.span.end as usize))
         .collect();
     scalars.sort_unstable();
@@ -245,7 +246,7 @@ fn comments(text: &str, documents: &[Document<'_>]) -> Vec<String> {
 
 /// All values in source order, keyed by path without indices. `renamed` strips the reserved prefix
 /// that one fix removes from names.
-fn flat(documents: &[Document<'_>], renamed: bool) -> BTreeMap<String, Vec<String>> {
+fn flat(documents: &[YamlDocument<'_>], renamed: bool) -> BTreeMap<String, Vec<String>> {
     let mut out = BTreeMap::new();
     for document in documents {
         if let Some(root) = document.tree.root() {

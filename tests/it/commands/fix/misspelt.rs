@@ -1,7 +1,7 @@
 //! Opt-in fixes that correct misspelt names or apply the replacement suggested in the help.
 
-use cpcap::finding::Severity;
-use cpcap::source::FileId;
+use cpcap::base::finding::Severity;
+use cpcap::base::source::FileId;
 
 use super::fixed;
 
@@ -230,7 +230,7 @@ fn makes_the_defaulted_pool_architecture_explicit() {
     );
     let text = text.replace(", unavailableMachineTypes: [graviton]", "");
     let settings = super::settings();
-    let settings = cpcap::config::Settings {
+    let settings = cpcap::base::config::Settings {
         level: Severity::Note,
         ..settings
     };

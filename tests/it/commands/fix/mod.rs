@@ -10,13 +10,13 @@ mod property;
 
 use std::collections::BTreeSet;
 
-use cpcap::config::{Gates, Settings};
-use cpcap::finding::{Finding, Severity};
-use cpcap::fix::{Fixed, Job, fix};
-use cpcap::landscape::Input;
-use cpcap::lint::lint;
-use cpcap::model::time::Time;
-use cpcap::source::{FileId, Source, Sources};
+use cpcap::analysis::landscape::InputFile as Input;
+use cpcap::base::config::{Gates, Settings};
+use cpcap::base::finding::{Finding, Severity};
+use cpcap::base::model::time::Time;
+use cpcap::base::source::{FileId, Source, Sources};
+use cpcap::check::fix::{FixJob as Job, FixResult as Fixed, fix};
+use cpcap::check::lint::lint;
 
 use crate::common::Dir;
 

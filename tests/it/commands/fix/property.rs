@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use cpcap::config::Settings;
-use cpcap::finding::{Finding, Severity};
-use cpcap::fix::{Job, Patch, fix};
-use cpcap::landscape::Input;
-use cpcap::lint::lint_among;
-use cpcap::source::{FileId, Source, Sources};
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::Settings;
+use cpcap::base::finding::{Finding, Severity};
+use cpcap::base::source::{FileId, Source, Sources};
+use cpcap::check::fix::{FixJob, Patch, fix};
+use cpcap::check::lint::lint_with_context;
 
 use crate::commands::fix::meaning;
 
@@ -103,30 +103,31 @@ pub fn hold(what: &str, cases: &[Case]) -> Tally {
 fn check(case: &Case, tally: &mut Tally) {
     tally.cases += 1;
     let mut sources = Sources::default();
-    let mut add = |name: &str, text: &str| Input {
+    let mut add = |name: &str, text: &str| InputFile {
         file: sources.add(Source::new(name, text)),
         fault: None,
     };
-    let judged = [add("x.yaml", &case.text)];
-    let context: Vec<Input> = case
+    let validated = [add("x.yaml", &case.text)];
+    let context: Vec<InputFile> = case
         .context
         .iter()
         .enumerate()
         .map(|(n, text)| add(&format!("context{n}.yaml"), text))
         .collect();
-    let old: Vec<Input> = case.old.iter().map(|text| add("old.yaml", text)).collect();
-    let files = BTreeSet::from([judged[0].file]);
-    let lint = |sources: &Sources| lint_among(sources, &judged, &context, &old, &case.settings);
+    let old: Vec<InputFile> = case.old.iter().map(|text| add("old.yaml", text)).collect();
+    let files = BTreeSet::from([validated[0].file]);
+    let lint =
+        |sources: &Sources| lint_with_context(sources, &validated, &context, &old, &case.settings);
     let before = lint(&sources);
     let mut fail = |why: String| tally.failures.push(format!("{}: {why}", case.what));
-    let mut offered = false;
+    let mut available = false;
     for finding in before
         .findings
         .iter()
-        .filter(|finding| finding.place.file == judged[0].file)
+        .filter(|finding| finding.place.file == validated[0].file)
     {
         let Some(fix) = &finding.fix else { continue };
-        offered = true;
+        available = true;
         let applied = Patch::new(&fix.edits).and_then(|patch| patch.apply(&case.text));
         if applied.is_none_or(|new| new == case.text) {
             fail(format!(
@@ -135,11 +136,11 @@ fn check(case: &Case, tally: &mut Tally) {
             ));
         }
     }
-    tally.offering += usize::from(offered);
+    tally.offering += usize::from(available);
     let mut safe = None;
     for with_unsafe in [false, true] {
-        let job = Job {
-            judged: &judged,
+        let job = FixJob {
+            judged: &validated,
             context: &context,
             old: &old,
             files: &files,

@@ -23,11 +23,14 @@ fn with_axes<'a>(before: &[&'a str], after: &[&'a str]) -> Vec<&'a str> {
 
 /// A machine type's values for a capability.
 fn values_of(text: &str, machine_type: &str, axis: &str) -> Option<Vec<String>> {
-    let documents = cpcap::yaml::read(text);
+    let documents = cpcap::base::yaml::read(text);
     let tree = &documents[0].tree;
     let object = tree.to_json(tree.root().unwrap());
     let types = object["spec"]["machineTypes"].as_array().unwrap();
-    let found = types.iter().find(|of| of["name"] == machine_type).unwrap();
+    let found = types
+        .iter()
+        .find(|item| item["name"] == machine_type)
+        .unwrap();
     let values = found["capabilities"][axis].as_array()?;
     Some(
         values
@@ -53,7 +56,7 @@ fn workers_keep_their_images_with_additional_capabilities() {
             assert_eq!(code(&ran), 0, "{}\n{parent}", ran.stderr);
             let new = ran.stdout;
             assert_eq!(artifacts(&parent), artifacts(&new), "{parent}\n{new}");
-            let has = |of: &str, axis| values_of(&new, of, axis).map(|values| values.join(","));
+            let has = |item: &str, axis| values_of(&new, item, axis).map(|values| values.join(","));
             assert_eq!(has("small", "storage").as_deref(), Some("SCSI"), "{new}");
             assert_eq!(has("large", "storage").as_deref(), Some("NVMe,SCSI"));
             assert_eq!(has("huge", "storage").as_deref(), Some("NVMe,SCSI"));
@@ -75,9 +78,9 @@ fn workers_keep_their_images_with_additional_capabilities() {
             let later = dir.run(&args);
             assert_eq!(code(&later), 0, "{}", later.stderr);
             assert_eq!(artifacts(&parent), artifacts(&later.stdout));
-            let axes = |of: &str| {
+            let axes = |item: &str| {
                 ["small", "large", "huge"].map(|name| {
-                    ["storage", "host", "architecture"].map(|axis| values_of(of, name, axis))
+                    ["storage", "host", "architecture"].map(|axis| values_of(item, name, axis))
                 })
             };
             assert_eq!(axes(&later.stdout), axes(&new), "{}", later.stdout);
@@ -138,12 +141,15 @@ fn every_stage_with_additional_capabilities_is_a_valid_update() {
             dir.write("before.yaml", after);
         }
         let last = text_of(&dir, "after.yaml");
-        let (of_stages, at_once) = (cpcap::yaml::read(&last), cpcap::yaml::read(&whole.stdout));
-        let json = |of: &[cpcap::yaml::Document<'_>]| {
-            let tree = &of[0].tree;
+        let (for_stages, at_once) = (
+            cpcap::base::yaml::read(&last),
+            cpcap::base::yaml::read(&whole.stdout),
+        );
+        let json = |document: &[cpcap::base::yaml::YamlDocument<'_>]| {
+            let tree = &document[0].tree;
             tree.to_json(tree.root().unwrap())
         };
-        assert_eq!(json(&of_stages), json(&at_once), "{provider}");
+        assert_eq!(json(&for_stages), json(&at_once), "{provider}");
     }
 }
 
@@ -195,22 +201,22 @@ fn rejects_invalid_capability_options() {
         ),
     ];
     let dir = Dir::with(&[("profile.yaml", good.as_str())]);
-    for (args, said) in cases {
+    for (args, output) in cases {
         let ran = dir.run(&[&["migrate", "--write", "profile.yaml"], args].concat());
         assert_eq!(code(&ran), 2, "{args:?}: {}", ran.stderr);
-        assert!(ran.stderr.contains(said), "{args:?}: {}", ran.stderr);
+        assert!(ran.stderr.contains(output), "{args:?}: {}", ran.stderr);
         assert_eq!(text_of(&dir, "profile.yaml"), good);
     }
     // Options that conflict with existing definitions.
     let migrated = dir.run(&["migrate", "--capability", "a=b,c", "profile.yaml"]);
     dir.write("profile.yaml", &migrated.stdout);
-    for (args, said) in [
+    for (args, output) in [
         (["--capability", "a=c,b"], "with the values `b` and `c`"),
         (["--capability", "A=b,c"], "differs only in case"),
     ] {
         let ran = dir.run(&[&["migrate", "--write", "profile.yaml"][..], &args].concat());
         assert_eq!(code(&ran), 2, "{}", ran.stderr);
-        assert!(ran.stderr.contains(said), "{}", ran.stderr);
+        assert!(ran.stderr.contains(output), "{}", ran.stderr);
         assert_eq!(text_of(&dir, "profile.yaml"), migrated.stdout);
     }
     // The Azure extension controls its own capability.
@@ -255,8 +261,12 @@ fn advises_against_boolean_capabilities() {
         assert_eq!(code(&ran), 0, "{}", ran.stderr);
         let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
         let advice = report["profiles"][0]["proof"]["advice"].clone();
-        for of in advice.as_array().unwrap() {
-            assert!(ran.stderr.contains(of.as_str().unwrap()), "{}", ran.stderr);
+        for item in advice.as_array().unwrap() {
+            assert!(
+                ran.stderr.contains(item.as_str().unwrap()),
+                "{}",
+                ran.stderr
+            );
         }
         advice.to_string()
     };
@@ -297,10 +307,10 @@ fn reports_optional_fields() {
         let text = made.text();
         let dir = Dir::with(&[("profile.yaml", &*text)]);
         let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml"]);
-        let told = ran.stderr.contains("optional: `capabilityFlavors`");
-        assert_eq!(told, provider != "local", "{provider}: {}", ran.stderr);
+        let findings = ran.stderr.contains("optional: `capabilityFlavors`");
+        assert_eq!(findings, provider != "local", "{provider}: {}", ran.stderr);
         // Omitting these flavors results in the same stored object.
-        let documents = cpcap::yaml::read(&ran.stdout);
+        let documents = cpcap::base::yaml::read(&ran.stdout);
         let tree = &documents[0].tree;
         let mut object = tree.to_json(tree.root().unwrap());
         for image in object["spec"]["machineImages"].as_array_mut().unwrap() {
@@ -312,6 +322,6 @@ fn reports_optional_fields() {
         dir.write("without.yaml", object.to_string());
         let update = errors_of(&dir, &["--old", "profile.yaml", "without.yaml"]);
         let accepted = update["summary"]["errors"] == 0;
-        assert!(accepted || !told, "{provider}: {update}");
+        assert!(accepted || !findings, "{provider}: {update}");
     }
 }

@@ -10,13 +10,15 @@ use std::fmt::Write;
 use std::fs;
 
 use crate::common::{Dir, Ran, golden, root};
-use cpcap::config::{ProviderRules, Settings};
-use cpcap::landscape::{Input, Landscape, read};
-use cpcap::migrate::{Proof, Question, Text};
-use cpcap::model::time::Time;
-use cpcap::resolution::parents::Parents;
-use cpcap::resolution::usable::Usable;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{InputFile as Input, Landscape, parse_files as read};
+use cpcap::analysis::resolution::effective_profile::EffectiveProfile as Usable;
+use cpcap::analysis::resolution::parents::ParentIndex as Parents;
+use cpcap::base::config::{ProviderRules, Settings};
+use cpcap::base::model::time::Time;
+use cpcap::base::source::{Source, Sources};
+use cpcap::ops::migrate::{
+    FileRevision as Text, MigrationVerification as Proof, VerificationRequest as Question,
+};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
 const PROVIDERS: [&str; 8] = [
@@ -56,19 +58,19 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
         };
         let catalog = usable.artifacts.as_ref().unwrap().catalog(&usable.profile);
         for machine in usable.profile.machine_types.iter() {
-            let of_type = machine
+            let with_type = machine
                 .capabilities
                 .iter()
-                .find(|of| *of.name == "architecture")
-                .and_then(|of| of.values.first());
-            let architecture = of_type
+                .find(|entry| *entry.name == "architecture")
+                .and_then(|entry| entry.values.first());
+            let architecture = with_type
                 .map(|value| value.value)
                 .or(machine.architecture.value)
                 .unwrap_or("amd64");
             for image in usable.profile.machine_images.iter() {
                 for version in image.versions.iter() {
                     // Skip architectures that the version does not offer.
-                    let mut offered = version
+                    let mut available = version
                         .architectures
                         .iter()
                         .map(|value| value.value)
@@ -77,10 +79,10 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
                         .capability_flavors
                         .iter()
                         .flat_map(|flavor| &flavor.capabilities);
-                    offered.extend(
+                    available.extend(
                         flavors
-                            .filter(|of| *of.name == "architecture")
-                            .flat_map(|of| of.values.iter().map(|value| value.value)),
+                            .filter(|entry| *entry.name == "architecture")
+                            .flat_map(|entry| entry.values.iter().map(|value| value.value)),
                     );
                     for region in REGIONS {
                         let found = catalog
@@ -92,10 +94,12 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
                                 architecture,
                             )
                             .ok();
-                        let text = found.map(|of| {
-                            let names = of.names().map(|(field, value)| format!("{field} {value}"));
+                        let text = found.map(|entry| {
+                            let names = entry
+                                .names()
+                                .map(|(field, value)| format!("{field} {value}"));
                             let given = usable.artifacts.as_ref().unwrap();
-                            let accelerated = given.accelerates(&usable.profile, machine, &of);
+                            let accelerated = given.accelerates(&usable.profile, machine, &entry);
                             names.collect::<String>()
                                 + if accelerated { ", accelerated" } else { "" }
                         });
@@ -108,7 +112,7 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
                             region,
                         ]
                         .map(str::to_owned);
-                        all.insert(key, text.filter(|_| offered.contains(&architecture)));
+                        all.insert(key, text.filter(|_| available.contains(&architecture)));
                     }
                 }
             }
@@ -198,18 +202,18 @@ impl<'r> Made<'r> {
             self.provider,
         );
         let mut mappings: Vec<(&str, Option<&str>)> = Vec::new();
-        let of: &[&str] = if provider == "alicloud" {
+        let item: &[&str] = if provider == "alicloud" {
             &["amd64"]
         } else {
             architectures
         };
-        for architecture in of {
+        for architecture in item {
             let first = self.rng.usize(..3);
             for (at, region) in REGIONS.into_iter().enumerate() {
                 if at == first || self.one_in(2) {
-                    let said =
+                    let output =
                         *architecture != "amd64" || (provider != "alicloud" && self.one_in(4));
-                    mappings.push((region, said.then_some(*architecture)));
+                    mappings.push((region, output.then_some(*architecture)));
                 }
             }
         }
@@ -230,12 +234,12 @@ impl<'r> Made<'r> {
     }
 
     fn plain(&mut self, version: &str, architectures: &[&str], indent: usize, out: &mut String) {
-        let of: &[&str] = if self.provider == "local" {
+        let item: &[&str] = if self.provider == "local" {
             &["amd64"]
         } else {
             architectures
         };
-        for architecture in of {
+        for architecture in item {
             let both = self.provider == "azure" && self.one_in(4);
             for accelerated in if both {
                 vec![true, false]
@@ -310,7 +314,7 @@ impl<'r> Made<'r> {
         .unwrap();
         let architectures: Vec<&str> = images
             .iter()
-            .flat_map(|(_, versions)| versions.iter().flat_map(|(_, of)| of.iter().copied()))
+            .flat_map(|(_, versions)| versions.iter().flat_map(|(_, item)| item.iter().copied()))
             .collect();
         let mut types = String::from("  machineTypes:\n");
         for (at, name) in ["small", "large", "huge"].into_iter().enumerate() {
@@ -898,9 +902,9 @@ fn reports_dropped_comments() {
         )]);
         let ran = dir.run(&["migrate", "profile.yaml"]);
         assert_eq!(code(&ran), 0, "{}", ran.stderr);
-        let told = ran.stderr.matches("dropped: the comment").count();
+        let findings = ran.stderr.matches("dropped: the comment").count();
         assert_eq!(
-            told,
+            findings,
             usize::from(!ran.stdout.contains("# why arm")),
             "{blank:?}: {}{}",
             ran.stdout,
@@ -930,7 +934,7 @@ fn cannot_verify_a_missing_document() {
             united: &[],
             users: &[],
         };
-        cpcap::migrate::prove(&question, &settings)
+        cpcap::ops::migrate::prove(&question, &settings)
     };
     assert!(prove(&old, 0).is_some_and(|proof| proof.compared > 0 && proof.with_artifact > 0));
     assert!(prove(&old, 1).is_none());
@@ -954,7 +958,7 @@ fn json_stays_json() {
         "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
          {name: eu, ami: ami-2, architecture: arm64}]}\n",
     );
-    let tree = &cpcap::yaml::read(&old)[0].tree;
+    let tree = &cpcap::base::yaml::read(&old)[0].tree;
     let value = tree.to_json(tree.root().unwrap());
     for text in [
         value.to_string(),
@@ -1066,15 +1070,15 @@ fn rejects_unsupported_profiles() {
         ("kind: Pod\napiVersion: v1\n".to_owned(), "no CloudProfile"),
         (good.replace("metadata: {", "metadata: {{"), ""),
     ];
-    for (text, said) in cases {
+    for (text, output) in cases {
         let dir = Dir::with(&[("profile.yaml", text.as_str())]);
         let ran = dir.run(&["migrate", "--write", "profile.yaml"]);
         assert_eq!(code(&ran), 2, "{}\n{text}", ran.stderr);
-        assert!(ran.stderr.contains(said), "{said}: {}", ran.stderr);
+        assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
         // Each error has a line of its own.
         assert!(!ran.stderr.contains("\\n"), "{}", ran.stderr);
         assert_eq!(
-            said == "fix them first",
+            output == "fix them first",
             ran.stderr.contains("\ncpcap:   spec."),
             "{}",
             ran.stderr

@@ -71,33 +71,33 @@ fn report(dir: &Dir, args: &[&str]) -> (i32, serde_json::Value, String) {
 /// Unchanged pools are only counted.
 #[test]
 fn pools_of_shoots_are_compared() {
-    let of_parent = shoot("{name: p}", &[("one", "m"), ("two", "a")]);
-    let of_child = shoot(
+    let parent_part = shoot("{name: p}", &[("one", "m"), ("two", "a")]);
+    let child_part = shoot(
         "{kind: NamespacedCloudProfile, name: c}",
         &[("one", "m"), ("two", "a")],
     )
     .replace("name: s,", "name: t,");
-    let dir = Dir::with(&[("p.yaml", PARENT), ("shoots/s.yaml", &*of_parent)]);
-    let (code, of, told) = report(&dir, &["p.yaml", "--with", "shoots"]);
-    assert_eq!(code, 0, "{told}");
-    let pools = &of["pools"];
+    let dir = Dir::with(&[("p.yaml", PARENT), ("shoots/s.yaml", &*parent_part)]);
+    let (code, item, findings) = report(&dir, &["p.yaml", "--with", "shoots"]);
+    assert_eq!(code, 0, "{findings}");
+    let pools = &item["pools"];
     assert_eq!(
         (&pools["shoots"], &pools["pools"], &pools["changes"]),
         (&1.into(), &2.into(), &serde_json::json!([])),
-        "{of}"
+        "{item}"
     );
     assert!(
-        told.contains("compared 2 worker pools in 1 Shoot; all unchanged"),
-        "{told}"
+        findings.contains("compared 2 worker pools in 1 Shoot; all unchanged"),
+        "{findings}"
     );
-    assert!(!told.contains("garden-a/s"), "{told}");
+    assert!(!findings.contains("garden-a/s"), "{findings}");
     // Only the pool whose provider image was lost in the merge changes.
     dir.write("c.yaml", CHILD);
-    dir.write("shoots/t.yaml", &of_child);
-    let (code, of, told) = report(&dir, &["p.yaml", "c.yaml", "--with", "shoots"]);
-    assert_eq!(code, 0, "{told}");
-    let changes = of["pools"]["changes"].as_array().unwrap();
-    assert_eq!(changes.len(), 1, "{of}");
+    dir.write("shoots/t.yaml", &child_part);
+    let (code, item, findings) = report(&dir, &["p.yaml", "c.yaml", "--with", "shoots"]);
+    assert_eq!(code, 0, "{findings}");
+    let changes = item["pools"]["changes"].as_array().unwrap();
+    assert_eq!(changes.len(), 1, "{item}");
     let lost = &changes[0];
     assert_eq!(lost["shoot"], "t", "{lost}");
     assert_eq!(
@@ -110,28 +110,28 @@ fn pools_of_shoots_are_compared() {
         "{lost}"
     );
     assert!(
-        told.contains("of Shoot garden-a/t (shoots/t.yaml)"),
-        "{told}"
+        findings.contains("of Shoot garden-a/t (shoots/t.yaml)"),
+        "{findings}"
     );
     // A pool that omits its image version is also unchanged.
-    let bare = of_parent.replace(", version: 1.0.0", "");
+    let bare = parent_part.replace(", version: 1.0.0", "");
     dir.write("shoots/s.yaml", bare);
-    let (code, of, told) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
+    let (code, item, findings) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
     assert_eq!(
-        (code, &of["pools"]["changes"]),
+        (code, &item["pools"]["changes"]),
         (0, &serde_json::json!([])),
-        "{told}"
+        "{findings}"
     );
     // Pools are not mentioned if there are no Shoots or no changes.
-    let (_, of, told) = report(&dir, &["p.yaml"]);
+    let (_, item, findings) = report(&dir, &["p.yaml"]);
     assert!(
-        of["pools"].is_null() && !told.contains("worker pool"),
-        "{told}"
+        item["pools"].is_null() && !findings.contains("worker pool"),
+        "{findings}"
     );
     let ran = dir.run(&["migrate", "--write", "p.yaml"]);
     assert_eq!(super::code(&ran), 0, "{}", ran.stderr);
-    let (_, of, _) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
-    assert!(of["pools"].is_null(), "{of}");
+    let (_, item, _) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
+    assert!(item["pools"].is_null(), "{item}");
 }
 
 #[test]
@@ -143,14 +143,17 @@ fn reports_unverified_shoots() {
             &*shoot("{name: p}", &[("one", "m")]).replace("type: m,", "type: [m],"),
         ),
     ]);
-    let (_, of, told) = report(&dir, &["p.yaml", "--with", "s.yaml"]);
+    let (_, item, findings) = report(&dir, &["p.yaml", "--with", "s.yaml"]);
     assert_eq!(
-        of["pools"]["unjudged"].as_array().map(Vec::len),
+        item["pools"]["unjudged"].as_array().map(Vec::len),
         Some(1),
-        "{of}"
+        "{item}"
     );
-    assert!(told.contains("1 Shoot could not be verified"), "{told}");
-    assert!(!told.contains("worker pool"), "{told}");
+    assert!(
+        findings.contains("1 Shoot could not be verified"),
+        "{findings}"
+    );
+    assert!(!findings.contains("worker pool"), "{findings}");
     let ran = dir.run(&["migrate", "-q", "p.yaml", "--with", "s.yaml", "--diff"]);
     let line = "cpcap: 1 Shoot could not be verified: Shoot `garden-a/s`\n";
     assert_eq!(ran.stderr, line);
@@ -159,12 +162,12 @@ fn reports_unverified_shoots() {
 /// This applies even if the pool was previously rejected in new Shoots.
 #[test]
 fn a_different_image_is_not_a_repair() {
-    use cpcap::migrate::{Got, PoolChange};
-    let got = |artifact: Result<&str, &str>, is_refused| Got {
+    use cpcap::ops::migrate::{PoolChange, PoolImageResult};
+    let got = |artifact: Result<&str, &str>, is_rejected| PoolImageResult {
         image: "linux".to_owned(),
         version: "1.0.0".to_owned(),
         artifact: Some(artifact.map(str::to_owned).map_err(str::to_owned)),
-        is_refused,
+        is_refused: is_rejected,
     };
     let fixes = |before, after| {
         PoolChange {

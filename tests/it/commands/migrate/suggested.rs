@@ -18,7 +18,7 @@ fn of_page(provider: &str) -> Value {
         .map(|rest| rest.split("```").next().unwrap())
         .find(|text| text.contains(&format!("  type: {provider}\n")))
         .unwrap();
-    let documents = cpcap::yaml::read(yaml);
+    let documents = cpcap::base::yaml::read(yaml);
     let tree = &documents[0].tree;
     tree.to_json(tree.root().unwrap())
 }
@@ -52,14 +52,14 @@ fn with_version(profile: &mut Value, version: &str) {
         "/spec/providerConfig/machineImages/0/versions",
     ] {
         let versions = profile.pointer_mut(at).unwrap().as_array_mut().unwrap();
-        let plain = versions.iter().filter(|of| of["version"] == "1.0.0");
-        let more: Vec<Value> = plain.map(|of| renamed(of, version)).collect();
+        let plain = versions.iter().filter(|entry| entry["version"] == "1.0.0");
+        let more: Vec<Value> = plain.map(|entry| renamed(entry, version)).collect();
         versions.extend(more);
     }
 }
 
 fn yaml(profile: &Value) -> String {
-    cpcap::yaml::write(profile).unwrap()
+    cpcap::base::yaml::write(profile).unwrap()
 }
 
 fn of(
@@ -91,10 +91,10 @@ fn suffixed_versions_become_flavors() {
             let dir = Dir::with(&[("p.yaml", &*text)]);
             let was = artifacts(&text);
             // By default, the suggestion is reported but not applied.
-            let (status, told, _) = report(&dir, &["p.yaml"]);
-            assert_eq!(status, 0, "{provider}: {told}");
-            let suggestion = &told["profiles"][0]["suggestions"][0];
-            assert_eq!(suggestion["name"], "generation", "{provider}: {told}");
+            let (status, findings, _) = report(&dir, &["p.yaml"]);
+            assert_eq!(status, 0, "{provider}: {findings}");
+            let suggestion = &findings["profiles"][0]["suggestions"][0];
+            assert_eq!(suggestion["name"], "generation", "{provider}: {findings}");
             assert_eq!(suggestion["taken"], false);
             assert_eq!(suggestion["united"][0]["members"][1]["value"], "gen2");
             let ran = dir.run(&["migrate", "--now", NOW, "p.yaml"]);
@@ -194,7 +194,7 @@ fn each_word_of_a_suffix_suggests_a_capability() {
     let text = yaml(&profile);
     let dir = Dir::with(&[("p.yaml", &*text)]);
     let was = artifacts(&text);
-    for (args, left, whose) in [
+    for (args, left, owner) in [
         (
             &["--suggested=generation"][..],
             vec!["1.0.0", "1.0.0-metal"],
@@ -227,7 +227,7 @@ fn each_word_of_a_suffix_suggests_a_capability() {
             _ => all,
         };
         let ran = dir.run(&all);
-        let switches = whose != "1.0.0";
+        let switches = owner != "1.0.0";
         assert_eq!(code(&ran), i32::from(switches), "{args:?}: {}", ran.stderr);
         let is = artifacts(&ran.stdout);
         let versions: std::collections::BTreeSet<&str> =
@@ -240,7 +240,7 @@ fn each_word_of_a_suffix_suggests_a_capability() {
         );
         assert_eq!(
             of(&is, "small", "1.0.0"),
-            of(&was, "small", whose),
+            of(&was, "small", owner),
             "{args:?}"
         );
     }
@@ -251,8 +251,12 @@ fn each_word_of_a_suffix_suggests_a_capability() {
         with_version(&mut profile, version);
     }
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
-    let (_, told, _) = report(&dir, &["p.yaml"]);
-    assert_eq!(told["profiles"][0]["suggestions"], json!([]), "{told}");
+    let (_, findings, _) = report(&dir, &["p.yaml"]);
+    assert_eq!(
+        findings["profiles"][0]["suggestions"],
+        json!([]),
+        "{findings}"
+    );
     let own = ["--capability", "delivery=usi,pxe", "--suggested"];
     let ran = dir.run(&[&["migrate", "p.yaml"][..], &own].concat());
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
@@ -274,7 +278,7 @@ fn the_merged_version_has_no_suffix() {
         "/spec/providerConfig/machineImages/0/versions",
     ] {
         let versions = profile.pointer_mut(at).unwrap().as_array_mut().unwrap();
-        versions.retain(|of| of["version"] != "1.0.0");
+        versions.retain(|version| version["version"] != "1.0.0");
     }
     let text = yaml(&profile);
     let dir = Dir::with(&[("p.yaml", &*text)]);
@@ -297,16 +301,16 @@ fn an_architecture_in_the_suffix_is_a_flavor() {
         let versions = profile.pointer_mut(at).unwrap().as_array_mut().unwrap();
         for version in versions.iter_mut() {
             if !version["architectures"].is_null() {
-                let of = if version["version"] == "1.0.0" {
+                let item = if version["version"] == "1.0.0" {
                     "amd64"
                 } else {
                     "arm64"
                 };
-                version["architectures"] = json!([of]);
+                version["architectures"] = json!([item]);
             }
         }
-        versions.retain(|of| {
-            (of["version"] == "1.0.0") == of["architecture"].is_null()
+        versions.retain(|item| {
+            (item["version"] == "1.0.0") == item["architecture"].is_null()
                 || at.contains("/spec/machineImages")
         });
     }
@@ -476,15 +480,15 @@ fn ambiguous_suffixes_are_rejected() {
             "machine type `a-gen1-gen2` implies several values of `generation`",
         ),
     ];
-    for (version, change, args, said) in cases {
+    for (version, change, args, output) in cases {
         let mut profile = of_page("gcp");
         with_version(&mut profile, version);
         change(&mut profile);
         let text = yaml(&profile);
         let dir = Dir::with(&[("p.yaml", &*text)]);
         let ran = dir.run(&[&["migrate", "--now", NOW, "--write", "p.yaml"], args].concat());
-        assert_eq!(code(&ran), 2, "{said}: {}", ran.stderr);
-        assert!(ran.stderr.contains(said), "{said}: {}", ran.stderr);
+        assert_eq!(code(&ran), 2, "{output}: {}", ran.stderr);
+        assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
         assert_eq!(text_of(&dir, "p.yaml"), text);
     }
     // A user-defined capability resolves the ambiguity.
@@ -503,8 +507,12 @@ fn ambiguous_suffixes_are_rejected() {
     let mut profile = of_page("gcp");
     with_version(&mut profile, "1.0.0-beta");
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
-    let (_, told, _) = report(&dir, &["p.yaml"]);
-    assert_eq!(told["profiles"][0]["suggestions"], json!([]), "{told}");
+    let (_, findings, _) = report(&dir, &["p.yaml"]);
+    assert_eq!(
+        findings["profiles"][0]["suggestions"],
+        json!([]),
+        "{findings}"
+    );
 }
 
 /// Values are inferred from machine type names and from Azure's machine type settings.
@@ -514,9 +522,9 @@ fn suggests_values_from_machine_type_names() {
     profile["spec"]["machineTypes"][0]["name"] = json!("m5.metal");
     let text = yaml(&profile);
     let dir = Dir::with(&[("p.yaml", &*text)]);
-    let (_, told, _) = report(&dir, &["p.yaml"]);
-    let suggestion = &told["profiles"][0]["suggestions"][0];
-    assert_eq!(suggestion["name"], "machineHostType", "{told}");
+    let (_, findings, _) = report(&dir, &["p.yaml"]);
+    let suggestion = &findings["profiles"][0]["suggestions"][0];
+    assert_eq!(suggestion["name"], "machineHostType", "{findings}");
     assert_eq!(
         suggestion["machineTypes"][0],
         json!({"value": "metal", "names": ["m5.metal"]})
@@ -551,8 +559,8 @@ fn suggests_values_from_machine_type_names() {
     let dir = Dir::with(&[("p.yaml", &*text)]);
     let ran = dir.run(&["migrate", "--now", NOW, "p.yaml"]);
     assert!(!ran.stdout.contains("azure-networking"), "{}", ran.stdout);
-    let said = "apply it with --suggested=azure-networking";
-    assert!(ran.stderr.contains(said), "{}", ran.stderr);
+    let output = "apply it with --suggested=azure-networking";
+    assert!(ran.stderr.contains(output), "{}", ran.stderr);
     let ran = dir.run(&[
         "migrate",
         "--now",

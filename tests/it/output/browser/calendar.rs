@@ -33,18 +33,19 @@ fn dates_and_bars_match_the_json() {
     in_tab(|tab| {
         tab.open_file(&page(&dir, LINE));
         let rows = rows(tab, "Classification changes");
-        let text = |of: &Value, name: &str| of[name].as_str().unwrap_or("Kubernetes").to_owned();
+        let text =
+            |value: &Value, name: &str| value[name].as_str().unwrap_or("Kubernetes").to_owned();
         let expected: Vec<Value> = transitions
             .iter()
-            .map(|of| {
+            .map(|value| {
                 let names = ["date", "image", "version", "from", "to"];
-                names.iter().map(|name| text(of, name)).collect()
+                names.iter().map(|name| text(value, name)).collect()
             })
             .collect();
         assert_eq!(rows.as_array().unwrap()[..expected.len()], expected);
         // The calendar must agree with `maintain` for Shoots that run these versions.
         let rows = rows.as_array().unwrap();
-        for (date, image, version, to, of) in [
+        for (date, image, version, to, value) in [
             (
                 "2027-03-31T23:59:59Z",
                 "Kubernetes",
@@ -61,7 +62,7 @@ fn dates_and_bars_match_the_json() {
                 "every machine type",
             ),
         ] {
-            let row = Value::from_iter([date, image, version, to, of]);
+            let row = Value::from_iter([date, image, version, to, value]);
             assert!(rows.contains(&row), "{row}: {rows:#?}");
         }
         // Each bar's tooltip has its version, classification and dates.
@@ -70,9 +71,9 @@ fn dates_and_bars_match_the_json() {
              [bar.querySelector('title').textContent, bar.querySelector('.cal-word').textContent])",
         );
         let bars: BTreeSet<(String, String)> = serde_json::from_value(bars).unwrap();
-        for of in transitions {
-            let (version, date) = (text(of, "version"), text(of, "date"));
-            for (stage, way) in [(text(of, "from"), "until"), (text(of, "to"), "from")] {
+        for value in transitions {
+            let (version, date) = (text(value, "version"), text(value, "date"));
+            for (stage, way) in [(text(value, "from"), "until"), (text(value, "to"), "from")] {
                 let bar = (format!("{version} {stage} {way} {date}"), stage);
                 assert!(bars.contains(&bar), "{bar:?}: {bars:?}");
             }

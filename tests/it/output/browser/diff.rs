@@ -71,7 +71,7 @@ fn the_change_table_matches_the_json() {
             };
             for machine in impact["machineTypes"].as_array().unwrap() {
                 for version in impact["imageVersions"].as_array().unwrap() {
-                    let text = |of: &Value| of.as_str().unwrap().to_owned();
+                    let text = |value: &Value| value.as_str().unwrap().to_owned();
                     let pair = format!(
                         "{} × {} {}: ",
                         text(machine),
@@ -166,8 +166,8 @@ fn calendars_show_both_revisions_and_mark_what_differs() {
         );
         let bars: Vec<(String, f64)> = serde_json::from_value(bars).unwrap();
         let ends = |text: &str| -> Vec<f64> {
-            let of = bars.iter().filter(|(bar, _)| bar.starts_with(text));
-            of.map(|(_, end)| *end).collect()
+            let item = bars.iter().filter(|(bar, _)| bar.starts_with(text));
+            item.map(|(_, end)| *end).collect()
         };
         let was = ends("1.33.5 deprecated until 2027-03-31T23:59:59Z");
         let is = ends("1.33.5 deprecated until 2027-09-30T23:59:59Z");

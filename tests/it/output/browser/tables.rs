@@ -61,8 +61,8 @@ fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> us
         let json: Value = serde_json::from_str(&ran.stdout).unwrap_or_default();
         let tables = json["tables"].as_array().into_iter().flatten();
         let expected: Vec<Value> = tables
-            .map(|of| {
-                let rows = of["table"]["rows"].as_array().unwrap();
+            .map(|item| {
+                let rows = item["table"]["rows"].as_array().unwrap();
                 let row = |row: &Value| -> Value {
                     let cells = row["cells"].as_array().unwrap();
                     cells.iter().map(|cell| Value::from(sign(cell))).collect()
@@ -70,8 +70,8 @@ fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> us
                 rows.iter().map(row).collect()
             })
             .collect();
-        let of_kind = |table: &&Value| table["kind"] == kind;
-        let tables = shown.as_array().unwrap().iter().filter(of_kind);
+        let with_kind = |table: &&Value| table["kind"] == kind;
+        let tables = shown.as_array().unwrap().iter().filter(with_kind);
         let found: Vec<Value> = tables.map(|table| table["cells"].clone()).collect();
         assert_eq!(found, expected, "{file}: {kind}");
         cells += expected
@@ -242,7 +242,7 @@ fn regions_filter_versions_and_zones() {
             .as_array()
             .unwrap()
             .iter()
-            .filter(|of| of["kind"] == "regions")
+            .filter(|item| item["kind"] == "regions")
         {
             let columns = table["columns"].as_array().unwrap();
             assert!(

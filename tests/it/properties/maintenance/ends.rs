@@ -4,35 +4,36 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use cpcap::effective;
-use cpcap::maintenance::{
-    AutoUpdate, Cluster, Maintenance, Outcome, Pool, PoolImage, Removed, just_after,
+use cpcap::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap::base::model::cursor::Cursor;
+use cpcap::base::model::time::Time;
+use cpcap::base::model::version::Version;
+use cpcap::base::yaml;
+use cpcap::gardener::effective;
+use cpcap::gardener::maintenance::{
+    AutoUpdate, CandidateExclusion, Cluster, MaintainedPool, Maintenance, Outcome, PoolImage,
+    just_after,
 };
-use cpcap::matching::Matcher;
-use cpcap::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use cpcap::model::cursor::Cursor;
-use cpcap::model::time::Time;
-use cpcap::model::version::Version;
-use cpcap::yaml;
+use cpcap::gardener::matching::Matcher;
 
 use super::each;
 
 /// A pool's image version index, machine type index, Kubernetes version and in-place flag.
 type Place<'t> = (usize, usize, &'t str, bool);
 
-/// All possible pools for the versions that `is_asked` selects.
+/// All possible pools for the versions that `is_selected` selects.
 fn all_pools<'t>(
     maintenance: &Maintenance<'_, '_, 't>,
-    is_asked: impl Fn(usize) -> bool,
+    is_selected: impl Fn(usize) -> bool,
 ) -> Vec<Place<'t>> {
     let matcher = maintenance.matcher();
     let mut all = Vec::new();
     for (version, listed) in matcher.versions().iter().enumerate() {
         let updates = listed.version.in_place_updates.as_ref();
-        let supports = updates.is_some_and(|of| of.supported.value == Some(true));
-        for machine in (0..matcher.machines().len()).filter(|_| is_asked(version)) {
+        let supports = updates.is_some_and(|item| item.supported.value == Some(true));
+        for machine in (0..matcher.machines().len()).filter(|_| is_selected(version)) {
             for kubernetes in numbered(matcher.profile()) {
-                for in_place in [false, true].into_iter().filter(|of| supports || !of) {
+                for in_place in [false, true].into_iter().filter(|item| supports || !item) {
                     all.push((version, machine, kubernetes, in_place));
                 }
             }
@@ -50,7 +51,7 @@ fn numbered<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
 }
 
 /// A cluster with automatic updates.
-fn cluster<'t>(kubernetes: &'t str, pools: Vec<Pool<'t>>) -> Cluster<'t> {
+fn cluster<'t>(kubernetes: &'t str, pools: Vec<MaintainedPool<'t>>) -> Cluster<'t> {
     Cluster {
         kubernetes,
         auto_update: AutoUpdate {
@@ -68,12 +69,12 @@ fn window<'t>(
     at: Time,
 ) -> Option<Outcome<'t>> {
     let matcher = maintenance.matcher();
-    let (listed, of) = (&matcher.versions()[version], &matcher.machines()[machine]);
+    let (listed, item) = (&matcher.versions()[version], &matcher.machines()[machine]);
     let cris = &listed.version.cri;
-    let pool = Pool {
+    let pool = MaintainedPool {
         name: "",
-        machine_type: *of.machine_type.name,
-        architecture: of.architecture?,
+        machine_type: *item.machine_type.name,
+        architecture: item.architecture?,
         image: Some(PoolImage {
             name: *listed.image.name,
             version: *listed.version.version(),
@@ -82,7 +83,7 @@ fn window<'t>(
         container_runtimes: Vec::new(),
         in_place,
         kubernetes: None,
-        demand: cpcap::capability::Demand {
+        demand: cpcap::gardener::capability::WorkerRequirements {
             in_place,
             ..Default::default()
         },
@@ -91,7 +92,7 @@ fn window<'t>(
     let step = maintenance.images(&cluster, at).unwrap().remove(0);
     let all = maintenance.explain(&pool, &cluster, &step, at);
     let own = all.iter().find(|(index, _)| *index == version).unwrap();
-    let is_removed = matches!(own.1, Some(Removed::By(_)));
+    let is_removed = matches!(own.1, Some(CandidateExclusion::By(_)));
     (!is_removed).then_some(step.outcome)
 }
 
@@ -100,14 +101,14 @@ fn window<'t>(
 fn a_stuck_pool_has_no_target() {
     each(|maintenance, _, now, context| {
         let matcher = maintenance.matcher();
-        for stuck in maintenance.stuck(now, Time::MAX) {
-            let at = stuck.date.map_or(now, just_after);
-            let cpcap::maintenance::StuckOn::Image {
+        for dead_ends in maintenance.dead_ends(now, Time::MAX) {
+            let at = dead_ends.date.map_or(now, just_after);
+            let cpcap::gardener::maintenance::StuckOn::Image {
                 version,
                 machines,
                 kubernetes,
                 in_place,
-            } = &stuck.on
+            } = &dead_ends.on
             else {
                 continue;
             };
@@ -117,11 +118,11 @@ fn a_stuck_pool_has_no_target() {
                 .first()
                 .copied()
                 .unwrap_or(*matcher.profile().kubernetes_versions[0].version);
-            let pool = cpcap::maintenance::Pool {
+            let pool = cpcap::gardener::maintenance::MaintainedPool {
                 name: "p",
                 machine_type: *machine.machine_type.name,
                 architecture: machine.architecture.unwrap(),
-                image: Some(cpcap::maintenance::PoolImage {
+                image: Some(cpcap::gardener::maintenance::PoolImage {
                     name: *version.image.name,
                     version: *version.version.version(),
                 }),
@@ -129,12 +130,12 @@ fn a_stuck_pool_has_no_target() {
                 container_runtimes: Vec::new(),
                 in_place: *in_place,
                 kubernetes: None,
-                demand: cpcap::capability::Demand {
+                demand: cpcap::gardener::capability::WorkerRequirements {
                     in_place: *in_place,
                     ..Default::default()
                 },
             };
-            let auto_update = cpcap::maintenance::AutoUpdate {
+            let auto_update = cpcap::gardener::maintenance::AutoUpdate {
                 kubernetes: false,
                 images: true,
             };
@@ -148,7 +149,7 @@ fn a_stuck_pool_has_no_target() {
             );
             assert!(
                 plan.images.unwrap()[0].outcome.fails(),
-                "{stuck:?} {context}"
+                "{dead_ends:?} {context}"
             );
         }
     });
@@ -157,8 +158,8 @@ fn a_stuck_pool_has_no_target() {
 /// Simulates a window for every possible pool.
 #[test]
 fn expiration_analysis_matches_individual_windows() {
-    use cpcap::maintenance::{Fault, StuckOn};
-    use cpcap::model::lifecycle::Classification;
+    use cpcap::base::model::lifecycle::Classification;
+    use cpcap::gardener::maintenance::{StuckOn, UpdateFailure};
     let seen = std::cell::Cell::new([0; 3]);
     let count = |at: usize| {
         let mut all = seen.get();
@@ -176,15 +177,15 @@ fn expiration_analysis_matches_individual_windows() {
             let found = version.transitions().into_iter().find(later);
             found.map(|(date, _)| (Some(date), just_after(date)))
         };
-        let stuck = maintenance.stuck(now, Time::MAX);
+        let dead_ends = maintenance.dead_ends(now, Time::MAX);
         let ways = maintenance.ways_of_kubernetes(now, Time::MAX);
         for (at, (version, way)) in profile.kubernetes_versions.iter().zip(&ways).enumerate() {
-            let told = stuck
+            let findings = dead_ends
                 .iter()
-                .find(|of| of.on == StuckOn::Kubernetes(at))
-                .map(|of| (of.date, of.fault));
+                .find(|item| item.on == StuckOn::Kubernetes(at))
+                .map(|item| (item.date, item.fault));
             let Some((date, time)) = expiry(version) else {
-                assert!(told.is_none() && way.is_none(), "{context}");
+                assert!(findings.is_none() && way.is_none(), "{context}");
                 continue;
             };
             let outcome = maintenance
@@ -195,7 +196,7 @@ fn expiration_analysis_matches_individual_windows() {
                 Outcome::Fails { fault, .. } => Some((date, *fault)),
                 _ => None,
             };
-            assert_eq!(told, fault, "{}: {context}", *version.version);
+            assert_eq!(findings, fault, "{}: {context}", *version.version);
             assert_eq!(
                 way.as_ref().map(|way| (way.date, way.to)),
                 outcome.moves().map(|to| (date, to.to)),
@@ -205,7 +206,7 @@ fn expiration_analysis_matches_individual_windows() {
         }
         let kubernetes = numbered(profile);
         // Failures and updates are keyed by image version, machine type and Kubernetes version.
-        type Failing<'t> = BTreeSet<(usize, usize, &'t str, Fault)>;
+        type Failing<'t> = BTreeSet<(usize, usize, &'t str, UpdateFailure)>;
         let mut failing: [Failing<'_>; 2] = Default::default();
         let mut possible = BTreeSet::new();
         let mut moving = BTreeSet::new();
@@ -238,48 +239,48 @@ fn expiration_analysis_matches_individual_windows() {
             });
             all.map(str::to_owned).collect::<Vec<_>>()
         };
-        let mut told: [BTreeSet<(usize, usize, String, Fault)>; 2] = Default::default();
+        let mut findings: [BTreeSet<(usize, usize, String, UpdateFailure)>; 2] = Default::default();
         let mut known = BTreeSet::new();
-        for of in &stuck {
+        for item in &dead_ends {
             let StuckOn::Image {
                 version,
                 machines,
                 kubernetes,
                 in_place,
-            } = &of.on
+            } = &item.on
             else {
                 continue;
             };
             let expires = expiry(&matcher.versions()[*version].version.expirable);
-            assert_eq!(expires.map(|(date, _)| date), Some(of.date), "{context}");
+            assert_eq!(expires.map(|(date, _)| date), Some(item.date), "{context}");
             for machine in machines {
-                known.insert((*version, *machine, of.fault));
+                known.insert((*version, *machine, item.fault));
                 for name in spread(*version, *machine, *in_place, kubernetes) {
-                    told[usize::from(*in_place)].insert((*version, *machine, name, of.fault));
+                    findings[usize::from(*in_place)].insert((*version, *machine, name, item.fault));
                 }
             }
         }
-        let owned = |of: &Failing<'_>| -> BTreeSet<_> {
-            let all = of.iter().map(|(version, machine, name, fault)| {
+        let owned = |item: &Failing<'_>| -> BTreeSet<_> {
+            let all = item.iter().map(|(version, machine, name, fault)| {
                 (*version, *machine, (*name).to_owned(), *fault)
             });
             all.collect()
         };
         let [rolling, in_place] = failing.each_ref().map(owned);
-        assert_eq!(told[0], rolling, "{context}");
-        assert!(told[1].is_subset(&in_place), "{context}");
+        assert_eq!(findings[0], rolling, "{context}");
+        assert!(findings[1].is_subset(&in_place), "{context}");
         // A failure for all pools of a machine type is not repeated for in-place pools.
         for (version, machine, _, fault) in &in_place {
             assert!(known.contains(&(*version, *machine, *fault)), "{context}");
         }
-        let mut told = BTreeSet::new();
+        let mut findings = BTreeSet::new();
         for image in 0..profile.machine_images.len() {
             let ways = maintenance.ways_of_image(image, now, Time::MAX);
             for (version, ways) in matcher.range_of(image).zip(&ways) {
                 for way in ways {
                     for machine in &way.machines {
                         for name in spread(version, *machine, false, &way.kubernetes) {
-                            told.insert((version, *machine, name, way.to));
+                            findings.insert((version, *machine, name, way.to));
                         }
                     }
                 }
@@ -290,7 +291,7 @@ fn expiration_analysis_matches_individual_windows() {
             .into_iter()
             .map(|(version, machine, name, to)| (version, machine, name.to_owned(), text(to)))
             .collect();
-        assert_eq!(told, moving, "{context}");
+        assert_eq!(findings, moving, "{context}");
     });
     let seen = seen.get();
     println!("{seen:?} pools fail, fail in place, and move");
@@ -335,22 +336,22 @@ fn thousands_of_versions_that_expire() {
     let matcher = Matcher::new(&stored);
     let maintenance = Maintenance::new(&matcher);
     let now = Time::parse("2026-11-27T00:00:00Z").unwrap();
-    let stuck = maintenance.stuck(now, Time::MAX);
+    let dead_ends = maintenance.dead_ends(now, Time::MAX);
     // With `patch`, a forced update can leave any minor but the last of its major. With `minor`, it
     // can leave any major but the last. `major` never forces, but can update to any higher version.
-    let of = |image: usize| {
+    let item = |image: usize| {
         let range = matcher.range_of(image);
-        let of_image = stuck.iter().filter(|of| {
-            matches!(&of.on, cpcap::maintenance::StuckOn::Image { version, .. } if range.contains(version))
+        let per_image = dead_ends.iter().filter(|item| {
+            matches!(&item.on, cpcap::gardener::maintenance::StuckOn::Image { version, .. } if range.contains(version))
         });
-        of_image.count()
+        per_image.count()
     };
-    assert_eq!([of(0), of(1), of(2)], [4, 1, 1]);
+    assert_eq!([item(0), item(1), item(2)], [4, 1, 1]);
     for image in 0..3 {
         let ways = maintenance.ways_of_image(image, now, Time::MAX);
         assert_eq!(
             ways.iter().filter(|ways| ways.len() == 1).count(),
-            4000 - of(image)
+            4000 - item(image)
         );
     }
 }
@@ -387,15 +388,15 @@ fn thousands_of_versions_that_are_deprecated() {
     let now = Time::parse("2026-11-27T00:00:00Z").unwrap();
     let found = Maintenance::new(&matcher).withdrawn(now);
     assert_eq!(found.len(), COUNT);
-    for (n, of) in found.iter().enumerate() {
-        assert_eq!((of.to, &of.from), (2 * n + 1, &vec![2 * n]));
+    for (n, item) in found.iter().enumerate() {
+        assert_eq!((item.to, &item.from), (2 * n + 1, &vec![2 * n]));
     }
 }
 
 /// Compares the profile-wide analysis of updates to deprecated versions with simulated windows.
 #[test]
 fn withdrawn_versions_match_individual_windows() {
-    use cpcap::model::lifecycle::Classification;
+    use cpcap::base::model::lifecycle::Classification;
     // Pools by machine type and Kubernetes version, and whether any is not updated in place.
     #[derive(Default)]
     struct Pools<'t>(BTreeSet<usize>, BTreeSet<&'t str>, bool);
@@ -426,30 +427,38 @@ fn withdrawn_versions_match_individual_windows() {
         let mut expected = BTreeSet::new();
         for ((to, from), pools) in moving {
             let all = &all[&from];
-            let machines = Some(pools.0).filter(|of| *of != all.0).unwrap_or_default();
-            let versions = Some(pools.1).filter(|of| *of != all.1).unwrap_or_default();
+            let machines = Some(pools.0)
+                .filter(|item| *item != all.0)
+                .unwrap_or_default();
+            let versions = Some(pools.1)
+                .filter(|item| *item != all.1)
+                .unwrap_or_default();
             expected.insert((to, from, machines, versions, all.2 && !pools.2));
         }
-        let mut told = BTreeSet::new();
-        for of in maintenance.withdrawn(now) {
-            let Some(image) = of.image else { continue };
+        let mut findings = BTreeSet::new();
+        for item in maintenance.withdrawn(now) {
+            let Some(image) = item.image else { continue };
             let first = matcher.range_of(image).start;
-            for from in of.from {
-                told.insert((
-                    first + of.to,
+            for from in item.from {
+                findings.insert((
+                    first + item.to,
                     first + from,
-                    of.only.machines.iter().copied().collect::<BTreeSet<_>>(),
-                    of.only.kubernetes.iter().copied().collect::<BTreeSet<_>>(),
-                    of.only.in_place,
+                    item.only.machines.iter().copied().collect::<BTreeSet<_>>(),
+                    item.only
+                        .kubernetes
+                        .iter()
+                        .copied()
+                        .collect::<BTreeSet<_>>(),
+                    item.only.in_place,
                 ));
             }
         }
-        assert_eq!(told, expected, "{context}");
-        let only = told
+        assert_eq!(findings, expected, "{context}");
+        let only = findings
             .iter()
-            .filter(|of| !of.2.is_empty() || !of.3.is_empty() || of.4);
+            .filter(|item| !item.2.is_empty() || !item.3.is_empty() || item.4);
         let [moves, parts] = seen.get();
-        seen.set([moves + told.len(), parts + only.count()]);
+        seen.set([moves + findings.len(), parts + only.count()]);
     });
     let seen = seen.get();
     println!("{seen:?} moves, and moves of some pools only");

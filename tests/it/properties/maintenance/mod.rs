@@ -6,15 +6,17 @@ mod ends;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use cpcap::effective;
-use cpcap::maintenance::{Cluster, How, Maintenance, Outcome, Plans, just_after};
-use cpcap::matching::Matcher;
-use cpcap::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use cpcap::model::cursor::Cursor;
-use cpcap::model::shoot::Shoot;
-use cpcap::model::time::Time;
-use cpcap::model::version::Version;
-use cpcap::yaml;
+use cpcap::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap::base::model::cursor::Cursor;
+use cpcap::base::model::shoot::Shoot;
+use cpcap::base::model::time::Time;
+use cpcap::base::model::version::Version;
+use cpcap::base::yaml;
+use cpcap::gardener::effective;
+use cpcap::gardener::maintenance::{
+    Cluster, Maintenance, Outcome, PlanCache as Plans, UpdateMethod as How, just_after,
+};
+use cpcap::gardener::matching::Matcher;
 use fastrand::Rng;
 
 const RUNS: u64 = 400;
@@ -239,7 +241,7 @@ fn the_plan_cache_key_covers_all_inputs() {
         );
         for kind in variants(cluster) {
             assert!(
-                plans.of(&kind).says_the_same(&maintenance.plan(&kind, now)),
+                plans.of(&kind).is_equivalent(&maintenance.plan(&kind, now)),
                 "{kind:?}\n{context}"
             );
         }
@@ -250,16 +252,16 @@ fn the_plan_cache_key_covers_all_inputs() {
 fn variants<'t>(cluster: &Cluster<'t>) -> Vec<Cluster<'t>> {
     type Change = fn(&mut Cluster<'_>);
     let changes: [Change; 9] = [
-        |of| of.kubernetes = "1.30.1",
-        |of| of.auto_update.kubernetes ^= true,
-        |of| of.auto_update.images ^= true,
-        |of| of.pools[0].machine_type = "y",
-        |of| of.pools[0].architecture = "arm64",
-        |of| of.pools[0].cri = "docker",
-        |of| of.pools[0].in_place ^= true,
-        |of| of.pools[0].kubernetes = Some("1.29.0"),
-        |of| {
-            if let Some(image) = &mut of.pools[0].image {
+        |item| item.kubernetes = "1.30.1",
+        |item| item.auto_update.kubernetes ^= true,
+        |item| item.auto_update.images ^= true,
+        |item| item.pools[0].machine_type = "y",
+        |item| item.pools[0].architecture = "arm64",
+        |item| item.pools[0].cri = "docker",
+        |item| item.pools[0].in_place ^= true,
+        |item| item.pools[0].kubernetes = Some("1.29.0"),
+        |item| {
+            if let Some(image) = &mut item.pools[0].image {
                 image.version = "1.0.0";
             }
         },
@@ -301,12 +303,12 @@ fn a_timeline_matches_a_window_at_any_time() {
         for time in samples {
             let entry = timeline.iter().rfind(|entry| entry.at <= time).unwrap();
             assert!(
-                entry.plan.says_the_same(&maintenance.plan(cluster, time)),
+                entry.plan.is_equivalent(&maintenance.plan(cluster, time)),
                 "{time}: {context}"
             );
         }
         for pair in timeline.windows(2) {
-            assert!(!pair[0].plan.says_the_same(&pair[1].plan), "{context}");
+            assert!(!pair[0].plan.is_equivalent(&pair[1].plan), "{context}");
             assert!(
                 pair[1]
                     .date

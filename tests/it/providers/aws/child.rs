@@ -28,7 +28,7 @@ fn second_config(fields: &str) -> String {
 const AT: &str = "spec.providerConfig.machineImages";
 
 #[test]
-fn nc0_missing_config_is_treated_as_empty() {
+fn missing_config_is_treated_as_empty() {
     assert!(child(false, "", "").is_empty());
     assert!(child(false, "", "    machineImages: []\n").is_empty());
 }
@@ -56,7 +56,7 @@ fn ncs_provider_images_are_validated() {
 }
 
 #[test]
-fn nc1_unmapped_image() {
+fn unmapped_image() {
     let core = |image: &str| {
         format!(
             "  machineImages: [{{name: {image}, versions: [{{version: 1.0.0, expirationDate: \
@@ -71,7 +71,7 @@ fn nc1_unmapped_image() {
 }
 
 #[test]
-fn nc2_unmapped_version() {
+fn unmapped_version() {
     let core = |version: &str| {
         format!(
             "  machineImages: [{{name: gl, versions: [{{version: {version}, architectures: \
@@ -93,7 +93,7 @@ fn nc2_unmapped_version() {
 }
 
 #[test]
-fn nc3_version_of_the_parent_needs_no_mapping() {
+fn version_of_the_parent_needs_no_mapping() {
     assert!(
         child(
             false,
@@ -105,7 +105,7 @@ fn nc3_version_of_the_parent_needs_no_mapping() {
 }
 
 #[test]
-fn nc4_legacy_excess_architecture_of_a_region() {
+fn legacy_excess_architecture_of_a_region() {
     let regions = |architecture: &str| {
         second_config(&format!(
             "regions: [{{name: eu, ami: a, architecture: {architecture}}}]"
@@ -123,7 +123,7 @@ fn nc4_legacy_excess_architecture_of_a_region() {
 }
 
 #[test]
-fn nc4_legacy_architecture_without_regions() {
+fn legacy_architecture_without_regions() {
     let found = child(
         false,
         &second("architectures: [amd64]"),
@@ -139,7 +139,7 @@ fn nc4_legacy_architecture_without_regions() {
 }
 
 #[test]
-fn nc4_legacy_region_without_an_architecture() {
+fn legacy_region_without_an_architecture() {
     let core = second("architectures: [amd64, arm64]");
     let eu = "{name: eu, ami: a}, {name: eu, ami: b, architecture: arm64}";
     let found = child(
@@ -152,7 +152,7 @@ fn nc4_legacy_region_without_an_architecture() {
 }
 
 #[test]
-fn trap_12_omitted_architectures_make_every_mapping_extra() {
+fn omitted_architectures_make_every_mapping_extra() {
     let found = child(
         false,
         &second("cri: [{name: containerd}]"),
@@ -162,7 +162,7 @@ fn trap_12_omitted_architectures_make_every_mapping_extra() {
 }
 
 #[test]
-fn nc4_flavors_both_ways() {
+fn flavors_both_ways() {
     let flavors = |list: &[&str]| {
         let flavor = |architecture: &&str| {
             format!(
@@ -191,7 +191,7 @@ fn nc4_flavors_both_ways() {
 }
 
 #[test]
-fn nc4_regions_are_symmetric() {
+fn regions_are_symmetric() {
     let flavor = |architecture: &str, regions: &str| {
         format!("{{capabilities: {{architecture: [{architecture}]}}, regions: [{regions}]}}")
     };
@@ -218,7 +218,7 @@ fn nc4_regions_are_symmetric() {
 }
 
 #[test]
-fn nc4_legacy_format_with_capabilities_compares_architectures() {
+fn legacy_format_with_capabilities_compares_architectures() {
     let core = second("capabilityFlavors: [{architecture: [amd64]}]");
     let regions = |list: &str| second_config(&format!("regions: [{list}]"));
     let (amd64, arm64) = (
@@ -243,7 +243,7 @@ fn nc4_legacy_format_with_capabilities_compares_architectures() {
 }
 
 #[test]
-fn nc4_neither_format_with_capabilities() {
+fn neither_format_with_capabilities() {
     let found = child(
         true,
         &second("capabilityFlavors: [{architecture: [amd64]}]"),
@@ -259,7 +259,7 @@ fn nc4_neither_format_with_capabilities() {
 }
 
 #[test]
-fn nc5_version_of_the_parent_in_the_provider_config() {
+fn version_of_the_parent_in_the_provider_config() {
     let core =
         "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
     assert_eq!(
@@ -273,7 +273,7 @@ fn nc5_version_of_the_parent_in_the_provider_config() {
 }
 
 #[test]
-fn nc6_image_not_in_the_child() {
+fn image_not_in_the_child() {
     let config = second_config("regions: [{name: eu, ami: a}]");
     assert_eq!(
         child(false, "", &config),
@@ -283,7 +283,7 @@ fn nc6_image_not_in_the_child() {
 }
 
 #[test]
-fn nc7_version_not_in_the_child() {
+fn version_not_in_the_child() {
     let config = "    machineImages: \
         [{name: gl, versions: [{version: 2.0.0, regions: [{name: eu, ami: a}]}, \
         {version: 3.0.0, regions: [{name: eu, ami: a}]}]}]\n";

@@ -73,7 +73,7 @@ fn lookup_merges_duplicate_versions_and_tries_the_next_image() {
 }
 
 #[test]
-fn trap_4_a_flavor_without_an_architecture_is_unusable() {
+fn a_flavor_without_an_architecture_is_unusable() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineTypes: \
         [{name: any}]\n\x20 machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n";
     let flavors = config("capabilityFlavors: [{regions: [{name: eu, ami: a}]}]");
@@ -82,15 +82,15 @@ fn trap_4_a_flavor_without_an_architecture_is_unusable() {
         look_up("aws", core, &flavors, worker("eu", "any")),
         "no architecture"
     );
-    let says = config(&format!("capabilityFlavors: [{FLAVOR}]"));
+    let message = config(&format!("capabilityFlavors: [{FLAVOR}]"));
     assert_eq!(
-        look_up("aws", core, &says, worker("eu", "any")),
+        look_up("aws", core, &message, worker("eu", "any")),
         "ami ami-1 {architecture: [amd64]}"
     );
 }
 
 #[test]
-fn trap_6_equal_flavors_are_ambiguous() {
+fn equal_flavors_are_ambiguous() {
     let core = machine_types(&core("capabilityFlavors: [{architecture: [amd64]}]"));
     let twice = config(&format!("capabilityFlavors: [{FLAVOR}, {FLAVOR}]"));
     assert_eq!(
@@ -166,7 +166,7 @@ fn values_are_compared_one_capability_at_a_time() {
 }
 
 #[test]
-fn trap_31_lookup_treats_architecture_ignore_as_unset() {
+fn lookup_treats_architecture_ignore_as_unset() {
     assert_eq!(
         look_up(
             "aws",

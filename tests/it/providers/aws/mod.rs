@@ -3,7 +3,7 @@
 mod child;
 mod lookup;
 
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{mutated, pointed, undecodable};
 use super::{VOCABULARY, validator};
@@ -89,7 +89,7 @@ fn decoding_is_strict_and_needs_a_header() {
 }
 
 #[test]
-fn aws_1_no_provider_images() {
+fn no_provider_images() {
     assert_eq!(
         validator("aws", IMAGE, "    machineImages: []\n"),
         [
@@ -101,7 +101,7 @@ fn aws_1_no_provider_images() {
 }
 
 #[test]
-fn aws_2_name_empty() {
+fn name_empty() {
     let named = |name: &str| {
         format!(
             "    machineImages: [{{name: '{name}', versions: [{{version: 1.0.0, regions: [{{name: \
@@ -116,7 +116,7 @@ fn aws_2_name_empty() {
 }
 
 #[test]
-fn aws_3_no_versions() {
+fn no_versions() {
     let found = validator("aws", "", "    machineImages: [{name: gl, versions: []}]\n");
     assert_eq!(
         found,
@@ -126,7 +126,7 @@ fn aws_3_no_versions() {
 }
 
 #[test]
-fn aws_4_version_empty() {
+fn version_empty() {
     for nothing in ["", "version: '', ", "version: null, "] {
         let found = validator(
             "aws",
@@ -145,7 +145,7 @@ fn aws_4_version_empty() {
 }
 
 #[test]
-fn aws_5_both_formats() {
+fn both_formats() {
     let amd64 = "capabilityFlavors: [{architecture: [amd64]}]";
     let fields = format!("regions: [{{name: '', ami: ''}}], capabilityFlavors: [{FLAVOR}]");
     // The contents of the formats are not checked.
@@ -158,7 +158,7 @@ fn aws_5_both_formats() {
 }
 
 #[test]
-fn aws_6_flavors_must_match_capability_definitions() {
+fn flavors_must_match_capability_definitions() {
     let at = "spec.providerConfig.machineImages[0].versions[0].capabilityFlavors[0].capabilities";
     let found = |capabilities: &str| {
         let flavor = format!(
@@ -191,7 +191,7 @@ fn aws_6_flavors_must_match_capability_definitions() {
 }
 
 #[test]
-fn aws_6_a_single_architecture_may_be_omitted() {
+fn a_single_architecture_may_be_omitted() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n";
     for any in ["{}", "{architecture: []}", "{architecture: [amd64, amd64]}"] {
         let flavor = format!(
@@ -202,7 +202,7 @@ fn aws_6_a_single_architecture_may_be_omitted() {
 }
 
 #[test]
-fn aws_7_flavor_without_regions() {
+fn flavor_without_regions() {
     let found = |regions: &str| {
         validator(
             "aws",
@@ -222,7 +222,7 @@ fn aws_7_flavor_without_regions() {
 }
 
 #[test]
-fn aws_8_legacy_format_without_regions() {
+fn legacy_format_without_regions() {
     for core in ["", VOCABULARY] {
         let found = validator("aws", core, &config("regions: []"));
         assert_eq!(
@@ -234,7 +234,7 @@ fn aws_8_legacy_format_without_regions() {
 }
 
 #[test]
-fn aws_9_region_name_empty() {
+fn region_name_empty() {
     let at = "spec.providerConfig.machineImages[0].versions[0]";
     assert_eq!(
         validator("aws", "", &config("regions: [{name: '', ami: a}]")),
@@ -257,7 +257,7 @@ fn aws_9_region_name_empty() {
 }
 
 #[test]
-fn aws_10_ami_empty() {
+fn ami_empty() {
     let at = "spec.providerConfig.machineImages[0].versions[0]";
     assert_eq!(
         validator("aws", "", &config("regions: [{name: eu}]")),
@@ -280,7 +280,7 @@ fn aws_10_ami_empty() {
 }
 
 #[test]
-fn aws_11_architecture_in_the_regions_of_a_flavor() {
+fn architecture_in_the_regions_of_a_flavor() {
     let found = |architecture: &str| {
         let regions = format!("regions: [{{name: eu, ami: a{architecture}}}]");
         validator(
@@ -304,7 +304,7 @@ fn aws_11_architecture_in_the_regions_of_a_flavor() {
 }
 
 #[test]
-fn aws_12_unknown_architecture() {
+fn unknown_architecture() {
     let found = |architecture: &str| {
         validator(
             "aws",
@@ -327,7 +327,7 @@ fn aws_12_unknown_architecture() {
 }
 
 #[test]
-fn aws_12_capability_definitions_do_not_matter() {
+fn capability_definitions_do_not_matter() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n";
     assert!(
         validator(
@@ -340,7 +340,7 @@ fn aws_12_capability_definitions_do_not_matter() {
 }
 
 #[test]
-fn aws_13_flavors_without_capabilities() {
+fn flavors_without_capabilities() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     let at = "spec.providerConfig.machineImages[0].versions[0]";
     let found = validator("aws", "", &config(&flavors));
@@ -364,7 +364,7 @@ fn aws_13_flavors_without_capabilities() {
 }
 
 #[test]
-fn aws_14_image_not_in_provider_config() {
+fn image_not_in_provider_config() {
     let core = |image: &str| {
         format!(
             "{VOCABULARY}  machineImages: [{{name: {image}, versions: [{{version: 1.0.0, \
@@ -382,7 +382,7 @@ fn aws_14_image_not_in_provider_config() {
 }
 
 #[test]
-fn aws_14_images_without_versions_need_no_mapping() {
+fn images_without_versions_need_no_mapping() {
     assert!(
         validator(
             "aws",
@@ -394,7 +394,7 @@ fn aws_14_images_without_versions_need_no_mapping() {
 }
 
 #[test]
-fn aws_15_version_not_in_provider_config() {
+fn version_not_in_provider_config() {
     let core = |version: &str| {
         format!(
             "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: {version}, \
@@ -413,7 +413,7 @@ fn aws_15_version_not_in_provider_config() {
 }
 
 #[test]
-fn aws_16_flavor_without_a_matching_provider_flavor() {
+fn flavor_without_a_matching_provider_flavor() {
     let two = "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]";
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     assert_eq!(
@@ -440,7 +440,7 @@ fn aws_16_flavor_without_a_matching_provider_flavor() {
 }
 
 #[test]
-fn aws_16_omitted_flavors_imply_one_with_all_values() {
+fn omitted_flavors_imply_one_with_all_values() {
     let found = both(
         "cri: [{name: containerd}]",
         &format!("capabilityFlavors: [{FLAVOR}]"),
@@ -452,7 +452,7 @@ fn aws_16_omitted_flavors_imply_one_with_all_values() {
 }
 
 #[test]
-fn aws_16_flavors_are_compared_even_if_regions_are_set() {
+fn flavors_are_compared_even_if_regions_are_set() {
     let fields = format!(
         "regions: [{{name: eu, ami: a, architecture: arm64}}], capabilityFlavors: [{FLAVOR}]"
     );
@@ -466,7 +466,7 @@ fn aws_16_flavors_are_compared_even_if_regions_are_set() {
 }
 
 #[test]
-fn aws_17_architecture_without_region() {
+fn architecture_without_region() {
     let fields = "regions: [{name: eu, ami: a}]";
     let flavors = |list: &str| format!("capabilityFlavors: {list}");
     let found = both(
@@ -494,7 +494,7 @@ fn aws_17_architecture_without_region() {
 }
 
 #[test]
-fn aws_18_neither_format() {
+fn neither_format() {
     assert_eq!(
         both(
             "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]",
@@ -516,7 +516,7 @@ fn aws_18_neither_format() {
 }
 
 #[test]
-fn aws_19a_legacy_version_not_in_provider_config() {
+fn legacy_version_not_in_provider_config() {
     let other = "    machineImages: \
         [{name: gl, versions: [{version: 2.0.0, regions: [{name: eu, ami: ami-1}]}]}]\n";
     assert_eq!(
@@ -527,7 +527,7 @@ fn aws_19a_legacy_version_not_in_provider_config() {
 }
 
 #[test]
-fn aws_19b_legacy_unknown_architecture() {
+fn legacy_unknown_architecture() {
     let core = |list: &str| {
         format!(
             "  machineImages: [{{name: gl, versions: [{{version: 1.0.0, architectures: \
@@ -545,7 +545,7 @@ fn aws_19b_legacy_unknown_architecture() {
 }
 
 #[test]
-fn aws_19c_legacy_architecture_without_region() {
+fn legacy_architecture_without_region() {
     let core = |list: &str| {
         format!(
             "  machineImages: [{{name: gl, versions: [{{version: 1.0.0, architectures: \
@@ -620,7 +620,7 @@ fn errors_point_at_the_value_or_at_the_nearest_key() {
 }
 
 #[test]
-fn trap_1_the_mutator_overwrites_flavors() {
+fn the_mutator_overwrites_flavors() {
     let two = core("capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
         mutated(
@@ -643,7 +643,7 @@ fn trap_1_the_mutator_overwrites_flavors() {
 }
 
 #[test]
-fn trap_2_unused_provider_entries_are_accepted() {
+fn unused_provider_entries_are_accepted() {
     let extra = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: a}, \
         {name: eu, ami: b, architecture: arm64}]}, \
@@ -653,7 +653,7 @@ fn trap_2_unused_provider_entries_are_accepted() {
 }
 
 #[test]
-fn trap_5_regions_are_not_compared() {
+fn regions_are_not_compared() {
     let core = format!(
         "{}  regions: [{{name: eu}}, {{name: us}}]\n",
         core("capabilityFlavors: [{architecture: [amd64]}]")
@@ -669,7 +669,7 @@ fn trap_5_regions_are_not_compared() {
 }
 
 #[test]
-fn trap_6_equal_flavors_are_accepted() {
+fn equal_flavors_are_accepted() {
     assert!(
         both(
             "capabilityFlavors: [{architecture: [amd64]}]",
@@ -680,7 +680,7 @@ fn trap_6_equal_flavors_are_accepted() {
 }
 
 #[test]
-fn trap_22_an_empty_list_equals_only_an_empty_list() {
+fn an_empty_list_equals_only_an_empty_list() {
     let empty = "capabilityFlavors: [{capabilities: {architecture: [amd64], boot: []}, regions: \
         [{name: eu, ami: a}]}]";
     assert!(
@@ -698,7 +698,7 @@ fn trap_22_an_empty_list_equals_only_an_empty_list() {
 }
 
 #[test]
-fn trap_27_core_and_provider_flavors_have_different_syntax() {
+fn core_and_provider_flavors_have_different_syntax() {
     let bare = config("capabilityFlavors: [{architecture: [amd64]}]");
     let why = undecodable("aws", &bare, Webhook::Validator);
     assert_eq!(
@@ -710,7 +710,7 @@ fn trap_27_core_and_provider_flavors_have_different_syntax() {
 }
 
 #[test]
-fn trap_31_architecture_ignore_is_treated_as_unset() {
+fn architecture_ignore_is_treated_as_unset() {
     assert!(
         validator(
             "aws",

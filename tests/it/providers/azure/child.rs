@@ -48,7 +48,7 @@ const AMD64: &str = "architectures: [amd64]";
 const ARM64_ENTRY: &str = "id: x, architecture: arm64";
 
 #[test]
-fn nc0_missing_config_is_treated_as_empty() {
+fn missing_config_is_treated_as_empty() {
     assert!(child(false, "", "").is_empty());
     assert!(child(true, "", "    machineImages: []\n").is_empty());
 }
@@ -111,7 +111,7 @@ const ARM64_FLAVORS: &str =
     "capabilityFlavors: [{urn: 'a:b:c:d', capabilities: {architecture: [arm64]}}]";
 
 #[test]
-fn nc1_unmapped_image() {
+fn unmapped_image() {
     assert_eq!(
         child(false, &own("other", AMD64), ""),
         [format!("FieldValueRequired {AT}")]
@@ -137,7 +137,7 @@ fn legacy_missing_architecture() {
 }
 
 #[test]
-fn trap_11_a_new_version_of_a_legacy_parent_image_is_not_checked() {
+fn a_new_version_of_a_legacy_parent_image_is_not_checked() {
     assert!(child(false, &own("gl", AMD64), "").is_empty());
     assert!(
         child(
@@ -150,7 +150,7 @@ fn trap_11_a_new_version_of_a_legacy_parent_image_is_not_checked() {
 }
 
 #[test]
-fn nc2_unmapped_version() {
+fn unmapped_version() {
     assert_eq!(
         child(true, &own("gl", AMD64), ""),
         [format!("FieldValueRequired {AT}")]
@@ -159,7 +159,7 @@ fn nc2_unmapped_version() {
 }
 
 #[test]
-fn nc3_version_of_the_parent_needs_no_mapping() {
+fn version_of_the_parent_needs_no_mapping() {
     let core = "  machineImages: \
         [{name: gl, versions: [{version: 1.0.0, expirationDate: '2040-01-01T00:00:00Z'}]}]\n";
     assert!(child(true, core, "").is_empty());
@@ -197,7 +197,7 @@ fn missing_architecture_of_the_legacy_format() {
 }
 
 #[test]
-fn nc5_version_is_in_the_parent() {
+fn version_is_in_the_parent() {
     let core =
         "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
     let config =
@@ -220,7 +220,7 @@ fn nc5_version_is_in_the_parent() {
 }
 
 #[test]
-fn nc6_image_not_in_the_child() {
+fn image_not_in_the_child() {
     assert_eq!(
         child(false, "", &own_config("other", &[OLD])),
         [format!("FieldValueRequired {AT}[0]")]
@@ -229,7 +229,7 @@ fn nc6_image_not_in_the_child() {
 }
 
 #[test]
-fn nc7_version_not_in_the_child() {
+fn version_not_in_the_child() {
     let core = "  machineImages: [{name: other, versions: []}]\n";
     // There is no other finding about it.
     assert_eq!(
@@ -258,7 +258,7 @@ fn legacy_excess_architecture() {
 }
 
 #[test]
-fn trap_12_omitted_legacy_architectures_make_every_entry_extra() {
+fn omitted_legacy_architectures_make_every_entry_extra() {
     assert_eq!(
         child(
             false,
@@ -366,7 +366,7 @@ fn mutator_writes_the_flavors_of_a_child() {
 }
 
 #[test]
-fn trap_15_merging_appends_duplicate_versions() {
+fn merging_appends_duplicate_versions() {
     let (core, parent) = parent(false);
     let again = format!(
         "    machineImages: [{{name: gl, versions: [{{version: 1.0.0, id: x}}, {{version: 1.0.0, \
@@ -406,21 +406,22 @@ fn merging_adds_machine_types_that_the_parent_lacks() {
     let (core, parent) = parent(false);
     let part = |parent: &str, child: &str| {
         on_child("azure", [&core, ""], [parent, child], |child| {
-            let (of_parent, part) = (child.of_parent.unwrap(), child.part.unwrap());
+            let (parent_part, part) = (child.of_parent.unwrap(), child.part.unwrap());
             let merged =
                 child
                     .provider
-                    .merged(&of_parent.config, &part.config, &child.parent.vocabulary);
-            cpcap::provider::merge::render(child.provider, &merged, of_parent, part).unwrap()
+                    .merged(&parent_part.config, &part.config, &child.parent.vocabulary);
+            cpcap::gardener::provider::merge::render(child.provider, &merged, parent_part, part)
+                .unwrap()
         })
     };
     let types = |list: &str| format!("    machineTypes: {list}\n");
-    let of_parent = format!(
+    let parent_part = format!(
         "{parent}{}",
         types("[{name: a, acceleratedNetworking: true}]")
     );
     let merged = part(
-        &of_parent,
+        &parent_part,
         &types("[{name: a}, {name: b, acceleratedNetworking: false}, {name: c}]"),
     );
     assert_eq!(

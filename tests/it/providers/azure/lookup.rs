@@ -1,8 +1,8 @@
 //! Azure: image lookup and accelerated networking for workers.
 
-use cpcap::effective;
-use cpcap::provider::azure::PROVIDER;
-use cpcap::provider::lookup::Catalog;
+use cpcap::gardener::effective;
+use cpcap::gardener::provider::azure::PROVIDER;
+use cpcap::gardener::provider::lookup::Catalog;
 
 use super::{DOMAINS, FLAVOR, IMAGE, OLD, config, core, entries};
 use crate::providers::run::{look_up, on_profile};
@@ -96,7 +96,7 @@ fn lookup_tries_the_next_image_with_the_same_name() {
 }
 
 #[test]
-fn trap_6_equal_flavors_are_ambiguous() {
+fn equal_flavors_are_ambiguous() {
     assert_eq!(
         find(
             &core("[]"),
@@ -117,12 +117,12 @@ fn accelerated(core: &str, config: &str, machine_type: &str) -> bool {
         let artifact = catalog
             .find("gl", "1.0.0", "anywhere", machine_type, "amd64")
             .unwrap();
-        let of = stored
+        let item = stored
             .machine_types
             .iter()
-            .find(|of| *of.name == machine_type)
+            .find(|item| *item.name == machine_type)
             .unwrap();
-        PROVIDER.accelerates.unwrap()(&stored, part, of, &artifact)
+        PROVIDER.accelerates.unwrap()(&stored, part, item, &artifact)
     })
 }
 
@@ -141,9 +141,9 @@ fn networking_is_accelerated_if_image_and_machine_type_support_it() {
 
 #[test]
 fn networking_is_accelerated_without_capabilities_for_marked_machine_types() {
-    let marked = |of: &str, fields: &str| {
+    let marked = |item: &str, fields: &str| {
         format!(
-            "{}    machineTypes: [{{name: {of}, acceleratedNetworking: true}}]\n",
+            "{}    machineTypes: [{{name: {item}, acceleratedNetworking: true}}]\n",
             config(fields)
         )
     };
@@ -154,7 +154,7 @@ fn networking_is_accelerated_without_capabilities_for_marked_machine_types() {
 }
 
 #[test]
-fn trap_10_networking_is_never_accelerated_if_the_capability_is_undefined() {
+fn networking_is_never_accelerated_if_the_capability_is_undefined() {
     let config = format!(
         "{}    machineTypes: [{{name: any, acceleratedNetworking: true}}]\n",
         config(ACCELERATED)

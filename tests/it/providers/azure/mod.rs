@@ -3,7 +3,7 @@
 mod child;
 mod lookup;
 
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{mutated, pointed, undecodable};
 use super::{VOCABULARY, validator};
@@ -99,7 +99,7 @@ fn decoding_is_strict_and_needs_a_header() {
 }
 
 #[test]
-fn azure_1_no_fault_domains() {
+fn no_fault_domains() {
     let config =
         |list: &str| config(OLD).replace("countFaultDomains: [{region: eu, count: 2}]", list);
     for list in [
@@ -123,7 +123,7 @@ fn azure_1_no_fault_domains() {
 }
 
 #[test]
-fn azure_2_fault_domain_without_a_region() {
+fn fault_domain_without_a_region() {
     let config = |region: &str| config(OLD).replace("{region: eu, count: 2}", region);
     let faults = ["FieldValueRequired spec.providerConfig.countFaultDomains[0].region"];
     assert_eq!(validator("azure", IMAGE, &config("{count: 2}")), faults);
@@ -135,7 +135,7 @@ fn azure_2_fault_domain_without_a_region() {
 }
 
 #[test]
-fn azure_3_negative_count_of_fault_domains() {
+fn negative_count_of_fault_domains() {
     let config = |count: i32| config(OLD).replace("count: 2", &format!("count: {count}"));
     assert_eq!(
         validator("azure", IMAGE, &config(-1)),
@@ -146,7 +146,7 @@ fn azure_3_negative_count_of_fault_domains() {
 }
 
 #[test]
-fn azure_4_update_domains() {
+fn update_domains() {
     let config = |list: &str| config(OLD).replace("[{region: eu, count: 5}]", list);
     let at = "spec.providerConfig.countUpdateDomains";
     assert_eq!(
@@ -177,7 +177,7 @@ fn azure_4_update_domains() {
 }
 
 #[test]
-fn azure_5_no_provider_images() {
+fn no_provider_images() {
     let none = format!("{DOMAINS}    machineImages: []\n");
     assert_eq!(
         validator("azure", "", &none),
@@ -187,7 +187,7 @@ fn azure_5_no_provider_images() {
 }
 
 #[test]
-fn azure_6_names_and_versions() {
+fn names_and_versions() {
     let config = |images: &str| format!("{DOMAINS}    machineImages: {images}\n");
     let at = "spec.providerConfig.machineImages[0]";
     assert_eq!(
@@ -222,7 +222,7 @@ fn azure_6_names_and_versions() {
 }
 
 #[test]
-fn azure_7_id_with_flavors() {
+fn id_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     for id in [
         OLD,
@@ -244,7 +244,7 @@ fn azure_7_id_with_flavors() {
 }
 
 #[test]
-fn azure_8_architecture_with_flavors() {
+fn architecture_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     for architecture in ["amd64", "''"] {
         assert_eq!(
@@ -256,7 +256,7 @@ fn azure_8_architecture_with_flavors() {
 }
 
 #[test]
-fn azure_9_accelerated_networking_with_flavors() {
+fn accelerated_networking_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     for value in ["true", "false"] {
         let found = entry(&format!("acceleratedNetworking: {value}, {flavors}"));
@@ -276,7 +276,7 @@ fn azure_9_accelerated_networking_with_flavors() {
 }
 
 #[test]
-fn azure_10_flavors_must_match_capability_definitions() {
+fn flavors_must_match_capability_definitions() {
     let flavors = |capabilities: &str| {
         entry(&format!(
             "capabilityFlavors: [{{urn: 'a:b:c:d', capabilities: {capabilities}}}]"
@@ -311,7 +311,7 @@ fn azure_10_flavors_must_match_capability_definitions() {
 }
 
 #[test]
-fn azure_11_architecture_of_the_legacy_format() {
+fn architecture_of_the_legacy_format() {
     for architecture in ["riscv", "''"] {
         let found = entry(&format!("{OLD}, architecture: {architecture}"));
         assert_eq!(found, [format!("FieldValueNotSupported {AT}.architecture")]);
@@ -321,7 +321,7 @@ fn azure_11_architecture_of_the_legacy_format() {
 }
 
 #[test]
-fn azure_12_neither_format() {
+fn neither_format() {
     for fields in [
         "architecture: amd64",
         "acceleratedNetworking: true",
@@ -334,7 +334,7 @@ fn azure_12_neither_format() {
 }
 
 #[test]
-fn azure_13_exactly_one_id() {
+fn exactly_one_id() {
     assert_eq!(
         entry(&format!("{OLD}, id: x")),
         [format!("FieldValueRequired {AT}")]
@@ -368,10 +368,10 @@ fn azure_13_exactly_one_id() {
 #[track_caller]
 fn id(field: &str, value: &str) -> Vec<String> {
     let found = entry(&format!("{field}: '{value}'"));
-    let of_flavor = entry(&format!(
+    let flavor_index = entry(&format!(
         "capabilityFlavors: [{{{field}: '{value}', capabilities: {{architecture: [amd64]}}}}]"
     ));
-    let lifted: Vec<String> = of_flavor
+    let lifted: Vec<String> = flavor_index
         .iter()
         .map(|fault| fault.replace(".capabilityFlavors[0]", ""))
         .collect();
@@ -380,13 +380,13 @@ fn id(field: &str, value: &str) -> Vec<String> {
 }
 
 #[test]
-fn azure_14a_empty_urn() {
+fn empty_urn() {
     assert_eq!(id("urn", ""), [format!("FieldValueRequired {AT}.urn")]);
     assert!(id("urn", "a:b:c:d").is_empty());
 }
 
 #[test]
-fn azure_14b_urn_of_four_parts() {
+fn urn_of_four_parts() {
     for urn in ["a", "a:b:c", "a:b:c:d:e"] {
         assert_eq!(id("urn", urn), [format!("FieldValueInvalid {AT}.urn")]);
     }
@@ -394,13 +394,13 @@ fn azure_14b_urn_of_four_parts() {
 }
 
 #[test]
-fn azure_14c_empty_id() {
+fn empty_id() {
     assert_eq!(id("id", ""), [format!("FieldValueRequired {AT}.id")]);
     assert!(id("id", "anything").is_empty());
 }
 
 #[test]
-fn azure_14d_empty_community_gallery_image() {
+fn empty_community_gallery_image() {
     assert_eq!(
         id("communityGalleryImageID", ""),
         [format!("FieldValueRequired {AT}.communityGalleryImageID")]
@@ -415,7 +415,7 @@ fn azure_14d_empty_community_gallery_image() {
 }
 
 #[test]
-fn azure_14e_community_gallery_image_of_seven_parts() {
+fn community_gallery_image_of_seven_parts() {
     for value in [
         "CommunityGalleries/g/Images/i/versions/1",
         "/CommunityGalleries/g",
@@ -431,7 +431,7 @@ fn azure_14e_community_gallery_image_of_seven_parts() {
 }
 
 #[test]
-fn azure_14f_community_gallery_image_of_another_kind() {
+fn community_gallery_image_of_another_kind() {
     let value = "/SharedGalleries/g/Images/i/versions/1";
     assert_eq!(
         id("communityGalleryImageID", value),
@@ -447,7 +447,7 @@ fn azure_14f_community_gallery_image_of_another_kind() {
 }
 
 #[test]
-fn azure_14g_empty_shared_gallery_image() {
+fn empty_shared_gallery_image() {
     assert_eq!(
         id("sharedGalleryImageID", ""),
         [format!("FieldValueRequired {AT}.sharedGalleryImageID")]
@@ -462,7 +462,7 @@ fn azure_14g_empty_shared_gallery_image() {
 }
 
 #[test]
-fn azure_14h_shared_gallery_image_of_seven_parts() {
+fn shared_gallery_image_of_seven_parts() {
     assert_eq!(
         id("sharedGalleryImageID", "/SharedGalleries/g/Images/i"),
         [format!("FieldValueInvalid {AT}.sharedGalleryImageID")]
@@ -471,7 +471,7 @@ fn azure_14h_shared_gallery_image_of_seven_parts() {
 }
 
 #[test]
-fn azure_14i_shared_gallery_image_of_another_kind() {
+fn shared_gallery_image_of_another_kind() {
     let value = "/CommunityGalleries/g/Images/i/Versions/1";
     assert_eq!(
         id("sharedGalleryImageID", value),
@@ -487,7 +487,7 @@ fn azure_14i_shared_gallery_image_of_another_kind() {
 }
 
 #[test]
-fn azure_15_flavors_without_capabilities() {
+fn flavors_without_capabilities() {
     let found = validator(
         "azure",
         IMAGE,
@@ -508,7 +508,7 @@ fn azure_15_flavors_without_capabilities() {
 }
 
 #[test]
-fn azure_16_legacy_format_without_capabilities() {
+fn legacy_format_without_capabilities() {
     let found = |fields: &str| validator("azure", "", &config(fields));
     assert_eq!(
         found("architecture: amd64"),
@@ -541,7 +541,7 @@ fn a_structural_error_skips_the_mapping_check() {
 }
 
 #[test]
-fn azure_17_image_not_in_provider_config() {
+fn image_not_in_provider_config() {
     let core = |name: &str| {
         format!("  machineImages: [{{name: {name}, versions: [{{version: 1.0.0}}]}}]\n")
     };
@@ -554,7 +554,7 @@ fn azure_17_image_not_in_provider_config() {
 }
 
 #[test]
-fn azure_18_version_not_in_provider_config() {
+fn version_not_in_provider_config() {
     let core = |version: &str| {
         format!(
             "{VOCABULARY}  machineImages: [{{name: gl, versions: [{{version: {version}, \
@@ -569,7 +569,7 @@ fn azure_18_version_not_in_provider_config() {
 }
 
 #[test]
-fn azure_19_flavor_not_in_the_first_entry_with_flavors() {
+fn flavor_not_in_the_first_entry_with_flavors() {
     let (amd64, arm64) = (
         "{urn: 'a:b:c:d', capabilities: {architecture: [amd64]}}",
         "{id: x, capabilities: {architecture: [arm64]}}",
@@ -598,7 +598,7 @@ fn azure_19_flavor_not_in_the_first_entry_with_flavors() {
 }
 
 #[test]
-fn azure_20_architecture_without_an_entry_in_the_legacy_format() {
+fn architecture_without_an_entry_in_the_legacy_format() {
     let two = core("[{architecture: [amd64], boot: [uefi]}, {architecture: [arm64]}]");
     assert_eq!(
         validator("azure", &two, &config(OLD)),
@@ -621,7 +621,7 @@ fn azure_20_architecture_without_an_entry_in_the_legacy_format() {
 }
 
 #[test]
-fn azure_21a_legacy_unknown_architecture() {
+fn legacy_unknown_architecture() {
     let found = validator("azure", &legacy("[amd64, riscv]"), &config(OLD));
     assert_eq!(
         found,
@@ -634,7 +634,7 @@ fn azure_21a_legacy_unknown_architecture() {
 }
 
 #[test]
-fn azure_21b_legacy_architecture_without_an_entry() {
+fn legacy_architecture_without_an_entry() {
     assert_eq!(
         validator("azure", &legacy("[amd64, arm64]"), &config(OLD)),
         [format!("FieldValueRequired {CORE}")]
@@ -755,7 +755,7 @@ fn mutator_clears_flavors_for_entries_in_neither_format() {
 }
 
 #[test]
-fn trap_1_the_mutator_overwrites_flavors() {
+fn the_mutator_overwrites_flavors() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
         mutated(
@@ -768,7 +768,7 @@ fn trap_1_the_mutator_overwrites_flavors() {
 }
 
 #[test]
-fn trap_2_unused_provider_entries_are_accepted() {
+fn unused_provider_entries_are_accepted() {
     let extra = format!(
         "{DOMAINS}    machineTypes: [{{name: unknown}}]\n    machineImages: [{{name: gl, \
          versions: [{{version: 1.0.0, {OLD}}}, {{version: 2.0.0, {OLD}}}]}}, {{name: other, \
@@ -778,7 +778,7 @@ fn trap_2_unused_provider_entries_are_accepted() {
 }
 
 #[test]
-fn trap_6_equal_flavors_are_accepted() {
+fn equal_flavors_are_accepted() {
     assert!(
         validator(
             "azure",
@@ -790,7 +790,7 @@ fn trap_6_equal_flavors_are_accepted() {
 }
 
 #[test]
-fn trap_10_legacy_entries_add_an_undefined_capability() {
+fn legacy_entries_add_an_undefined_capability() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
@@ -805,7 +805,7 @@ fn trap_10_legacy_entries_add_an_undefined_capability() {
 }
 
 #[test]
-fn trap_13_missing_update_domains_skip_the_mapping_check() {
+fn missing_update_domains_skip_the_mapping_check() {
     let without = config(OLD).replace("    countUpdateDomains: [{region: eu, count: 5}]\n", "");
     let core = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
@@ -815,7 +815,7 @@ fn trap_13_missing_update_domains_skip_the_mapping_check() {
 }
 
 #[test]
-fn trap_22_an_empty_list_equals_only_an_empty_list() {
+fn an_empty_list_equals_only_an_empty_list() {
     let empty =
         config("capabilityFlavors: [{id: x, capabilities: {architecture: [amd64], boot: []}}]");
     assert!(
@@ -833,7 +833,7 @@ fn trap_22_an_empty_list_equals_only_an_empty_list() {
 }
 
 #[test]
-fn trap_25_only_gallery_types_are_case_insensitive() {
+fn only_gallery_types_are_case_insensitive() {
     let core = |name: &str, version: &str| {
         format!("  machineImages: [{{name: {name}, versions: [{{version: {version}}}]}}]\n")
     };
@@ -849,7 +849,7 @@ fn trap_25_only_gallery_types_are_case_insensitive() {
 }
 
 #[test]
-fn trap_27_core_and_provider_flavors_have_different_syntax() {
+fn core_and_provider_flavors_have_different_syntax() {
     let why = undecodable(
         "azure",
         &config("capabilityFlavors: [{architecture: [amd64]}]"),
@@ -864,7 +864,7 @@ fn trap_27_core_and_provider_flavors_have_different_syntax() {
 }
 
 #[test]
-fn trap_29_images_without_versions_are_compared_too() {
+fn images_without_versions_are_compared_too() {
     assert_eq!(
         validator(
             "azure",
@@ -884,7 +884,7 @@ fn trap_29_images_without_versions_are_compared_too() {
 }
 
 #[test]
-fn trap_30_legacy_architectures_are_not_compared_with_capability_definitions() {
+fn legacy_architectures_are_not_compared_with_capability_definitions() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     let config = entries(&[
@@ -900,7 +900,7 @@ fn trap_30_legacy_architectures_are_not_compared_with_capability_definitions() {
 }
 
 #[test]
-fn trap_32_using_both_formats_skips_their_validation() {
+fn using_both_formats_skips_their_validation() {
     let found = entry(
         "urn: x, architecture: riscv, capabilityFlavors: [{urn: z, capabilities: {net: [x]}}]",
     );

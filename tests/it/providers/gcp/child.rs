@@ -53,7 +53,7 @@ const ARM64_FLAVORS: &str =
     "capabilityFlavors: [{image: x, capabilities: {architecture: [arm64]}}]";
 
 #[test]
-fn nc0_missing_config_is_treated_as_empty() {
+fn missing_config_is_treated_as_empty() {
     assert!(child(false, "", "").is_empty());
     assert!(child(true, "", "    machineImages: []\n").is_empty());
 }
@@ -75,7 +75,7 @@ fn ncs_provider_images_are_validated() {
 }
 
 #[test]
-fn nc1_unmapped_image() {
+fn unmapped_image() {
     assert_eq!(
         child(false, &own("other", LISTED), ""),
         [format!("FieldValueRequired {AT}")]
@@ -84,7 +84,7 @@ fn nc1_unmapped_image() {
 }
 
 #[test]
-fn nc2_unmapped_version() {
+fn unmapped_version() {
     assert_eq!(
         child(true, &own("gl", LISTED), ""),
         [format!("FieldValueRequired {AT}")]
@@ -93,7 +93,7 @@ fn nc2_unmapped_version() {
 }
 
 #[test]
-fn nc3_version_of_the_parent_is_not_compared() {
+fn version_of_the_parent_is_not_compared() {
     assert!(child(true, &again(&own("gl", LISTED)), "").is_empty());
     // It is not compared even if it has an entry, although that entry is forbidden.
     let found = child(
@@ -203,7 +203,7 @@ fn missing_architecture_of_the_legacy_format() {
 }
 
 #[test]
-fn nc5_version_is_in_the_parent() {
+fn version_is_in_the_parent() {
     let found = child(
         false,
         &again(&own("gl", LISTED)),
@@ -214,7 +214,7 @@ fn nc5_version_is_in_the_parent() {
 }
 
 #[test]
-fn nc6_image_not_in_the_child() {
+fn image_not_in_the_child() {
     assert_eq!(
         child(false, "", &own_config("other", &[OLD])),
         [format!("FieldValueRequired {AT}[0]")]
@@ -223,7 +223,7 @@ fn nc6_image_not_in_the_child() {
 }
 
 #[test]
-fn nc7_version_not_in_the_child() {
+fn version_not_in_the_child() {
     let core = "  machineImages: [{name: other, versions: []}]\n";
     let invalid = format!("FieldValueInvalid {AT}[0].versions[0]");
     // Under a legacy parent, it is also reported as an extra entry.
@@ -245,7 +245,7 @@ fn legacy_excess_architecture() {
 }
 
 #[test]
-fn trap_12_omitted_legacy_architectures_make_every_entry_extra() {
+fn omitted_legacy_architectures_make_every_entry_extra() {
     let found = child(
         false,
         &own("gl", "architectures: []"),
@@ -272,7 +272,7 @@ fn mutator_writes_the_flavors_of_a_child() {
 }
 
 #[test]
-fn trap_15_merging_appends_duplicate_versions() {
+fn merging_appends_duplicate_versions() {
     let (core, config) = parent(false);
     let images = merged(
         "gcp",

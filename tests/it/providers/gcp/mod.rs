@@ -2,7 +2,7 @@
 
 mod child;
 
-use cpcap::provider::part::{Undecodable, Webhook};
+use cpcap::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, mutated, pointed, undecodable};
 use super::{VOCABULARY, validator};
@@ -89,7 +89,7 @@ fn decoding_is_strict_and_needs_a_header() {
 }
 
 #[test]
-fn gcp_1_no_provider_images() {
+fn no_provider_images() {
     let found = validator("gcp", IMAGE, "    machineImages: []\n");
     assert_eq!(
         found,
@@ -102,7 +102,7 @@ fn gcp_1_no_provider_images() {
 }
 
 #[test]
-fn gcp_2_names_and_versions() {
+fn names_and_versions() {
     let found = |images: &str| validator("gcp", "", &format!("    machineImages: {images}\n"));
     let at = "spec.providerConfig.machineImages[0]";
     assert_eq!(
@@ -121,7 +121,7 @@ fn gcp_2_names_and_versions() {
 }
 
 #[test]
-fn gcp_3_image_with_flavors() {
+fn image_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     assert_eq!(
         entry(&format!("{OLD}, {flavors}")),
@@ -135,7 +135,7 @@ fn gcp_3_image_with_flavors() {
 }
 
 #[test]
-fn gcp_4_flavors_must_match_capability_definitions() {
+fn flavors_must_match_capability_definitions() {
     let flavors = |capabilities: &str| {
         entry(&format!(
             "capabilityFlavors: [{{image: x, capabilities: {capabilities}}}]"
@@ -158,7 +158,7 @@ fn gcp_4_flavors_must_match_capability_definitions() {
 }
 
 #[test]
-fn gcp_5_flavor_without_an_image() {
+fn flavor_without_an_image() {
     let flavor = |fields: &str| {
         config(&format!(
             "capabilityFlavors: [{{{fields}capabilities: {{architecture: [amd64]}}}}]"
@@ -175,7 +175,7 @@ fn gcp_5_flavor_without_an_image() {
 }
 
 #[test]
-fn gcp_6_architecture_with_flavors() {
+fn architecture_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     assert_eq!(
         entry(&format!("architecture: amd64, {flavors}")),
@@ -185,7 +185,7 @@ fn gcp_6_architecture_with_flavors() {
 }
 
 #[test]
-fn gcp_7_architecture_of_the_legacy_format() {
+fn architecture_of_the_legacy_format() {
     for architecture in ["riscv", "''"] {
         assert_eq!(
             entry(&format!("{OLD}, architecture: {architecture}")),
@@ -197,7 +197,7 @@ fn gcp_7_architecture_of_the_legacy_format() {
 }
 
 #[test]
-fn gcp_8_neither_format() {
+fn neither_format() {
     for fields in [
         "architecture: riscv",
         "image: ''",
@@ -213,7 +213,7 @@ fn gcp_8_neither_format() {
 }
 
 #[test]
-fn gcp_9_flavors_without_capabilities() {
+fn flavors_without_capabilities() {
     let found = validator(
         "gcp",
         IMAGE,
@@ -234,7 +234,7 @@ fn gcp_9_flavors_without_capabilities() {
 }
 
 #[test]
-fn gcp_10_no_image_without_capabilities() {
+fn no_image_without_capabilities() {
     assert_eq!(
         validator("gcp", "", &config("architecture: amd64")),
         [format!("FieldValueRequired {AT}.image")]
@@ -247,7 +247,7 @@ fn gcp_10_no_image_without_capabilities() {
 }
 
 #[test]
-fn gcp_11_architecture_without_capabilities() {
+fn architecture_without_capabilities() {
     for architecture in ["riscv", "''"] {
         let found = validator(
             "gcp",
@@ -277,7 +277,7 @@ fn a_structural_error_does_not_skip_the_mapping_check() {
 }
 
 #[test]
-fn gcp_12_image_not_in_provider_config() {
+fn image_not_in_provider_config() {
     let core = |name: &str| {
         format!("  machineImages: [{{name: {name}, versions: [{{version: 1.0.0}}]}}]\n")
     };
@@ -299,7 +299,7 @@ fn gcp_12_image_not_in_provider_config() {
 }
 
 #[test]
-fn gcp_13_version_not_in_provider_config() {
+fn version_not_in_provider_config() {
     let other = core("[{architecture: [amd64]}]").replace("1.0.0", "2.0.0");
     assert_eq!(
         validator("gcp", &other, &config(OLD)),
@@ -309,7 +309,7 @@ fn gcp_13_version_not_in_provider_config() {
 }
 
 #[test]
-fn gcp_14_flavor_not_in_the_first_entry_with_flavors() {
+fn flavor_not_in_the_first_entry_with_flavors() {
     let arm64 = "{image: x, capabilities: {architecture: [arm64]}}";
     let new = |flavors: &str| format!("capabilityFlavors: [{flavors}]");
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
@@ -332,7 +332,7 @@ fn gcp_14_flavor_not_in_the_first_entry_with_flavors() {
 }
 
 #[test]
-fn gcp_15_architecture_without_an_entry_in_the_legacy_format() {
+fn architecture_without_an_entry_in_the_legacy_format() {
     let two = core("[{architecture: [amd64], boot: [uefi]}, {architecture: [arm64]}]");
     assert_eq!(
         validator("gcp", &two, &config(OLD)),
@@ -353,7 +353,7 @@ fn gcp_15_architecture_without_an_entry_in_the_legacy_format() {
 }
 
 #[test]
-fn gcp_16a_legacy_unknown_architecture() {
+fn legacy_unknown_architecture() {
     let found = validator("gcp", &legacy("[amd64, riscv]"), &config(OLD));
     assert_eq!(
         found,
@@ -366,7 +366,7 @@ fn gcp_16a_legacy_unknown_architecture() {
 }
 
 #[test]
-fn gcp_16b_legacy_architecture_without_an_entry() {
+fn legacy_architecture_without_an_entry() {
     assert_eq!(
         validator("gcp", &legacy("[amd64, arm64]"), &config(OLD)),
         [format!("FieldValueRequired {CORE}")]
@@ -439,7 +439,7 @@ fn mutator_clears_flavors_for_entries_in_neither_format() {
 }
 
 #[test]
-fn trap_1_the_mutator_overwrites_flavors() {
+fn the_mutator_overwrites_flavors() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
         mutated(
@@ -452,7 +452,7 @@ fn trap_1_the_mutator_overwrites_flavors() {
 }
 
 #[test]
-fn trap_2_unused_provider_entries_are_accepted() {
+fn unused_provider_entries_are_accepted() {
     let extra = format!(
         "    machineImages: [{{name: gl, versions: [{{version: 1.0.0, {OLD}}}, {{version: 1.0.0, \
          {ARM64}}}, {{version: 2.0.0, {OLD}}}]}}, {{name: other, versions: [{{version: 1.0.0, \
@@ -462,7 +462,7 @@ fn trap_2_unused_provider_entries_are_accepted() {
 }
 
 #[test]
-fn trap_22_an_empty_list_equals_only_an_empty_list() {
+fn an_empty_list_equals_only_an_empty_list() {
     let empty =
         config("capabilityFlavors: [{image: x, capabilities: {architecture: [amd64], boot: []}}]");
     assert!(validator("gcp", &core("[{architecture: [amd64], boot: []}]"), &empty).is_empty());
@@ -473,7 +473,7 @@ fn trap_22_an_empty_list_equals_only_an_empty_list() {
 }
 
 #[test]
-fn trap_23_flavors_cannot_be_combined_to_map_another() {
+fn flavors_cannot_be_combined_to_map_another() {
     let flavor = |boot: &str| {
         format!("{{image: x, capabilities: {{architecture: [amd64], boot: [{boot}]}}}}")
     };
@@ -497,7 +497,7 @@ fn trap_23_flavors_cannot_be_combined_to_map_another() {
 }
 
 #[test]
-fn trap_25_names_are_case_sensitive() {
+fn names_are_case_sensitive() {
     assert_eq!(
         validator("gcp", &IMAGE.replace("gl", "GL"), &config(OLD)),
         ["FieldValueRequired spec.machineImages[0]"]
@@ -509,7 +509,7 @@ fn trap_25_names_are_case_sensitive() {
 }
 
 #[test]
-fn trap_27_core_and_provider_flavors_have_different_syntax() {
+fn core_and_provider_flavors_have_different_syntax() {
     let why = undecodable(
         "gcp",
         &config("capabilityFlavors: [{architecture: [amd64]}]"),
@@ -524,7 +524,7 @@ fn trap_27_core_and_provider_flavors_have_different_syntax() {
 }
 
 #[test]
-fn trap_30_legacy_architectures_are_not_compared_with_capability_definitions() {
+fn legacy_architectures_are_not_compared_with_capability_definitions() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     assert!(validator("gcp", core, &entries(&[OLD, ARM64])).is_empty());
@@ -535,7 +535,7 @@ fn trap_30_legacy_architectures_are_not_compared_with_capability_definitions() {
 }
 
 #[test]
-fn trap_32_using_both_formats_skips_their_validation_but_not_the_mapping_check() {
+fn using_both_formats_skips_their_validation_but_not_the_mapping_check() {
     let both =
         format!("{OLD}, architecture: riscv, capabilityFlavors: [{{capabilities: {{net: [x]}}}}]");
     assert_eq!(entry(&both), [format!("FieldValueForbidden {AT}.image")]);
@@ -616,7 +616,7 @@ fn lookup_tries_the_next_image_with_the_same_name() {
 }
 
 #[test]
-fn trap_6_equal_flavors_are_accepted_but_ambiguous() {
+fn equal_flavors_are_accepted_but_ambiguous() {
     let core = core("[{architecture: [amd64]}]");
     let twice = config(&format!("capabilityFlavors: [{FLAVOR}, {FLAVOR}]"));
     assert!(validator("gcp", &core, &twice).is_empty());

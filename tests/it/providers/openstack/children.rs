@@ -31,7 +31,7 @@ fn parents() -> (&'static str, String) {
 fn child_may_set_nothing_but_images() {
     let (legacy, _) = parents();
     let found = |fields: &str| child(legacy, "", &format!("    machineImages: []\n{fields}"));
-    let refused = ["FieldValueForbidden spec.providerConfig"];
+    let rejected = ["FieldValueForbidden spec.providerConfig"];
     for fields in [
         "    keystoneURL: k\n",
         "    keystoneForceInsecure: true\n",
@@ -40,7 +40,7 @@ fn child_may_set_nothing_but_images() {
         "    requestTimeout: 0s\n",
         "    constraints: {floatingPools: [{name: ''}]}\n    dnsServers: [nonsense]\n",
     ] {
-        assert_eq!(found(fields), refused, "{fields}");
+        assert_eq!(found(fields), rejected, "{fields}");
     }
     for fields in [
         "",
@@ -56,7 +56,7 @@ fn child_may_set_nothing_but_images() {
 fn child_under_a_legacy_parent_is_compared_by_region() {
     let (legacy, _) = parents();
     let found = |core: &str, fields: &str| child(legacy, core, &own(fields));
-    let refused = all(["Required machineImages"]);
+    let rejected = all(["Required machineImages"]);
     let both = own_core("architectures: [amd64, arm64]");
     assert!(
         found(
@@ -71,12 +71,12 @@ fn child_under_a_legacy_parent_is_compared_by_region() {
             &both,
             "regions: [{name: eu, id: a}, {name: us, id: b, architecture: arm64}]"
         ),
-        [refused.clone(), refused.clone()].concat()
+        [rejected.clone(), rejected.clone()].concat()
     );
     // A global image alone does not count in a child.
     assert_eq!(
         found(&own_core("architectures: [amd64]"), "image: a"),
-        refused
+        rejected
     );
     let excess = found(
         &own_core("architectures: [amd64]"),

@@ -36,13 +36,13 @@ fn classes(classes: &str) -> Vec<String> {
 }
 
 #[test]
-fn os_1_no_floating_pools() {
+fn no_floating_pools() {
     assert_eq!(pools(""), all(["Required constraints.floatingPools"]));
     assert!(pools("{name: fp}").is_empty());
 }
 
 #[test]
-fn os_2_pool_without_a_name() {
+fn pool_without_a_name() {
     assert_eq!(
         pools("{name: fp}, {name: ''}"),
         all(["Required constraints.floatingPools[1].name"])
@@ -51,7 +51,7 @@ fn os_2_pool_without_a_name() {
 }
 
 #[test]
-fn os_3_pool_with_an_empty_region() {
+fn pool_with_an_empty_region() {
     assert_eq!(
         pools("{name: fp, region: ''}"),
         all(["Required constraints.floatingPools[0].region"])
@@ -60,7 +60,7 @@ fn os_3_pool_with_an_empty_region() {
 }
 
 #[test]
-fn os_4_pool_with_an_empty_domain() {
+fn pool_with_an_empty_domain() {
     assert_eq!(
         pools("{name: fp, domain: ''}"),
         all(["Required constraints.floatingPools[0].domain"])
@@ -69,7 +69,7 @@ fn os_4_pool_with_an_empty_domain() {
 }
 
 #[test]
-fn os_5_pool_twice() {
+fn pool_twice() {
     let twice = all(["Duplicate constraints.floatingPools[1].name"]);
     assert_eq!(
         pools("{name: fp, region: eu}, {name: fp, region: eu}"),
@@ -99,7 +99,7 @@ fn aliased_entries_are_duplicates() {
 }
 
 #[test]
-fn os_6_purpose_of_a_class() {
+fn purpose_of_a_class() {
     assert_eq!(classes("{name: c, purpose: public}"), ["Invalid [0]"]);
     assert_eq!(classes("{name: c, purpose: ''}"), ["Invalid [0]"]);
     assert!(
@@ -112,7 +112,7 @@ fn os_6_purpose_of_a_class() {
 }
 
 #[test]
-fn os_6_network_of_a_class() {
+fn network_of_a_class() {
     assert_eq!(
         classes("{name: c, floatingNetworkID: net}"),
         ["Invalid [0].floatingNetworkID"]
@@ -121,7 +121,7 @@ fn os_6_network_of_a_class() {
 }
 
 #[test]
-fn os_6_subnet_id_of_a_class() {
+fn subnet_id_of_a_class() {
     assert_eq!(
         classes("{name: c, floatingSubnetID: ''}"),
         ["Invalid [0].floatingSubnetID"]
@@ -141,13 +141,13 @@ fn os_6_subnet_id_of_a_class() {
 }
 
 #[test]
-fn os_6_class_without_a_name() {
+fn class_without_a_name() {
     assert_eq!(classes("{purpose: vpn}"), ["Required [0].name"]);
     assert!(classes("{name: c, purpose: vpn}").is_empty());
 }
 
 #[test]
-fn os_6_empty_subnet_name_or_tags() {
+fn empty_subnet_name_or_tags() {
     assert_eq!(
         classes("{name: c, floatingSubnetName: ''}"),
         ["Required [0].floatingSubnetName"]
@@ -160,7 +160,7 @@ fn os_6_empty_subnet_name_or_tags() {
 }
 
 #[test]
-fn os_6_class_string_fields() {
+fn class_string_fields() {
     for wrong in ["a{b", "a}b", "a[b", "a]b", "a\\nb"] {
         assert_eq!(
             classes(&format!("{{name: \"{wrong}\"}}")),
@@ -180,7 +180,7 @@ fn os_6_class_string_fields() {
 }
 
 #[test]
-fn os_6_class_string_field_lengths() {
+fn class_string_field_lengths() {
     // Characters count, not bytes.
     let text = |length: usize| "ü".repeat(length);
     assert_eq!(
@@ -202,7 +202,7 @@ fn os_6_class_string_field_lengths() {
 }
 
 #[test]
-fn os_6_subnet_chosen_in_several_ways() {
+fn subnet_chosen_in_several_ways() {
     for ways in [
         format!("floatingSubnetID: {UUID}, floatingSubnetName: sub, floatingSubnetTags: t"),
         format!("floatingSubnetID: {UUID}, floatingSubnetName: sub"),
@@ -225,7 +225,7 @@ fn os_6_subnet_chosen_in_several_ways() {
 }
 
 #[test]
-fn os_6_class_name_twice() {
+fn class_name_twice() {
     assert_eq!(
         classes("{name: c}, {name: d}, {name: c}"),
         ["Duplicate [2].name"]
@@ -241,21 +241,21 @@ fn os_6_class_name_twice() {
 }
 
 #[test]
-fn os_6_several_default_classes() {
-    for of in ["default", "private"] {
+fn several_default_classes() {
+    for item in ["default", "private"] {
         assert_eq!(
             classes(&format!(
-                "{{name: a, purpose: {of}}}, {{name: b, purpose: {of}}}"
+                "{{name: a, purpose: {item}}}, {{name: b, purpose: {item}}}"
             )),
             ["Invalid "]
         );
         assert_eq!(
             classes(&format!(
-                "{{name: {of}}}, {{name: b, purpose: {of}}}, {{name: c, purpose: {of}}}"
+                "{{name: {item}}}, {{name: b, purpose: {item}}}, {{name: c, purpose: {item}}}"
             )),
             ["Invalid "]
         );
-        assert!(classes(&format!("{{name: {of}, purpose: {of}}}, {{name: b}}")).is_empty());
+        assert!(classes(&format!("{{name: {item}, purpose: {item}}}, {{name: b}}")).is_empty());
     }
     assert_eq!(
         classes("{name: default, purpose: private}, {name: private, purpose: default}"),
@@ -265,7 +265,7 @@ fn os_6_several_default_classes() {
 }
 
 #[test]
-fn os_7_no_load_balancer_providers() {
+fn no_load_balancer_providers() {
     assert_eq!(
         providers(""),
         all(["Required constraints.loadBalancerProviders"])
@@ -274,7 +274,7 @@ fn os_7_no_load_balancer_providers() {
 }
 
 #[test]
-fn os_8_load_balancer_provider_without_a_name() {
+fn load_balancer_provider_without_a_name() {
     assert_eq!(
         providers("{region: eu}"),
         all(["Required constraints.loadBalancerProviders[0].name"])
@@ -283,7 +283,7 @@ fn os_8_load_balancer_provider_without_a_name() {
 }
 
 #[test]
-fn os_9_load_balancer_provider_with_an_empty_region() {
+fn load_balancer_provider_with_an_empty_region() {
     assert_eq!(
         providers("{name: lb, region: ''}"),
         all(["Required constraints.loadBalancerProviders[0].region"])
@@ -292,7 +292,7 @@ fn os_9_load_balancer_provider_with_an_empty_region() {
 }
 
 #[test]
-fn os_10_load_balancer_provider_twice() {
+fn load_balancer_provider_twice() {
     assert_eq!(
         providers("{name: lb, region: eu}, {name: lb, region: eu}"),
         all(["Duplicate constraints.loadBalancerProviders[1]"])

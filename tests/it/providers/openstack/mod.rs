@@ -4,7 +4,7 @@ mod children;
 mod constraints;
 mod settings;
 
-use cpcap::provider::part::Webhook;
+use cpcap::gardener::provider::part::Webhook;
 
 use crate::providers::run::{artifact, mutated, pointed, undecodable};
 use crate::providers::{VOCABULARY, validator};
@@ -86,7 +86,7 @@ fn os_no_provider_config() {
 }
 
 #[test]
-fn os_11_no_provider_images() {
+fn no_provider_images() {
     assert_eq!(
         validator("openstack", "", &part("")),
         all(["Required machineImages"])
@@ -95,7 +95,7 @@ fn os_11_no_provider_images() {
 }
 
 #[test]
-fn os_12_names_of_images_and_versions() {
+fn names_of_images_and_versions() {
     let images = |images: &str| validator("openstack", "", &part(images));
     assert_eq!(
         images("{name: '', versions: [{version: 1.0.0}]}"),
@@ -113,7 +113,7 @@ fn os_12_names_of_images_and_versions() {
 }
 
 #[test]
-fn os_13_both_formats() {
+fn both_formats() {
     let both = "regions: [{name: eu}], capabilityFlavors: [{capabilities: {bogus: [x]}}]";
     // The error is reported at the version, and the contents of neither format are checked (T32).
     assert_eq!(structure(VOCABULARY, both), ["Forbidden "]);
@@ -141,7 +141,7 @@ fn os_13_both_formats() {
 }
 
 #[test]
-fn os_14_flavors_must_match_capability_definitions() {
+fn flavors_must_match_capability_definitions() {
     let flavor = |capabilities: &str| {
         structure(
             VOCABULARY,
@@ -172,7 +172,7 @@ fn os_14_flavors_must_match_capability_definitions() {
 }
 
 #[test]
-fn os_15_region_without_a_name() {
+fn region_without_a_name() {
     assert_eq!(
         structure("", "regions: [{id: a}]"),
         ["Required .regions[0].name"]
@@ -186,7 +186,7 @@ fn os_15_region_without_a_name() {
 }
 
 #[test]
-fn os_16_region_without_an_id() {
+fn region_without_an_id() {
     assert_eq!(
         structure("", "image: a, regions: [{name: eu}]"),
         ["Required .regions[0].id"]
@@ -200,7 +200,7 @@ fn os_16_region_without_an_id() {
 }
 
 #[test]
-fn os_17_unknown_architecture_of_a_region() {
+fn unknown_architecture_of_a_region() {
     assert_eq!(
         structure("", "regions: [{name: eu, id: a, architecture: riscv}]"),
         ["NotSupported .regions[0].architecture"]
@@ -219,7 +219,7 @@ fn os_17_unknown_architecture_of_a_region() {
 }
 
 #[test]
-fn os_17_architectures_are_not_compared_with_capability_definitions() {
+fn architectures_are_not_compared_with_capability_definitions() {
     // T30: the problem appears only in the mutated `spec.machineImages`.
     let vocabulary = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n";
     let config = version("regions: [{name: eu, id: a, architecture: arm64}]");
@@ -235,7 +235,7 @@ fn os_17_architectures_are_not_compared_with_capability_definitions() {
 }
 
 #[test]
-fn os_18_architecture_of_a_region_in_a_flavor() {
+fn architecture_of_a_region_in_a_flavor() {
     let flavor = NEW_AMD64.replace("id: a", "id: a, architecture: amd64");
     assert_eq!(
         structure(VOCABULARY, &flavor),
@@ -245,7 +245,7 @@ fn os_18_architecture_of_a_region_in_a_flavor() {
 }
 
 #[test]
-fn os_19_flavors_without_capabilities() {
+fn flavors_without_capabilities() {
     assert_eq!(structure("", NEW_AMD64), ["Forbidden .capabilityFlavors"]);
     assert_eq!(
         structure("", &format!("regions: [{{name: eu}}], {NEW_AMD64}")),
@@ -255,7 +255,7 @@ fn os_19_flavors_without_capabilities() {
 }
 
 #[test]
-fn os_21_image_not_in_provider_config() {
+fn image_not_in_provider_config() {
     let core = "  machineImages: [{name: other, versions: [{version: 1.0.0}]}, \
         {name: empty, versions: []}]\n";
     assert_eq!(
@@ -273,14 +273,14 @@ fn os_21_image_not_in_provider_config() {
 }
 
 #[test]
-fn os_22_version_not_in_provider_config() {
+fn version_not_in_provider_config() {
     let found = |core: &str| validator("openstack", core, &version(NEW_AMD64));
     assert_eq!(found(&capable(AMD64).replace("1.0.0", "2.0.0")), OF_VERSION);
     assert!(found(&capable(AMD64)).is_empty());
 }
 
 #[test]
-fn os_23a_flavor_without_a_matching_provider_flavor() {
+fn flavor_without_a_matching_provider_flavor() {
     let found = |core: &str| validator("openstack", core, &version(NEW_AMD64));
     assert_eq!(found(&capable(&AMD64.replace("amd64", "arm64"))), OF_FLAVOR);
     // Listing all values equals omitting the capability. Listing a subset does not.
@@ -299,7 +299,7 @@ fn os_23a_flavor_without_a_matching_provider_flavor() {
 }
 
 #[test]
-fn os_23a_flavors_cannot_be_combined_to_map_another() {
+fn flavors_cannot_be_combined_to_map_another() {
     // T23: without flavors one with all values is expected.
     let flavors = "capabilityFlavors: [{capabilities: {architecture: [amd64]}}, \
         {capabilities: {architecture: [arm64]}}]";
@@ -316,7 +316,7 @@ fn os_23a_flavors_cannot_be_combined_to_map_another() {
 }
 
 #[test]
-fn os_23b_first_architecture_only() {
+fn first_architecture_only() {
     let found =
         |flavors: &str, regions: &str| validator("openstack", &capable(flavors), &version(regions));
     let amd64 = "regions: [{name: eu, id: a}]";
@@ -339,7 +339,7 @@ fn os_23b_first_architecture_only() {
 }
 
 #[test]
-fn os_23c_a_global_image_alone_is_not_enough() {
+fn a_global_image_alone_is_not_enough() {
     let found = |core: &str, fields: &str| validator("openstack", core, &version(fields));
     assert_eq!(found(&capable(AMD64), "image: a"), OF_FLAVOR);
     assert!(found(&capable(AMD64), "image: a, regions: [{name: eu, id: a}]").is_empty());
@@ -347,7 +347,7 @@ fn os_23c_a_global_image_alone_is_not_enough() {
 }
 
 #[test]
-fn os_24a_unknown_architecture() {
+fn unknown_architecture() {
     let found = validator(
         "openstack",
         &core("architectures: [amd64, riscv]"),
@@ -368,7 +368,7 @@ fn os_24a_unknown_architecture() {
 }
 
 #[test]
-fn os_24b_version_not_in_provider_config() {
+fn legacy_version_not_in_provider_config() {
     let core = core("architectures: [amd64, riscv]").replace("1.0.0", "2.0.0");
     let found = validator("openstack", &core, &version("image: a"));
     assert_eq!(
@@ -389,7 +389,7 @@ fn os_24b_version_not_in_provider_config() {
 }
 
 #[test]
-fn os_24c_architecture_without_a_region() {
+fn architecture_without_a_region() {
     let found = |fields: &str| {
         validator(
             "openstack",

@@ -6,7 +6,7 @@ use super::{CONSTRAINTS, IMAGES, KEYSTONE, all, validator, with};
 const CERTIFICATE: &str = include_str!("../../../../testdata/pem/ed25519.pem");
 
 #[test]
-fn os_25_no_keystone() {
+fn no_keystone() {
     let found =
         |keystone: &str| validator("openstack", "", &format!("{keystone}{CONSTRAINTS}{IMAGES}"));
     assert_eq!(found(""), all(["Required keyStoneURL"]));
@@ -23,7 +23,7 @@ fn certificate() -> String {
 }
 
 #[test]
-fn os_26_certificate_of_keystone() {
+fn certificate_of_keystone() {
     assert_eq!(
         with("    keystoneCACert: nonsense\n"),
         all(["Invalid caCert"])
@@ -33,7 +33,7 @@ fn os_26_certificate_of_keystone() {
 }
 
 #[test]
-fn os_27_region_and_url_of_a_keystone() {
+fn region_and_url_of_a_keystone() {
     assert_eq!(
         with("    keystoneURLs: [{url: u}]\n"),
         all(["Required keyStoneURLs[0].region"])
@@ -46,7 +46,7 @@ fn os_27_region_and_url_of_a_keystone() {
 }
 
 #[test]
-fn os_28_certificate_of_a_keystone() {
+fn certificate_of_a_keystone() {
     let found = |certificate: &str| {
         with(&format!(
             "    keystoneURLs: [{{region: r, url: u, caCert: {certificate}}}]\n"
@@ -58,7 +58,7 @@ fn os_28_certificate_of_a_keystone() {
 }
 
 #[test]
-fn os_29_duplicate_keystone_region() {
+fn duplicate_keystone_region() {
     assert_eq!(
         with("    keystoneURLs: [{region: r, url: u}, {region: r, url: v}]\n"),
         all(["Duplicate keyStoneURLs[1].region"])
@@ -76,7 +76,7 @@ fn os_29_duplicate_keystone_region() {
 }
 
 #[test]
-fn os_30_dns_servers() {
+fn dns_servers() {
     for wrong in [
         "10.0.0.0/8",
         "dns.example",
@@ -95,14 +95,14 @@ fn os_30_dns_servers() {
 }
 
 #[test]
-fn os_31_empty_dhcp_domain() {
+fn empty_dhcp_domain() {
     assert_eq!(with("    dhcpDomain: ''\n"), all(["Required dhcpDomain"]));
     assert!(with("    dhcpDomain: example\n").is_empty());
     assert!(with("    dhcpDomain: null\n").is_empty());
 }
 
 #[test]
-fn os_32_empty_server_group_policy() {
+fn empty_server_group_policy() {
     assert_eq!(
         with("    serverGroupPolicies: [affinity, '', null]\n"),
         all([

@@ -1,11 +1,11 @@
 //! Entries lost when merging a child's `providerConfig` into its parent's, and child settings that
 //! provider-local does not check.
 
-use cpcap::config::Operation;
-use cpcap::finding::Finding;
-use cpcap::landscape::Input;
-use cpcap::lint::lint_among;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::Operation;
+use cpcap::base::finding::Finding;
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::lint_with_context;
 
 use crate::providers::rules::settings;
 
@@ -59,12 +59,12 @@ impl Family {
             &format!("{}{}", self.core(self.image, "1.1.0"), self.part(child)),
         );
         let mut sources = Sources::default();
-        let mut input = |name: &str, text: &str| Input {
+        let mut input = |name: &str, text: &str| InputFile {
             file: sources.add(Source::new(name, text)),
             fault: None,
         };
         let (child, parent) = (input("child", &child), input("parent", &parent));
-        let outcome = lint_among(
+        let outcome = lint_with_context(
             &sources,
             &[child],
             &[parent],
@@ -80,8 +80,8 @@ impl Family {
 }
 
 /// Two entries of a version, one for each architecture.
-fn entries(of_type: &str, version: &str) -> String {
-    let one = |architecture: &str| match of_type {
+fn entries(with_type: &str, version: &str) -> String {
+    let one = |architecture: &str| match with_type {
         "aws" => format!(
             "{{version: {version}, regions: [{{name: eu, ami: {architecture}, architecture: \
              {architecture}}}]}}"
@@ -120,17 +120,17 @@ const MERGED_BY_VERSION: [&str; 7] = [
 
 #[test]
 fn a_shared_image_keeps_one_entry_per_version() {
-    for of_type in MERGED_BY_VERSION {
+    for with_type in MERGED_BY_VERSION {
         for vocabulary in [false, true] {
-            let of = Family {
-                of_type,
+            let item = Family {
+                of_type: with_type,
                 vocabulary,
                 image: "gl",
             };
-            let found = of.said(
+            let found = item.said(
                 LOST,
-                &image("gl", &entries(of_type, "1.0.0")),
-                &image("gl", &entries(of_type, "1.1.0")),
+                &image("gl", &entries(with_type, "1.0.0")),
+                &image("gl", &entries(with_type, "1.1.0")),
             );
             let fields: Vec<String> = found
                 .iter()
@@ -141,13 +141,13 @@ fn a_shared_image_keeps_one_entry_per_version() {
             expected.sort();
             let mut sorted = fields.clone();
             sorted.sort_unstable();
-            assert_eq!(sorted, expected, "{of_type} {vocabulary}");
+            assert_eq!(sorted, expected, "{with_type} {vocabulary}");
             assert!(
                 found.iter().all(|finding| finding
                     .related
                     .iter()
                     .any(|label| label.text == "this entry is kept")),
-                "{of_type} {found:#?}"
+                "{with_type} {found:#?}"
             );
         }
     }
@@ -155,34 +155,34 @@ fn a_shared_image_keeps_one_entry_per_version() {
 
 #[test]
 fn unshared_images_and_appending_providers_lose_nothing() {
-    for of_type in MERGED_BY_VERSION {
+    for with_type in MERGED_BY_VERSION {
         for vocabulary in [false, true] {
-            let of = Family {
-                of_type,
+            let item = Family {
+                of_type: with_type,
                 vocabulary,
                 image: "own",
             };
-            let found = of.said(
+            let found = item.said(
                 LOST,
-                &image("gl", &entries(of_type, "1.0.0")),
-                &image("own", &entries(of_type, "1.1.0")),
+                &image("gl", &entries(with_type, "1.0.0")),
+                &image("own", &entries(with_type, "1.1.0")),
             );
-            assert!(found.is_empty(), "{of_type} {found:#?}");
+            assert!(found.is_empty(), "{with_type} {found:#?}");
         }
     }
-    for of_type in ["azure", "gcp"] {
+    for with_type in ["azure", "gcp"] {
         for vocabulary in [false, true] {
-            let of = Family {
-                of_type,
+            let item = Family {
+                of_type: with_type,
                 vocabulary,
                 image: "gl",
             };
-            let found = of.said(
+            let found = item.said(
                 LOST,
-                &image("gl", &entries(of_type, "1.0.0")),
-                &image("gl", &entries(of_type, "1.1.0")),
+                &image("gl", &entries(with_type, "1.0.0")),
+                &image("gl", &entries(with_type, "1.1.0")),
             );
-            assert!(found.is_empty(), "{of_type} {found:#?}");
+            assert!(found.is_empty(), "{with_type} {found:#?}");
         }
     }
 }
@@ -194,7 +194,7 @@ fn each_lost_entry_is_reported_once() {
         (["arm64", "amd64", "amd64"], "`amd64` and `arm64`"),
         (["amd64", "amd64", "arm64"], "`amd64`"),
     ] {
-        let of = Family {
+        let item = Family {
             of_type: "ironcore-metal",
             vocabulary: false,
             image: "gl",
@@ -208,7 +208,7 @@ fn each_lost_entry_is_reported_once() {
                 .collect::<Vec<_>>()
                 .join(", ")
         };
-        let found = of.said(
+        let found = item.said(
             LOST,
             &image("gl", &all("1.0.0")),
             &image("gl", &all("1.1.0")),
@@ -237,30 +237,30 @@ fn each_lost_entry_is_reported_once() {
 
 #[test]
 fn every_provider_drops_the_first_duplicate_image() {
-    for of_type in MERGED_BY_VERSION.into_iter().chain(["azure", "gcp"]) {
-        let of = Family {
-            of_type,
+    for with_type in MERGED_BY_VERSION.into_iter().chain(["azure", "gcp"]) {
+        let item = Family {
+            of_type: with_type,
             vocabulary: false,
             image: "own",
         };
         let one =
-            |version: &str| format!("{{name: own, versions: [{}]}}", entries(of_type, version));
-        let found = of.said(LOST, "[]", &format!("[{}, {}]", one("1.1.0"), one("1.2.0")));
-        assert_eq!(found.len(), 1, "{of_type} {found:#?}");
+            |version: &str| format!("{{name: own, versions: [{}]}}", entries(with_type, version));
+        let found = item.said(LOST, "[]", &format!("[{}, {}]", one("1.1.0"), one("1.2.0")));
+        assert_eq!(found.len(), 1, "{with_type} {found:#?}");
         assert!(found[0].message.contains("twice"), "{}", found[0].message);
     }
 }
 
 #[test]
 fn an_equal_entry_is_not_a_loss() {
-    let of = Family {
+    let item = Family {
         of_type: "aws",
         vocabulary: false,
         image: "gl",
     };
     let one = "{version: 1.1.0, regions: [{name: eu, ami: a}]}";
     assert!(
-        of.said(
+        item.said(
             LOST,
             &image("gl", ""),
             &image("gl", &format!("{one}, {one}"))
@@ -269,7 +269,7 @@ fn an_equal_entry_is_not_a_loss() {
     );
     let other = one.replace("eu", "us");
     assert_eq!(
-        of.said(
+        item.said(
             LOST,
             &image("gl", ""),
             &image("gl", &format!("{one}, {other}"))
@@ -279,7 +279,7 @@ fn an_equal_entry_is_not_a_loss() {
     );
     // One mistake has one finding.
     assert!(
-        of.said(
+        item.said(
             "provider/repeated-entry",
             &image("gl", ""),
             &image("gl", &format!("{one}, {other}"))
@@ -290,13 +290,13 @@ fn an_equal_entry_is_not_a_loss() {
 
 #[test]
 fn errors_that_provider_local_misses_in_children_are_reported() {
-    let said = |vocabulary: bool, versions: &str| {
-        let of = Family {
+    let output = |vocabulary: bool, versions: &str| {
+        let item = Family {
             of_type: "local",
             vocabulary,
             image: "gl",
         };
-        let found = of.said(UNCHECKED, &image("gl", ""), &image("gl", versions));
+        let found = item.said(UNCHECKED, &image("gl", ""), &image("gl", versions));
         found
             .into_iter()
             .map(|finding| {
@@ -318,28 +318,28 @@ fn errors_that_provider_local_misses_in_children_are_reported() {
     };
     let both = [flavor("amd64"), flavor("arm64")];
     assert_eq!(
-        said(true, "{version: 1.1.0, image: i}"),
+        output(true, "{version: 1.1.0, image: i}"),
         [".versions[0].image"]
     );
     assert_eq!(
-        said(true, "{version: 1.1.0, image: ''}"),
+        output(true, "{version: 1.1.0, image: ''}"),
         [".versions[0].image"]
     );
-    assert!(said(true, &flavors(&both)).is_empty());
+    assert!(output(true, &flavors(&both)).is_empty());
     assert_eq!(
-        said(true, &flavors(&[flavor("riscv")])),
+        output(true, &flavors(&[flavor("riscv")])),
         [".versions[0].capabilityFlavors[0].capabilities.architecture[0]"]
     );
     assert_eq!(
-        said(true, &flavors(&[flavor("amd64, arm64")])),
+        output(true, &flavors(&[flavor("amd64, arm64")])),
         [".versions[0].capabilityFlavors[0].capabilities.architecture"]
     );
-    assert!(said(false, "{version: 1.1.0, image: i}").is_empty());
-    assert!(said(false, &flavors(&both[..1])).is_empty());
+    assert!(output(false, "{version: 1.1.0, image: i}").is_empty());
+    assert!(output(false, &flavors(&both[..1])).is_empty());
     assert_eq!(
-        said(false, &flavors(&both)),
+        output(false, &flavors(&both)),
         [".versions[0].capabilityFlavors"]
     );
-    assert_eq!(said(false, "{version: 1.1.0}"), [".versions[0].image"]);
-    assert_eq!(said(false, ""), [".versions"]);
+    assert_eq!(output(false, "{version: 1.1.0}"), [".versions[0].image"]);
+    assert_eq!(output(false, ""), [".versions"]);
 }

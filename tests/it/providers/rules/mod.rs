@@ -9,12 +9,12 @@ mod shoots;
 mod webhooks;
 mod words;
 
-use cpcap::config::{Operation, Settings};
-use cpcap::finding::{Finding, Severity};
-use cpcap::landscape::Input;
-use cpcap::lint::lint_among;
-use cpcap::model::time::Time;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::{Operation, Settings};
+use cpcap::base::finding::{Finding, Severity};
+use cpcap::base::model::time::Time;
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::lint_with_context;
 
 fn settings(operation: Operation) -> Settings {
     Settings {
@@ -26,11 +26,11 @@ fn settings(operation: Operation) -> Settings {
 /// The findings for an object, excluding notes about core fields.
 fn said(text: &str) -> (Vec<String>, Vec<Finding>) {
     let mut sources = Sources::default();
-    let inputs = [Input {
+    let inputs = [InputFile {
         file: sources.add(Source::new("object", text)),
         fault: None,
     }];
-    let mut outcome = lint_among(&sources, &inputs, &[], &[], &settings(Operation::Create));
+    let mut outcome = lint_with_context(&sources, &inputs, &[], &[], &settings(Operation::Create));
     outcome.findings.retain(|finding| {
         finding.severity > Severity::Note || finding.rule.starts_with("provider/")
     });
@@ -49,10 +49,10 @@ const HEADER: &str = "    apiVersion: local.provider.extensions.gardener.cloud/v
 
 /// A profile with the given provider type and `providerConfig`, and one image version with these
 /// flavors.
-fn profile(of_type: &str, flavors: &str, part: &str) -> String {
+fn profile(with_type: &str, flavors: &str, part: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
-         p}}\nspec:\n  type: {of_type}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n  \
+         p}}\nspec:\n  type: {with_type}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n  \
          machineCapabilities: [{{name: architecture, values: [amd64, arm64]}}, {{name: disk, \
          values: [fast, slow]}}]\n  machineImages: [{{name: gl, versions: [{{version: 1.0.0, \
          capabilityFlavors: [{flavors}]}}]}}]\n  machineTypes:\n  - {{name: a, cpu: '1', gpu: \
@@ -70,7 +70,7 @@ const MAPPED: &str = "    machineImages: \
 /// The errors of an object with its parent and its stored version, each as rule, type and field.
 fn errors(text: &str, parent: Option<&str>, old: Option<&str>) -> Vec<String> {
     let mut sources = Sources::default();
-    let mut input = |name: &str, text: &str| Input {
+    let mut input = |name: &str, text: &str| InputFile {
         file: sources.add(Source::new(name, text)),
         fault: None,
     };
@@ -84,7 +84,7 @@ fn errors(text: &str, parent: Option<&str>, old: Option<&str>) -> Vec<String> {
     } else {
         Operation::Create
     };
-    let outcome = lint_among(
+    let outcome = lint_with_context(
         &sources,
         &[object],
         parent.as_slice(),
@@ -130,10 +130,10 @@ fn messages(text: &str, rule: &str) -> Vec<String> {
 }
 
 /// A profile of this type whose `providerConfig` has these versions of its image.
-fn versions(of_type: &str, flavors: &str, versions: &str) -> String {
-    let header = HEADER.replace("local", of_type);
+fn versions(with_type: &str, flavors: &str, versions: &str) -> String {
+    let header = HEADER.replace("local", with_type);
     profile(
-        of_type,
+        with_type,
         flavors,
         &format!("{header}    machineImages: [{{name: gl, versions: [{versions}]}}]\n"),
     )

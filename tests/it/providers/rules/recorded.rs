@@ -3,17 +3,17 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::capability::Vocabulary;
-use cpcap::config::{Operation, ProviderRules};
-use cpcap::effective;
-use cpcap::finding::{Finding, Origin};
-use cpcap::matching::Matcher;
-use cpcap::model::path::PathStep;
-use cpcap::provider::fault::{Fault, What};
-use cpcap::resolution::parents::Together;
-use cpcap::resolution::provided::{Artifacts, Provided};
-use cpcap::rules::provider::refusals;
-use cpcap::rules::{Among, Check, ProvidedView};
+use cpcap::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
+use cpcap::analysis::resolution::parents::MergedChild;
+use cpcap::base::config::{Operation, ProviderRules};
+use cpcap::base::finding::{Finding, Origin};
+use cpcap::base::model::path::PathStep;
+use cpcap::check::rules::provider::errors as refusals;
+use cpcap::check::rules::{ParentContext, ProviderConfigView, RuleCheck};
+use cpcap::gardener::capability::Vocabulary;
+use cpcap::gardener::effective;
+use cpcap::gardener::matching::Matcher;
+use cpcap::gardener::provider::fault::{WebhookError, WebhookErrorKind};
 use serde_json::Value;
 
 use crate::common::provider::{lint, with_child, with_profile};
@@ -33,14 +33,14 @@ fn cases(areas: &[&str]) -> Vec<Value> {
 }
 
 /// The findings of rules about `providerConfig` that a server would report too.
-fn typed(view: &ProvidedView<'_>, among: Option<Among<'_>>) -> Vec<Finding> {
+fn typed(view: &ProviderConfigView<'_>, among: Option<ParentContext<'_>>) -> Vec<Finding> {
     let mut found = Vec::new();
-    for (rule, refusal) in refusals::all(view) {
+    for (rule, rejection) in refusals::report_errors(view) {
         let mut reporter = rule.reporter_of(view.item, &mut found).among(among);
-        reporter.report(refusal);
+        reporter.report(rejection);
     }
-    for rule in cpcap::rules::all() {
-        if let Check::Provided(check) = rule.check {
+    for rule in cpcap::check::rules::all() {
+        if let RuleCheck::Provided(check) = rule.check {
             let mut reporter = rule.reporter_of(view.item, &mut found).among(among);
             check(view, &mut reporter);
         }
@@ -51,8 +51,9 @@ fn typed(view: &ProvidedView<'_>, among: Option<Among<'_>>) -> Vec<Finding> {
 
 /// Compares findings with webhook errors. Errors that a core rule reports at the same span are not
 /// repeated.
-fn same(id: &str, view: &ProvidedView<'_>, found: &[Finding]) {
-    let pair = |fault: &Fault<'_>| format!("{} {}", fault.what.error().as_str(), fault.field);
+fn same(id: &str, view: &ProviderConfigView<'_>, found: &[Finding]) {
+    let pair =
+        |fault: &WebhookError<'_>| format!("{} {}", fault.what.error().as_str(), fault.field);
     let core = view
         .core
         .machine_images
@@ -62,11 +63,13 @@ fn same(id: &str, view: &ProvidedView<'_>, found: &[Finding]) {
         .flat_map(|version| version.capability_flavors.iter())
         .map(|flavor| flavor.at)
         .collect();
-    let left_to_core = |fault: &&Fault<'_>| match fault.what {
-        What::UnknownArchitecture(_) => fault.field.after(["spec", "providerConfig"]).is_none(),
-        What::UnregisteredCapability(_)
-        | What::UnregisteredValue { .. }
-        | What::NotOneArchitecture { .. } => {
+    let left_to_core = |fault: &&WebhookError<'_>| match fault.what {
+        WebhookErrorKind::UnknownArchitecture(_) => {
+            fault.field.after(["spec", "providerConfig"]).is_none()
+        }
+        WebhookErrorKind::UnregisteredCapability(_)
+        | WebhookErrorKind::UnregisteredValue { .. }
+        | WebhookErrorKind::NotOneArchitecture { .. } => {
             let indexes: Vec<usize> = fault
                 .field
                 .steps()
@@ -109,14 +112,15 @@ fn every_cloud_profile_error_is_reported_once() {
     for case in cases(&["provider-cloudprofile", "provider-validator"]) {
         with_profile(&case, |item, written| {
             let provided =
-                Provided::new(item, *written.provider_type, &ProviderRules::ByType).unwrap();
+                ProfileExtension::new(item, *written.provider_type, &ProviderRules::ByType)
+                    .unwrap();
             let mut profile = written.clone();
             if case["area"] == "provider-cloudprofile" {
                 provided.mutate(&mut profile);
             }
             effective::default(&mut profile);
             let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-            let artifacts = Artifacts::of_profile(&provided, &profile);
+            let artifacts = ProfileImageReferences::for_profile(&provided, &profile);
             let matcher = Matcher::new(&profile);
             let Ok(faults) =
                 provided
@@ -125,7 +129,7 @@ fn every_cloud_profile_error_is_reported_once() {
             else {
                 return;
             };
-            let view = ProvidedView {
+            let view = ProviderConfigView {
                 item,
                 provided: &provided,
                 undecodable: None,
@@ -151,29 +155,30 @@ fn every_namespaced_cloud_profile_error_is_reported_once() {
     for case in cases(&["provider-namespaced", "provider-namespaced-validator"]) {
         with_child(&case, &ProviderRules::ByType, |item, child, parent| {
             let provided =
-                Provided::new(item, *parent.profile.provider_type, &ProviderRules::ByType).unwrap();
+                ProfileExtension::new(item, *parent.profile.provider_type, &ProviderRules::ByType)
+                    .unwrap();
             let mut core = child.spec.clone();
             if case["area"] == "provider-namespaced" {
                 provided.mutate_child(&mut core, &parent.vocabulary);
             }
-            cpcap::merge::default(&mut core);
-            let together = Together::new(&core, parent);
+            cpcap::gardener::merge::apply_defaults(&mut core);
+            let together = MergedChild::new(&core, parent);
             let (core, whole) = (&together.uniform, &together.merged.profile);
-            let artifacts = Artifacts::merged(
+            let artifacts = ProfileImageReferences::merged(
                 parent.provided.as_ref().unwrap(),
                 Some(&provided),
                 whole,
                 &parent.vocabulary,
             );
             let matcher = Matcher::new(whole);
-            let judged = provided.provider.validate_child(
+            let validated = provided.provider.validate_child(
                 core,
                 &parent.profile,
                 &parent.vocabulary,
                 provided.part.as_ref(),
             );
-            let Ok(faults) = judged else { return };
-            let view = ProvidedView {
+            let Ok(faults) = validated else { return };
+            let view = ProviderConfigView {
                 item,
                 provided: &provided,
                 undecodable: None,
@@ -188,7 +193,7 @@ fn every_namespaced_cloud_profile_error_is_reported_once() {
                 parent: Some(parent),
                 settings: &settings,
             };
-            let among = Among::new(parent.item, child.parent.name.span);
+            let among = ParentContext::new(parent.item, child.parent.name.span);
             same(
                 case["id"].as_str().unwrap(),
                 &view,
@@ -207,7 +212,7 @@ fn lint_agrees_with_the_webhooks() {
     for case in cases(&["provider-cloudprofile", "provider-namespaced"]) {
         let id = case["id"].as_str().unwrap();
         let outcome = lint(&case, None, &settings);
-        let of_provider = || {
+        let provider_part = || {
             outcome
                 .findings
                 .iter()
@@ -216,7 +221,7 @@ fn lint_agrees_with_the_webhooks() {
         let pair = |finding: &Finding| {
             format!("{} {}", finding.error_type.unwrap().as_str(), finding.field)
         };
-        let got: BTreeSet<String> = of_provider()
+        let got: BTreeSet<String> = provider_part()
             .filter(|finding| finding.error_type.is_some() && !finding.afterwards)
             .map(pair)
             .collect();
@@ -249,7 +254,7 @@ fn lint_agrees_with_the_webhooks() {
             );
         } else if case["expect"]["refused"]["why"] != "parent" {
             assert!(
-                of_provider().any(|finding| finding.error_type.is_none()),
+                provider_part().any(|finding| finding.error_type.is_none()),
                 "{id}: accepted though it does not decode"
             );
         }

@@ -1,7 +1,7 @@
 //! Malformed `providerConfig`: each mistake produces one finding, with a fix if the intent is
 //! clear.
 
-use cpcap::finding::Severity;
+use cpcap::base::finding::Severity;
 
 use crate::providers::rules::{BOTH, HEADER, MAPPED, profile, said};
 
@@ -23,7 +23,7 @@ fn fixed(text: &str, rule: &str) -> String {
 
 #[test]
 fn bare_flavors_are_reported_once_and_wrapped() {
-    let of = |flavors: &str| {
+    let item = |flavors: &str| {
         profile(
             "local",
             BOTH,
@@ -41,7 +41,7 @@ fn bare_flavors_are_reported_once_and_wrapped() {
         "        - {image: f, architecture: [amd64], disk: [fast]}\n",
         "        - {\"architecture\": [\"amd64\"], \"disk\": [\"fast\"], \"image\": \"f\"}\n",
     ] {
-        let text = fixed(&of(&format!("{bare}{slow}")), "provider/unwrapped-flavor");
+        let text = fixed(&item(&format!("{bare}{slow}")), "provider/unwrapped-flavor");
         assert!(
             said(&text)
                 .0
@@ -52,12 +52,12 @@ fn bare_flavors_are_reported_once_and_wrapped() {
         );
     }
     // Not everything unknown is a capability.
-    let (rules, _) = said(&of(&format!(
+    let (rules, _) = said(&item(&format!(
         "        - {{image: f, capabilites: {{architecture: [amd64], disk: [fast]}}}}\n{slow}"
     )));
     assert_eq!(rules, ["schema/unknown-field"]);
     // There is no fix if the capability keys are not adjacent.
-    let (rules, findings) = said(&of(&format!(
+    let (rules, findings) = said(&item(&format!(
         "        - {{architecture: [amd64], image: f, disk: [fast]}}\n{slow}"
     )));
     assert_eq!(
@@ -145,8 +145,8 @@ fn an_empty_provider_config_is_highlighted() {
 
 #[test]
 fn a_known_provider_config_under_another_type_is_a_warning() {
-    let severity = |of_type: &str, part: &str| {
-        said(&profile(of_type, BOTH, part))
+    let severity = |with_type: &str, part: &str| {
+        said(&profile(with_type, BOTH, part))
             .1
             .into_iter()
             .find(|f| f.rule == "provider/unknown-type")
@@ -162,7 +162,7 @@ fn a_known_provider_config_under_another_type_is_a_warning() {
 #[test]
 fn another_kind_is_one_finding() {
     let aws = HEADER.replace("local", "aws");
-    for (of_type, header) in [
+    for (with_type, header) in [
         ("aws", HEADER.to_owned()),
         ("aws", aws.replace("CloudProfile", "Worker")),
         (
@@ -170,7 +170,7 @@ fn another_kind_is_one_finding() {
             HEADER.replace("CloudProfileConfig", "cloudProfileConfig"),
         ),
     ] {
-        let (rules, findings) = said(&profile(of_type, BOTH, &format!("{header}{MAPPED}")));
+        let (rules, findings) = said(&profile(with_type, BOTH, &format!("{header}{MAPPED}")));
         assert_eq!(rules, ["provider/wrong-kind"], "{findings:#?}");
         assert!(findings[0].fix.as_ref().is_some_and(|fix| !fix.safe));
     }

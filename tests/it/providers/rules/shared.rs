@@ -7,12 +7,12 @@ const RULE: &str = "provider/shared-artifact";
 const CORE: &str = "{architecture: [amd64]}, {architecture: [arm64]}";
 
 /// The image reference and line of each finding for a `providerConfig` with these versions.
-fn shared(of_type: &str, versions: &str) -> Vec<(String, u32)> {
+fn shared(with_type: &str, versions: &str) -> Vec<(String, u32)> {
     let part = format!(
-        "    apiVersion: {of_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
+        "    apiVersion: {with_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
          CloudProfileConfig\n    machineImages:\n    - name: gl\n      versions:\n{versions}"
     );
-    let (_, findings) = said(&profile(of_type, CORE, &part));
+    let (_, findings) = said(&profile(with_type, CORE, &part));
     findings
         .into_iter()
         .filter(|finding| finding.rule == RULE)
@@ -29,7 +29,7 @@ fn shared(of_type: &str, versions: &str) -> Vec<(String, u32)> {
 }
 
 /// Image references for both architectures, in each of the provider's formats.
-fn written(of_type: &str, [amd64, arm64]: [&str; 2]) -> Vec<String> {
+fn written(with_type: &str, [amd64, arm64]: [&str; 2]) -> Vec<String> {
     let flavors = |amd64: &str, arm64: &str| {
         format!(
             "      - version: 1.0.0\n        capabilityFlavors:\n        - {{capabilities: \
@@ -54,7 +54,7 @@ fn written(of_type: &str, [amd64, arm64]: [&str; 2]) -> Vec<String> {
              {arm64}, architecture: arm64}}\n"
         )
     };
-    match of_type {
+    match with_type {
         "aws" => vec![regional("ami"), by_region("ami")],
         "openstack" | "stackit" => vec![regional("id"), by_region("id")],
         "alicloud" => vec![regional("id")],
@@ -71,27 +71,27 @@ fn written(of_type: &str, [amd64, arm64]: [&str; 2]) -> Vec<String> {
 
 #[test]
 fn an_image_shared_by_two_architectures_is_reported() {
-    for of_type in ["aws", "openstack", "stackit", "alicloud", "gcp", "azure"] {
-        for text in written(of_type, ["a:b:c:1", "a:b:c:1"]) {
-            let told = shared(of_type, &text);
-            assert_eq!(told.len(), 1, "{of_type}: {text}");
-            assert_eq!(told[0].0, "a:b:c:1");
+    for with_type in ["aws", "openstack", "stackit", "alicloud", "gcp", "azure"] {
+        for text in written(with_type, ["a:b:c:1", "a:b:c:1"]) {
+            let findings = shared(with_type, &text);
+            assert_eq!(findings.len(), 1, "{with_type}: {text}");
+            assert_eq!(findings[0].0, "a:b:c:1");
         }
-        for text in written(of_type, ["a:b:c:1", "a:b:c:2"]) {
-            assert_eq!(shared(of_type, &text), [], "{of_type}: {text}");
+        for text in written(with_type, ["a:b:c:1", "a:b:c:2"]) {
+            assert_eq!(shared(with_type, &text), [], "{with_type}: {text}");
         }
         // Empty references are missing, not shared.
-        for text in written(of_type, ["''", "''"]) {
-            assert_eq!(shared(of_type, &text), [], "{of_type}: {text}");
+        for text in written(with_type, ["''", "''"]) {
+            assert_eq!(shared(with_type, &text), [], "{with_type}: {text}");
         }
     }
 }
 
 #[test]
 fn multi_architecture_images_are_not_reported() {
-    for of_type in ["local", "ironcore-metal"] {
-        for text in written(of_type, ["registry/gl:1", "registry/gl:1"]) {
-            assert_eq!(shared(of_type, &text), [], "{of_type}: {text}");
+    for with_type in ["local", "ironcore-metal"] {
+        for text in written(with_type, ["registry/gl:1", "registry/gl:1"]) {
+            assert_eq!(shared(with_type, &text), [], "{with_type}: {text}");
         }
     }
     // The API server already rejects a flavor with two architectures, and an OpenStack image name

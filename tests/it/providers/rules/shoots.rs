@@ -1,23 +1,23 @@
 //! Provider webhook checks of Shoots against their profile: OpenStack constraints and metal-stack
 //! pool settings.
 
-use cpcap::config::{Operation, ProviderRules, Settings};
-use cpcap::landscape::Input;
-use cpcap::lint::lint_among;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::{Operation, ProviderRules, Settings};
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::lint_with_context;
 
 use crate::providers::rules::settings;
 
 /// A profile of this type with these fields of `providerConfig`.
-fn profile(of_type: &str, part: &str) -> String {
+fn profile(with_type: &str, part: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
-         p}}\nspec:\n  type: {of_type}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n  \
+         p}}\nspec:\n  type: {with_type}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n  \
          machineImages: [{{name: gl, versions: [{{version: 1.0.0}}, {{version: 2.0.0}}]}}]\n  \
          machineTypes: [{{name: a, cpu: '1', gpu: '0', memory: 1Gi}}]\n  volumeTypes: [{{name: \
          ssd, class: x}}]\n  regions: [{{name: eu, zones: [{{name: a}}, {{name: b}}]}}, {{name: \
          us}}]\n  providerConfig:\n    apiVersion: \
-         {of_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
+         {with_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
          CloudProfileConfig\n{part}"
     )
 }
@@ -35,13 +35,13 @@ fn openstack(pools: &str, providers: &str) -> String {
 }
 
 /// A Shoot of this type in this region: fields of `provider`, and of its only pool.
-fn shoot(of_type: &str, region: &str, provider: &str, pool: &str) -> String {
+fn shoot(with_type: &str, region: &str, provider: &str, pool: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: s, namespace: \
          garden-p}}\nspec:\n  cloudProfile: {{name: p}}\n  region: {region}\n  kubernetes: \
          {{version: 1.33.1}}\n  \
          credentialsBindingName: cloud\n  networking:\n    type: calico\n    nodes: 10.250.0.0/16\n  \
-         provider:\n    type: {of_type}\n{provider}    workers:\n    - \
+         provider:\n    type: {with_type}\n{provider}    workers:\n    - \
          {{name: w, minimum: 2, maximum: 2, machine: {{type: a, image: {{name: gl, version: \
          1.0.0}}}}{pool}}}\n"
     )
@@ -78,7 +78,7 @@ fn worker(fields: &str, zones: &str) -> String {
 /// The findings of the two rules, each as rule, type and field.
 fn by(settings: &Settings, shoot: &str, profiles: &[&str], old: Option<&str>) -> Vec<String> {
     let mut sources = Sources::default();
-    let mut input = |name: &str, text: &str| Input {
+    let mut input = |name: &str, text: &str| InputFile {
         file: sources.add(Source::new(name, text)),
         fault: None,
     };
@@ -88,12 +88,12 @@ fn by(settings: &Settings, shoot: &str, profiles: &[&str], old: Option<&str>) ->
         .map(|(at, text)| input(&format!("profile-{at}"), text))
         .collect();
     let (object, old) = (input("object", shoot), old.map(|text| input("old", text)));
-    let outcome = lint_among(&sources, &[object], &profiles, old.as_slice(), settings);
+    let outcome = lint_with_context(&sources, &[object], &profiles, old.as_slice(), settings);
     let found = outcome.findings.iter().filter(|finding| {
         assert!(!finding.rule.starts_with("schema/"), "{finding:?}");
         finding.rule.starts_with("provider/")
     });
-    let line = |finding: &cpcap::finding::Finding| {
+    let line = |finding: &cpcap::base::finding::Finding| {
         let field = finding.field.to_string();
         let field = field.trim_start_matches("spec.provider.");
         format!(
@@ -304,7 +304,7 @@ fn server_groups_need_an_allowed_policy_and_affinity_needs_one_zone() {
 #[test]
 fn openstack_updates_compare_only_changes_and_server_groups() {
     let profile = openstack("{name: fp}", "{name: lb}");
-    let of = |pool: &str, provider: &str, policy: &str, label: &str| {
+    let item = |pool: &str, provider: &str, policy: &str, label: &str| {
         let parts = infrastructure(&format!("floatingPoolName: {pool}"))
             + &control_plane(&format!("loadBalancerProvider: {provider}"));
         shoot(
@@ -317,17 +317,17 @@ fn openstack_updates_compare_only_changes_and_server_groups() {
             ),
         )
     };
-    let old = of("gone", "gone", "gone", "");
+    let old = item("gone", "gone", "gone", "");
     let update = |new: String| said(&new, &profile, Some(&old));
-    assert_eq!(update(of("gone", "gone", "affinity", "")), [""; 0]);
+    assert_eq!(update(item("gone", "gone", "affinity", "")), [""; 0]);
     assert_eq!(
-        update(of("gone", "gone", "gone", ", labels: {x: z}")),
+        update(item("gone", "gone", "gone", ", labels: {x: z}")),
         ["disallowed-in-shoot FieldValueInvalid workers[0].providerConfig.serverGroup.policy"]
     );
-    assert_eq!(update(of("other", "gone", "affinity", "")), [POOL]);
-    assert_eq!(update(of("gone", "other", "other", "")).len(), 2);
+    assert_eq!(update(item("other", "gone", "affinity", "")), [POOL]);
+    assert_eq!(update(item("gone", "other", "other", "")).len(), 2);
     assert_eq!(
-        said(&old, &profile, Some(&of("fp", "lb", "affinity", ""))).len(),
+        said(&old, &profile, Some(&item("fp", "lb", "affinity", ""))).len(),
         3
     );
 }
@@ -335,17 +335,17 @@ fn openstack_updates_compare_only_changes_and_server_groups() {
 #[test]
 fn metal_supports_neither_volumes_nor_zones() {
     let metal = profile("metal", "    metalControlPlanes: {}\n");
-    let of = |fields: &str| said(&shoot("metal", "eu", "", fields), &metal, None);
-    assert_eq!(of(""), [""; 0]);
+    let item = |fields: &str| said(&shoot("metal", "eu", "", fields), &metal, None);
+    assert_eq!(item(""), [""; 0]);
     assert_eq!(
-        of(", volume: {type: ssd, size: 10Gi}"),
+        item(", volume: {type: ssd, size: 10Gi}"),
         ["unsupported-pool-setting FieldValueRequired spec.provider[0].volume"]
     );
     assert_eq!(
-        of(", zones: [a]"),
+        item(", zones: [a]"),
         ["unsupported-pool-setting FieldValueRequired spec.provider[0].zones"]
     );
-    assert_eq!(of(", zones: [], volume: null"), [""; 0]);
+    assert_eq!(item(", zones: [], volume: null"), [""; 0]);
 }
 
 /// The API server lets an existing pool keep an image that was removed from the profile.
@@ -354,10 +354,10 @@ fn metal_requires_even_unchanged_images_to_be_in_the_profile() {
     let metal = profile("metal", "    metalControlPlanes: {}\n");
     let old = shoot("metal", "eu", "", "");
     let lost = metal.replace("[{version: 1.0.0}, {version: 2.0.0}]", "[{version: 2.0.0}]");
-    let refused = ["disallowed-in-shoot FieldValueRequired workers[0].machine.image"];
+    let rejected = ["disallowed-in-shoot FieldValueRequired workers[0].machine.image"];
     assert_eq!(
         said(&old.replace("maximum: 2", "maximum: 3"), &lost, Some(&old)),
-        refused
+        rejected
     );
     assert_eq!(said(&old, &metal, Some(&old)), [""; 0]);
     // On create, the API server rejects it before the webhook runs.
@@ -461,7 +461,7 @@ fn constraints_come_from_the_parent() {
         providerConfig:\n    apiVersion: \
         openstack.provider.extensions.gardener.cloud/v1alpha1\n    kind: CloudProfileConfig\n    \
         machineImages: [{name: own, versions: [{version: 1.0.0, regions: [{name: eu, id: i}]}]}]\n";
-    let of = |pool: &str| {
+    let item = |pool: &str| {
         let shoot = shoot(
             "openstack",
             "eu",
@@ -474,6 +474,6 @@ fn constraints_come_from_the_parent() {
         );
         by(&settings(Operation::Create), &shoot, &[&known, child], None)
     };
-    assert_eq!(of("fp"), [""; 0]);
-    assert_eq!(of("other"), [POOL]);
+    assert_eq!(item("fp"), [""; 0]);
+    assert_eq!(item("other"), [POOL]);
 }

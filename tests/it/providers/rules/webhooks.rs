@@ -1,16 +1,16 @@
 //! What webhooks validate on create, on update, during deletion and for children.
 
-use cpcap::config::Operation;
-use cpcap::landscape::Input;
-use cpcap::lint::lint_among;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::Operation;
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::lint_with_context;
 
 use crate::providers::rules::{BOTH, HEADER, MAPPED, OWN, child, errors, profile, settings};
 
 #[test]
 fn the_webhook_sees_legacy_architectures_that_the_server_fills_in() {
     let header = HEADER.replace("local", "ironcore");
-    let of = |flavors: &str| {
+    let item = |flavors: &str| {
         profile(
             "ironcore",
             flavors,
@@ -21,10 +21,13 @@ fn the_webhook_sees_legacy_architectures_that_the_server_fills_in() {
         )
     };
     let missing = ["provider/unmapped-flavor FieldValueRequired spec.machineImages[0].versions[0]"];
-    let both = of("{architecture: [amd64]}, {architecture: [arm64]}");
+    let both = item("{architecture: [amd64]}, {architecture: [arm64]}");
     assert_eq!(errors(&both, None, None), missing, "on create");
     assert_eq!(errors(&both, None, Some(&both)), missing, "on update");
-    assert_eq!(errors(&of("{architecture: [amd64]}"), None, None), [""; 0]);
+    assert_eq!(
+        errors(&item("{architecture: [amd64]}"), None, None),
+        [""; 0]
+    );
 }
 
 #[test]
@@ -48,24 +51,24 @@ fn in_deletion_webhooks_change_nothing() {
         "{name: p}",
         "{name: p, deletionTimestamp: '2026-01-01T00:00:00Z'}",
     );
-    let of_part = errors(&deleted, None, None);
+    let for_part = errors(&deleted, None, None);
     assert!(
-        of_part.iter().all(|error| error.starts_with("provider/")) && of_part.len() > 1,
-        "the validator runs: {of_part:?}"
+        for_part.iter().all(|error| error.starts_with("provider/")) && for_part.len() > 1,
+        "the validator runs: {for_part:?}"
     );
 }
 
 #[test]
 fn in_deletion_a_child_is_accepted() {
     let parent = profile("local", BOTH, &format!("{HEADER}{MAPPED}"));
-    let of = |meta: &str| child(meta, &format!("{OWN}  providerConfig: {{kind: Nothing}}\n"));
+    let item = |meta: &str| child(meta, &format!("{OWN}  providerConfig: {{kind: Nothing}}\n"));
     assert_eq!(
-        errors(&of(""), Some(&parent), None),
+        errors(&item(""), Some(&parent), None),
         ["provider/wrong-kind - spec.providerConfig.kind"]
     );
     assert_eq!(
         errors(
-            &of(", deletionTimestamp: '2026-01-01T00:00:00Z'"),
+            &item(", deletionTimestamp: '2026-01-01T00:00:00Z'"),
             Some(&parent),
             None
         ),
@@ -77,16 +80,16 @@ fn in_deletion_a_child_is_accepted() {
 fn webhooks_validate_an_unchanged_child() {
     let parent = profile("local", BOTH, &format!("{HEADER}{MAPPED}"));
     let text = child("", OWN);
-    let refused = ["provider/unmapped-image FieldValueRequired spec.providerConfig.machineImages"];
-    assert_eq!(errors(&text, Some(&parent), None), refused);
-    assert_eq!(errors(&text, Some(&parent), Some(&text)), refused);
+    let rejected = ["provider/unmapped-image FieldValueRequired spec.providerConfig.machineImages"];
+    assert_eq!(errors(&text, Some(&parent), None), rejected);
+    assert_eq!(errors(&text, Some(&parent), Some(&text)), rejected);
 }
 
 #[test]
 fn a_non_map_provider_config_has_no_follow_on_findings() {
-    for of_type in ["aws", "openstack", "local", "ironcore", "azure"] {
+    for with_type in ["aws", "openstack", "local", "ironcore", "azure"] {
         for part in ["text", "[a]", "1"] {
-            let text = profile(of_type, BOTH, "")
+            let text = profile(with_type, BOTH, "")
                 .replace("providerConfig:\n", &format!("providerConfig: {part}\n"));
             let found = errors(&text, None, None);
             assert!(
@@ -134,12 +137,12 @@ fn missing_regions_of_a_flavor_are_one_finding() {
         ),
     );
     let mut sources = Sources::default();
-    let mut input = |name: &str, text: &str| Input {
+    let mut input = |name: &str, text: &str| InputFile {
         file: sources.add(Source::new(name, text)),
         fault: None,
     };
     let inputs = [input("object", &text), input("parent", &parent)];
-    let outcome = lint_among(
+    let outcome = lint_with_context(
         &sources,
         &inputs[..1],
         &inputs[1..],

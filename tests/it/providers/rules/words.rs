@@ -1,9 +1,9 @@
 //! Provider-specific messages, and which entry a finding points to.
 
-use cpcap::config::Operation;
-use cpcap::landscape::Input;
-use cpcap::lint::lint_among;
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::InputFile;
+use cpcap::base::config::Operation;
+use cpcap::base::source::{Source, Sources};
+use cpcap::check::lint::lint_with_context;
 
 use crate::providers::rules::{
     BOTH, HEADER, OWN, child, messages, profile, said, settings, versions,
@@ -13,14 +13,14 @@ use crate::providers::rules::{
 fn the_extension_refuses_an_undecodable_provider_config() {
     let text = versions("aws", BOTH, "{version: 1, regons: [{name: eu, ami: a}]}");
     let found = said(&text).1;
-    let says = |rule: &str| {
+    let message = |rule: &str| {
         found
             .iter()
             .filter(|finding| finding.rule == rule)
             .all(|f| f.message.ends_with("the AWS extension cannot decode it"))
     };
     assert!(
-        found.len() > 1 && says("schema/wrong-type") && says("schema/unknown-field"),
+        found.len() > 1 && message("schema/wrong-type") && message("schema/unknown-field"),
         "{found:#?}"
     );
     let nothing = versions("vsphere", BOTH, "").replace("    kind: CloudProfileConfig\n", "");
@@ -183,12 +183,12 @@ fn flavors_of_a_child_are_explained_too() {
     );
     let text = child("", &format!("{OWN}  providerConfig:\n{part}"));
     let mut sources = Sources::default();
-    let mut input = |name: &str, text: &str| Input {
+    let mut input = |name: &str, text: &str| InputFile {
         file: sources.add(Source::new(name, text)),
         fault: None,
     };
     let inputs = [input("object", &text), input("parent", &parent)];
-    let outcome = lint_among(
+    let outcome = lint_with_context(
         &sources,
         &inputs[..1],
         &inputs[1..],
@@ -226,14 +226,14 @@ fn messages_are_provider_specific() {
 
 /// A legacy profile with one version and one machine type of this architecture. `config` is the
 /// version's `providerConfig` entry.
-fn legacy(of_type: &str, architecture: &str, config: &str) -> String {
+fn legacy(with_type: &str, architecture: &str, config: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
-         p}}\nspec:\n  type: {of_type}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n  \
+         p}}\nspec:\n  type: {with_type}\n  kubernetes: {{versions: [{{version: 1.33.1}}]}}\n  \
          machineImages: [{{name: gl, versions: [{{version: 1.0.0, architectures: \
          [{architecture}]}}]}}]\n  machineTypes: [{{name: a, cpu: '1', gpu: '0', memory: 1Gi, \
          architecture: {architecture}}}]\n  regions: [{{name: eu}}]\n  providerConfig:\n    \
-         apiVersion: {of_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
+         apiVersion: {with_type}.provider.extensions.gardener.cloud/v1alpha1\n    kind: \
          CloudProfileConfig\n    machineImages: [{{name: gl, versions: [{config}]}}]\n"
     )
 }

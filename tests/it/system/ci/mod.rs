@@ -8,8 +8,8 @@ use std::path::Path;
 use std::process::{Command, Output};
 
 use crate::common::{Dir, root};
-use cpcap::landscape::{Input, read};
-use cpcap::source::{Source, Sources};
+use cpcap::analysis::landscape::{InputFile as Input, parse_files as read};
+use cpcap::base::source::{Source, Sources};
 use serde_json::Value;
 
 /// Parses a YAML document.
@@ -173,13 +173,13 @@ fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
         std::env::var("PATH").unwrap_or_default()
     );
     let mut env = vec![("PATH", path), ("HOME", dir.path().display().to_string())];
-    for who in [
+    for subject in [
         "GIT_AUTHOR_NAME",
         "GIT_COMMITTER_NAME",
         "GIT_AUTHOR_EMAIL",
         "GIT_COMMITTER_EMAIL",
     ] {
-        env.push((who, "a@example.org".to_owned()));
+        env.push((subject, "a@example.org".to_owned()));
     }
     let profile = &example_files(&page)["landscape/profile.yaml"];
     dir.write(

@@ -66,15 +66,18 @@ fn read_only_commands_have_no_side_effects() {
     lines.push((root().join("testdata/examples"), "lsp --check".to_owned()));
     for (dir, line) in &lines {
         let usual = said(&mut cpcap(dir, line));
-        let (code, is_told) = watched(dir, line, &library);
-        assert!(code == usual.code && !is_told, "{line}: {code:?} {usual:?}");
+        let (code, is_reported) = watched(dir, line, &library);
+        assert!(
+            code == usual.code && !is_reported,
+            "{line}: {code:?} {usual:?}"
+        );
     }
     println!("{} command lines", lines.len());
     // Check that the library detects side effects.
     for writer in WRITERS {
         let dir = writer.dir();
-        let told = watched(dir.path(), writer.args, &library);
-        assert_eq!(told, (Some(99), true), "{}", writer.args);
+        let findings = watched(dir.path(), writer.args, &library);
+        assert_eq!(findings, (Some(99), true), "{}", writer.args);
     }
     assert_eq!(
         watched(&root(), "diff --git HEAD", &library),
@@ -126,7 +129,8 @@ fn the_language_server_has_no_side_effects() {
     }
     drop(stdin);
     let output = server.wait_with_output().unwrap();
-    let [stdout, stderr] = [output.stdout, output.stderr].map(|of| String::from_utf8(of).unwrap());
+    let [stdout, stderr] =
+        [output.stdout, output.stderr].map(|item| String::from_utf8(item).unwrap());
     assert_eq!(output.status.code(), Some(0), "{stderr}");
     assert!(!stderr.contains("watched: "), "{stderr}");
     assert!(

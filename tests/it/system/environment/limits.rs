@@ -221,7 +221,7 @@ fn a_small_stack_is_enough() {
         "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
          {name: c, namespace: garden-p}\nspec:\n  parent: {kind: CloudProfile, name: a}\n",
     );
-    for (args, says) in [
+    for (args, message) in [
         ("lint deep.yaml", "1 document"),
         ("lint deep.yaml --format json", "\"documents\": 1"),
         ("render child.yaml --with deep.yaml", "a: b\n"),
@@ -242,9 +242,9 @@ fn a_small_stack_is_enough() {
     ] {
         let script = format!("ulimit -s 2048; exec \"$CPCAP\" {args}");
         let ran = said(&mut shell(dir.path(), &script));
-        let told = ran.stdout.clone() + &ran.stderr;
+        let findings = ran.stdout.clone() + &ran.stderr;
         assert!(
-            ran.code == Some(0) && told.contains(says) && !told.contains("too-deep"),
+            ran.code == Some(0) && findings.contains(message) && !findings.contains("too-deep"),
             "{args}: {ran:?}"
         );
     }

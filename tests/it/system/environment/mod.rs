@@ -232,14 +232,14 @@ struct Said {
 fn said(command: &mut Command) -> Said {
     let output = command.output().unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-    let said = Said {
+    let printed = Said {
         code: output.status.code(),
         stdout: text(output.stdout),
         stderr: text(output.stderr),
     };
-    reads_well(&said.stderr);
-    reads_well(&said.stdout);
-    said
+    reads_well(&printed.stderr);
+    reads_well(&printed.stdout);
+    printed
 }
 
 /// Asserts that the output has no raw OS error, Rust debug output or panic.

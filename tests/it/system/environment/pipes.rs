@@ -40,7 +40,7 @@ fn run(args: &[&str], left: usize, error: i32) -> (u8, usize, String) {
         taken: 0,
         error,
     };
-    let now = cpcap::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap();
+    let now = cpcap::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap();
     let (exit, stderr) = run_to(&root(), args, &mut stdout, now);
     (exit.code(), stdout.taken, stderr)
 }
@@ -75,9 +75,9 @@ fn the_pipe_may_close_at_any_byte() {
     let mut broken = 0;
     for line in lines() {
         let args: Vec<&str> = line.split_whitespace().collect();
-        let (code, length, said) = run(&args, usize::MAX, BROKEN_PIPE);
+        let (code, length, output) = run(&args, usize::MAX, BROKEN_PIPE);
         for left in places(length) {
-            let (stopped, taken, says) = run(&args, left, BROKEN_PIPE);
+            let (stopped, taken, message) = run(&args, left, BROKEN_PIPE);
             assert_eq!(taken, left, "{line}");
             // A run that fails may end before it says why.
             assert!(
@@ -85,19 +85,19 @@ fn the_pipe_may_close_at_any_byte() {
                 "{line}: {stopped} instead of {code} after {left} bytes"
             );
             assert!(
-                says.len() <= said.len() && !says.contains("cannot write"),
-                "{line} after {left} bytes: {says}"
+                message.len() <= output.len() && !message.contains("cannot write"),
+                "{line} after {left} bytes: {message}"
             );
             broken += 1;
         }
         if length > 0 {
-            let (failed, _, says) = run(&args, length / 2, NO_SPACE);
-            let told = "cannot write the output: no space left on device";
+            let (failed, _, message) = run(&args, length / 2, NO_SPACE);
+            let findings = "cannot write the output: no space left on device";
             assert!(
-                failed == 2 && says.matches(told).count() == 1,
-                "{line}: {failed} {says}"
+                failed == 2 && message.matches(findings).count() == 1,
+                "{line}: {failed} {message}"
             );
-            reads_well(&says);
+            reads_well(&message);
         }
     }
     println!("pipes broke at {broken} places");
@@ -112,9 +112,9 @@ fn the_pipe_may_close_at_any_byte_of_lint_output() {
         let args = ["lint", "testdata/small/legacy.yaml", "--format", format];
         let (code, length, _) = run(&args, usize::MAX, BROKEN_PIPE);
         for left in (0..length).step_by(if recorded::all_cases() { 1 } else { 7 }) {
-            let (stopped, _, says) = run(&args, left, BROKEN_PIPE);
+            let (stopped, _, message) = run(&args, left, BROKEN_PIPE);
             assert_eq!(stopped, code, "{format} after {left} bytes");
-            assert!(!says.contains("cannot write"), "{format}: {says}");
+            assert!(!message.contains("cannot write"), "{format}: {message}");
         }
     }
 }
@@ -139,13 +139,13 @@ fn a_real_pipe_breaks_quietly() {
                  cat said"
             );
             let output = shell(dir.path(), &script).output().unwrap();
-            let said = String::from_utf8(output.stdout).unwrap();
-            reads_well(&said);
+            let printed = String::from_utf8(output.stdout).unwrap();
+            reads_well(&printed);
             assert!(
-                !said.contains("cannot write")
-                    && !said.contains("code 2")
-                    && said.contains("code "),
-                "{args} after {bytes} bytes: {said}"
+                !printed.contains("cannot write")
+                    && !printed.contains("code 2")
+                    && printed.contains("code "),
+                "{args} after {bytes} bytes: {printed}"
             );
         }
     }

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use clap::CommandFactory as _;
-use cpcap::model::time::Time;
+use cpcap::base::model::time::Time;
 
 use super::{FAULTY, cpcap, quiet_world, reads_well, reads_well_all, said};
 use crate::commands::quiet::MORE;
@@ -23,7 +23,7 @@ fn lines() -> impl Iterator<Item = &'static str> {
 #[ignore = "slow sweep"]
 fn extreme_times() {
     let cli = cpcap::cli::Cli::command();
-    let mut asked = 0;
+    let mut requested = 0;
     for line in lines() {
         let mut args: Vec<&str> = line.split_whitespace().collect();
         let command = cli.find_subcommand(args[0]).unwrap();
@@ -40,7 +40,7 @@ fn extreme_times() {
                 );
                 reads_well_all(&ran);
             }
-            asked += 1;
+            requested += 1;
         }
         for now in [
             Time::MIN,
@@ -52,8 +52,8 @@ fn extreme_times() {
             reads_well(&stderr);
         }
     }
-    println!("{asked} command lines take a time");
-    assert!(asked > 35, "{asked}");
+    println!("{requested} command lines take a time");
+    assert!(requested > 35, "{requested}");
 }
 
 #[test]

@@ -33,10 +33,10 @@ fn dependencies_satisfy_deny_toml() {
         ("\"tokio\"", "\"memchr\"", "error[banned]"),
         ("\"Zlib\"", "\"Zlib\", \"ISC\"", "error[license-not-"),
     ] {
-        let refused = check(&replaced(&config, from, to));
-        let said = said(&refused);
-        assert!(!refused.status.success(), "{from}");
-        assert!(said.contains(code), "{from}: {said}");
+        let rejected = check(&replaced(&config, from, to));
+        let output = said(&rejected);
+        assert!(!rejected.status.success(), "{from}");
+        assert!(output.contains(code), "{from}: {output}");
     }
 }
 
@@ -86,18 +86,18 @@ fn advisories_can_be_checked_offline() {
         let output = ran(&mut command);
         (output.status.success(), said(&output))
     };
-    let (passes, said) = check("no-dependency-of-cpcap");
-    assert!(passes, "{said}");
-    let (passes, said) = check("memchr");
+    let (passes, printed) = check("no-dependency-of-cpcap");
+    assert!(passes, "{printed}");
+    let (passes, printed) = check("memchr");
     assert!(
-        !passes && said.contains("error[vulnerability]: Made up"),
-        "{said}"
+        !passes && printed.contains("error[vulnerability]: Made up"),
+        "{printed}"
     );
     // A stale database is rejected.
     let fetched = dir.path().join(database).join(".git/FETCH_HEAD");
     let fetched = std::fs::File::create(fetched).unwrap();
     let long_ago = std::time::SystemTime::now() - std::time::Duration::from_secs(100 * 86400);
     fetched.set_modified(long_ago).unwrap();
-    let (passes, said) = check("memchr");
-    assert!(!passes && said.contains("stale"), "{said}");
+    let (passes, printed) = check("memchr");
+    assert!(!passes && printed.contains("stale"), "{printed}");
 }

@@ -105,31 +105,31 @@ struct VersionCandidate<'a> {
 pub(super) fn bastion<'v>(
     view: &'v MatchView<'_, '_, '_>,
     bastion: &BastionSelection<'v>,
-    look: MatchDisplayOptions,
+    options: MatchDisplayOptions,
 ) -> JsonBastion<'v> {
     let matcher = view.matcher;
     let named = answer::resolve_bastion(view, bastion);
     let machine = bastion
         .machine
         .map(|chosen| &matcher.machines()[chosen.index]);
-    let of_machine = |BastionChoice { index, by }: BastionChoice| JsonChosen {
+    let machine_choice = |BastionChoice { index, by }: BastionChoice| JsonChosen {
         name: *matcher.machines()[index].machine_type.name,
         by,
     };
-    let of_image = |BastionChoice { index, by }: BastionChoice| JsonChosen {
+    let image_choice = |BastionChoice { index, by }: BastionChoice| JsonChosen {
         name: *matcher.profile().machine_images[index].name,
         by,
     };
-    let of_version = |BastionChoice { index, by }: BastionChoice| JsonChosen {
+    let version_choice = |BastionChoice { index, by }: BastionChoice| JsonChosen {
         name: *matcher.versions()[index].version.version(),
         by,
     };
     JsonBastion {
         works: answer::can_start(view, bastion),
-        machine_type: bastion.machine.map(of_machine),
+        machine_type: bastion.machine.map(machine_choice),
         architecture: machine.and_then(|machine| machine.architecture),
-        image: bastion.image.map(of_image),
-        version: bastion.version.map(of_version),
+        image: bastion.image.map(image_choice),
+        version: bastion.version.map(version_choice),
         fits: named
             .as_ref()
             .map(|named| !answer::is_incompatible(view, named)),
@@ -142,7 +142,7 @@ pub(super) fn bastion<'v>(
             .map(|named| named.artifacts.into_iter().map(artifact).collect()),
         unavailable_in: answer::unavailable_regions(view, bastion),
         wanted_architectures: bastion.wanted.iter().copied().collect(),
-        candidates: look.explain.then(|| candidates(view, bastion)),
+        candidates: options.explain.then(|| candidates(view, bastion)),
     }
 }
 

@@ -292,17 +292,17 @@ struct Gets<'a> {
 pub fn json<'v>(
     profiles: &'v [MatchView<'_, '_, '_>],
     now: crate::base::model::time::Time,
-    look: MatchDisplayOptions,
+    options: MatchDisplayOptions,
 ) -> MatchReport<'v> {
     MatchReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
-        fits: profiles.iter().any(MatchView::any_fits),
-        profiles: profiles.iter().map(|view| profile(view, look)).collect(),
+        fits: profiles.iter().any(MatchView::any_compatible),
+        profiles: profiles.iter().map(|view| profile(view, options)).collect(),
     }
 }
 
-fn profile<'v>(view: &'v MatchView<'_, '_, '_>, look: MatchDisplayOptions) -> JsonProfile<'v> {
+fn profile<'v>(view: &'v MatchView<'_, '_, '_>, options: MatchDisplayOptions) -> JsonProfile<'v> {
     let vocabulary = view.matcher.vocabulary();
     let definition = |definition: &'v crate::gardener::capability::Definition<'_>| Definition {
         name: *definition.name,
@@ -316,7 +316,7 @@ fn profile<'v>(view: &'v MatchView<'_, '_, '_>, look: MatchDisplayOptions) -> Js
                 image
                     .groups
                     .iter()
-                    .map(|versions| answer(view, group, image, versions, look)),
+                    .map(|versions| answer(view, group, image, versions, options)),
             );
             let name = *view.matcher.profile().machine_images[image.image].name;
             defaults.push(default(view, group, Some(name), &image.default));
@@ -343,7 +343,7 @@ fn profile<'v>(view: &'v MatchView<'_, '_, '_>, look: MatchDisplayOptions) -> Js
         bastion: view
             .bastion
             .as_ref()
-            .map(|selection| bastion::bastion(view, selection, look)),
+            .map(|selection| bastion::bastion(view, selection, options)),
     }
 }
 
@@ -352,7 +352,7 @@ fn answer<'v>(
     group: &'v MachineGroup<'_, '_, '_>,
     image: &'v ImageAnswer<'_, '_, '_>,
     versions: &'v VersionGroup,
-    look: MatchDisplayOptions,
+    options: MatchDisplayOptions,
 ) -> JsonAnswer<'v> {
     let matcher = view.matcher;
     let (machine, first) = (group.machines[0], versions.versions[0]);
@@ -383,7 +383,7 @@ fn answer<'v>(
         flavors: flavors(&compared),
         selection: (!matcher.vocabulary().is_empty()).then(|| selection(&compared.selection)),
         documented: compared.documented.as_ref().map(selection),
-        rows: (look.explain && !matcher.vocabulary().is_empty())
+        rows: (options.explain && !matcher.vocabulary().is_empty())
             .then(|| rows(view, machine, first)),
     }
 }
@@ -525,7 +525,7 @@ fn default<'v>(
     default: &'v Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> JsonDefault<'v> {
     let mut gets = None;
-    let mut refused = None;
+    let mut rejected = None;
     match default {
         Ok(DefaultImageVersion::Kept) => {}
         Ok(DefaultImageVersion::Chosen {
@@ -545,13 +545,13 @@ fn default<'v>(
                 admitted: state.is_active(),
             });
         }
-        Err(fault) => refused = Some(fault),
+        Err(fault) => rejected = Some(fault),
     }
     JsonDefault {
         machine_types: messages::machines(view, group),
         image,
         version: view.version,
         gets,
-        refused,
+        refused: rejected,
     }
 }

@@ -89,7 +89,7 @@ all
         .output()
         .is_ok_and(|output| output.status.success());
     println!("a disk of its own: {can_mount}");
-    let tells = |writer: &Writer, ran: &super::Said| {
+    let reports = |writer: &Writer, ran: &super::Said| {
         let name = writer.file.split('/').next().unwrap();
         ran.stderr.contains(&format!("cannot write {name}"))
             && ran.stderr.contains("no space left on device")
@@ -102,7 +102,7 @@ all
         let before = contents(dir.path());
         let ran = said(cpcap(dir.path(), writer.args).env("LD_PRELOAD", &library));
         assert!(
-            ran.code == Some(2) && tells(writer, &ran),
+            ran.code == Some(2) && reports(writer, &ran),
             "{}: {ran:?}",
             writer.args
         );
@@ -130,7 +130,7 @@ all
             parts.len() > 2
                 && parts[parts.len() - 2].ends_with("code 2\n")
                 && parts[0] == parts[parts.len() - 1]
-                && tells(writer, &ran),
+                && reports(writer, &ran),
             "{}: {ran:?}",
             writer.args
         );
@@ -406,7 +406,7 @@ fn a_changed_file_keeps_its_owner() {
     let after = fs::metadata(&real).unwrap();
     assert_eq!(fs::read_to_string(&real).unwrap(), healthy(), "{ran:?}");
     assert!(dir.path().join("link.yaml").is_symlink());
-    let about = |of: &fs::Metadata| (of.mode(), of.uid(), of.gid());
+    let about = |metadata: &fs::Metadata| (metadata.mode(), metadata.uid(), metadata.gid());
     assert_eq!(about(&before), about(&after));
 }
 
@@ -518,8 +518,8 @@ fn two_runs_at_once() {
         let runs = [start(), start(), start()];
         for run in runs {
             let output = run.wait_with_output().unwrap();
-            let said = String::from_utf8_lossy(&output.stderr).into_owned();
-            assert_eq!(output.status.code(), Some(0), "{said}");
+            let printed = String::from_utf8_lossy(&output.stderr).into_owned();
+            assert_eq!(output.status.code(), Some(0), "{printed}");
         }
         let after = contents(dir.path());
         assert_eq!(after.len(), 8);

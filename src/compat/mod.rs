@@ -1,5 +1,7 @@
 //! Module paths of earlier releases. Code in this crate uses the layered paths.
 
+mod methods;
+
 #[doc(hidden)]
 pub use crate::{
     analysis::messages as words,

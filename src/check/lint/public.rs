@@ -1,0 +1,92 @@
+//! The library's entry points, which each build a [`LintRequest`].
+
+use super::{LintOutcome, LintRequest};
+use crate::analysis::landscape::pairing::KnownPairing;
+use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
+use crate::base::config::Settings;
+use crate::base::source::Sources;
+
+/// Lints files. Objects that also appear in `old` are validated as updates.
+///
+/// ```
+/// use cpcap::config::Settings;
+/// use cpcap::landscape::InputFile;
+/// use cpcap::lint::lint;
+/// use cpcap::model::time::Time;
+/// use cpcap::source::{Source, Sources};
+///
+/// let text = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: gcp}\nspec: {typ: gcp}\n";
+/// let mut sources = Sources::default();
+/// let file = sources.add(Source::new("gcp.yaml", text));
+/// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
+/// let outcome = lint(&sources, &[InputFile { file, fault: None }], &[], &settings);
+/// let unknown = outcome.findings.iter().find(|finding| finding.field == "spec.typ").unwrap();
+/// assert_eq!(sources.get(file).position(unknown.place.span.start).line, 4);
+/// ```
+#[must_use]
+pub fn lint(
+    sources: &Sources,
+    input: &[InputFile],
+    old: &[InputFile],
+    settings: &Settings,
+) -> LintOutcome {
+    lint_with_context(sources, input, &[], old, settings)
+}
+
+/// Like [`lint`], with `context` files that resolve references but are not linted.
+#[must_use]
+pub fn lint_with_context(
+    sources: &Sources,
+    input: &[InputFile],
+    context: &[InputFile],
+    old: &[InputFile],
+    settings: &Settings,
+) -> LintOutcome {
+    lint_with_progress(sources, input, context, old, settings, &mut |_, _| {})
+}
+
+/// Like [`lint_with_context`], and periodically calls `watch(done, total)` with object counts.
+#[must_use]
+pub fn lint_with_progress(
+    sources: &Sources,
+    input: &[InputFile],
+    context: &[InputFile],
+    old: &[InputFile],
+    settings: &Settings,
+    watch: &mut dyn FnMut(usize, usize),
+) -> LintOutcome {
+    let texts = [input, context, old].map(|inputs| parse_files(sources, inputs));
+    let [input, context, old] = texts
+        .each_ref()
+        .map(|files| files.iter().collect::<Vec<_>>());
+    lint_paired(sources, [&input, &context, &old], None, settings, watch)
+}
+
+/// Lints parsed files, given as `[input, context, stored]`.
+#[must_use]
+pub fn lint_parsed<'a>(
+    sources: &'a Sources,
+    files: [&'a [&'a ParsedFile<'a>]; 3],
+    settings: &'a Settings,
+    watch: &mut dyn FnMut(usize, usize),
+) -> LintOutcome {
+    lint_paired(sources, files, None, settings, watch)
+}
+
+/// Lints parsed files, optionally with a precomputed pairing of new and stored objects.
+#[must_use]
+pub fn lint_paired<'a>(
+    sources: &'a Sources,
+    files: [&'a [&'a ParsedFile<'a>]; 3],
+    known: Option<&KnownPairing<'_>>,
+    settings: &'a Settings,
+    watch: &mut dyn FnMut(usize, usize),
+) -> LintOutcome {
+    let [input, context, old] = files;
+    let request = LintRequest {
+        old,
+        known,
+        ..LintRequest::new(sources, input, context, settings)
+    };
+    request.run_with(watch, &|_, _| {})
+}

@@ -1,0 +1,120 @@
+//! The input of a lint run.
+
+use std::collections::BTreeSet;
+
+use super::{LintOutcome, check_snapshot, summarize};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
+use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::resolution::projects::ProjectNames;
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+use crate::base::source::Sources;
+
+/// The files to lint, by role.
+#[derive(Clone, Copy)]
+pub(crate) struct LintRequest<'a> {
+    pub sources: &'a Sources,
+    pub input: &'a [&'a ParsedFile<'a>],
+    /// Files that resolve references but are not linted.
+    pub context: &'a [&'a ParsedFile<'a>],
+    /// The objects that `input` updates.
+    pub old: &'a [&'a ParsedFile<'a>],
+    /// A precomputed pairing of `input` and `old`.
+    pub known: Option<&'a KnownPairing<'a>>,
+    pub settings: &'a Settings,
+}
+
+/// The objects of a lint run, paired with their old revisions.
+pub(crate) struct LintedUpdate<'a> {
+    pub input: &'a Landscape<'a>,
+    pub context: &'a Landscape<'a>,
+    pub old: &'a Landscape<'a>,
+    pub pairs: &'a StoredObjects<'a>,
+    /// The objects from `--stored` that also have a manifest.
+    pub exports: &'a [DecodedObject<'a>],
+}
+
+impl<'a> LintRequest<'a> {
+    /// Returns a request without old objects.
+    pub fn new(
+        sources: &'a Sources,
+        input: &'a [&'a ParsedFile<'a>],
+        context: &'a [&'a ParsedFile<'a>],
+        settings: &'a Settings,
+    ) -> Self {
+        Self {
+            sources,
+            input,
+            context,
+            old: &[],
+            known: None,
+            settings,
+        }
+    }
+
+    /// Validates the objects that also appear in `old` as updates.
+    pub fn updating(self, old: &'a [&'a ParsedFile<'a>]) -> Self {
+        Self { old, ..self }
+    }
+
+    pub fn run(self) -> LintOutcome {
+        self.run_with(&mut |_, _| {}, &|_, _| {})
+    }
+
+    /// Periodically calls `watch(done, total)`, and lets `revise` change the findings before they
+    /// are filtered and counted.
+    pub fn run_with(
+        self,
+        watch: &mut dyn FnMut(usize, usize),
+        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
+    ) -> LintOutcome {
+        let Self {
+            sources,
+            input: files,
+            context: context_files,
+            old: old_files,
+            known,
+            settings,
+        } = self;
+        // A file that is given both ways counts as input.
+        let paths: BTreeSet<&str> = files.iter().map(|file| file.source.path()).collect();
+        let context_files: Vec<_> = context_files
+            .iter()
+            .filter(|file| !paths.contains(file.source.path()))
+            .copied()
+            .collect();
+        let preview = settings.preview;
+        let mut manifests = Manifests::with_preview(files.iter().copied(), context_files, preview);
+        let mut stored = Manifests::with_preview(old_files.iter().copied(), [], preview).input;
+        let exports = manifests
+            .context
+            .take_exports([&manifests.input; 2], sources);
+        match known {
+            Some(known) => manifests.context.keep_only(&known.context),
+            // An update replaces any copy of the same object in the context.
+            None if !old_files.is_empty() => {
+                let origins = manifests.context.give_way(&stored, &manifests.input);
+                manifests.input.settle(&origins);
+                stored.settle(&origins);
+            }
+            None => {}
+        }
+        let pairs = match known {
+            Some(known) => StoredObjects::known(&manifests.input, &stored, known),
+            None => StoredObjects::new(&manifests.input, &stored),
+        };
+        let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+        let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
+        let mut checked = check_snapshot(&snapshot, &stored, &pairs, &projects, settings, watch);
+        let update = LintedUpdate {
+            input: &manifests.input,
+            context: &manifests.context,
+            old: &stored,
+            pairs: &pairs,
+            exports: &exports,
+        };
+        revise(&update, &mut checked.findings);
+        summarize(checked, &snapshot, &stored, &pairs, settings)
+    }
+}
