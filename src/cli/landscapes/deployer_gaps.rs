@@ -66,7 +66,7 @@ impl ManifestLoader<'_> {
         }
     }
 
-    /// A misspelled path or a syntax error would otherwise look like the removal of everything that it contained.
+    /// A misspelled path or a syntax error would otherwise look like a removal of the objects.
     fn find_lost_target(
         &mut self,
         previous: &Deployer,

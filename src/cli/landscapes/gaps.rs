@@ -237,7 +237,7 @@ impl ManifestLoader<'_> {
         }
     }
 
-    /// A script can pass any file to Helm, so files that nothing refers to are judged by their keys.
+    /// A script can pass any file to Helm, so files that nothing refers to are matched by their keys.
     fn find_values_gaps(
         &mut self,
         tree: &FileTree,
