@@ -99,15 +99,22 @@ impl ShootArgs {
             others: Vec::new(),
         };
         let exit = runner::run(request, io, |loaded, io| {
-            let narrow =
-                |manifests: &mut Manifests<'_>| !self.is_set() || matches.narrow(manifests);
-            with_selected_snapshot(
+            let mut has_shoots = true;
+            let narrow = |manifests: &mut Manifests<'_>| {
+                has_shoots = !self.is_set() || matches.narrow(manifests);
+                has_shoots
+            };
+            let exit = with_selected_snapshot(
                 (command, preview),
                 loaded,
                 narrow,
                 io,
                 |snapshot, problems, io| body(loaded, snapshot, problems, io),
-            )
+            )?;
+            if !has_shoots && request.per_landscape && loaded.landscape().is_some() {
+                io.stdout.write_all(b"No Shoot matches --shoot.\n")?;
+            }
+            Ok(exit)
         })?;
         matches.unmatched().map_or(Ok(exit), Err)
     }

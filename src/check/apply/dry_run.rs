@@ -3,13 +3,14 @@
 use std::collections::HashSet;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::{ApplyRequest, object_name};
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
-use crate::check::rules::change::dry_run_order;
+use crate::check::rules::change::{dry_run_order, rejected_on_reapply};
 
 /// Rejects the objects of an otherwise accepted change that fail a dry run against `before`.
 pub(super) fn require_dry_run<'a>(results: &mut [AppliedObject<'a>], before: &Store<'a>) {
@@ -96,33 +97,43 @@ fn split_change<'a>(
     steps
 }
 
-/// Rejects the unchanged NamespacedCloudProfiles that the webhook admits with the old parent, but
-/// not with the new one.
+/// Sends the NamespacedCloudProfiles to their webhook as updates that change nothing.
 ///
-/// Server-side apply sends a request even if nothing changes. Gardener then skips its own admission,
-/// but webhooks still run. For Shoots, the forecast reports this as blocked updates.
+/// Server-side apply sends a request even if nothing changes. Gardener then skips its own admission
+/// and the conversion to the parent's format, but webhooks still run. For Shoots, the forecast
+/// reports this as blocked updates.
 pub(super) fn resend_unchanged<'a>(
     results: &mut [AppliedObject<'a>],
     before: &Store<'a>,
     after: &Store<'a>,
 ) {
-    let unchanged: Vec<_> = results
+    let children: Vec<_> = results
         .iter_mut()
         .filter(|result| {
-            result.status == ApplyStatus::Unchanged
-                && result.request.kind() == ObjectKind::NamespacedCloudProfile
+            !result.is_rejected() && result.request.kind() == ObjectKind::NamespacedCloudProfile
         })
         .collect();
-    let ids: Vec<_> = unchanged.iter().map(|result| result.request.id).collect();
-    let is_from_webhook =
-        |finding: &Finding| is_rejection(finding) && finding.origin == Origin::Provider;
+    let ids: Vec<_> = children.iter().map(|result| result.request.id).collect();
     let [old, new] = [before, after].map(|store| store.revalidate(&ids));
-    for ((result, old), new) in unchanged.into_iter().zip(old).zip(new) {
-        if !old.iter().any(is_from_webhook) && new.iter().any(is_from_webhook) {
+    for ((result, mut old), mut new) in children.into_iter().zip(old).zip(new) {
+        for findings in [&mut old, &mut new] {
+            findings.retain(|finding| is_rejection(finding) && finding.origin == Origin::Provider);
+        }
+        let (manifest, findings) = (result.request.manifest, &mut result.findings);
+        match (result.status, old.first(), new.first()) {
+            (ApplyStatus::Stored, _, Some(rejection)) => {
+                rejected_on_reapply::report(manifest, rejection, findings);
+            }
+            (ApplyStatus::Unchanged, None, Some(_)) => findings.extend_from_slice(&new),
+            (ApplyStatus::Unchanged, Some(rejection), None) if after.mode == ApplyMode::Flux => {
+                let help = "this unchanged object is valid only with the new parent. Make it valid \
+                            with the current parent in an earlier pull request";
+                dry_run_order::report(manifest, Some(rejection), help, findings);
+            }
+            _ => {}
+        }
+        if findings.iter().any(is_rejection) {
             result.status = ApplyStatus::Rejected;
-            result
-                .findings
-                .extend(new.into_iter().filter(is_from_webhook));
         }
     }
 }

@@ -25,6 +25,10 @@ pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Ve
     );
     let report = FindingBuilder::new(rejection.place.span, field, message);
     let help = match rejection.field.last_name() {
+        _ if item.body.profile().is_some() => {
+            "write the images in the parent's format. The API server converts them only if the \
+             object changes"
+        }
         "cloudProfileName" => "replace `cloudProfileName` with `cloudProfile`",
         _ => "set the full version in the manifest",
     };
