@@ -156,6 +156,13 @@ impl ExportPlan {
     pub fn paths(&self) -> &[PathBuf] {
         &self.paths
     }
+
+    /// The absolute paths of the files that kubectl wrote, as opposed to plain manifests.
+    pub fn list_paths(&self, cwd: &Path) -> Vec<PathBuf> {
+        let paths = self.paths.iter();
+        let lists = paths.filter(|path| is_export_file(path, 0, cwd));
+        lists.cloned().collect()
+    }
 }
 
 /// Whether a regular file is larger than `min_size` and starts like an export.

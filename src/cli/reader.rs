@@ -138,6 +138,21 @@ impl<'a> InputReader<'a> {
         inputs::collect_inputs(paths, self.options, skipped, sources, io)
     }
 
+    /// Reads the old revision. A manifest in it may also be given as the stored state.
+    pub fn read_old(
+        &self,
+        paths: &[PathBuf],
+        sources: &mut Sources,
+        io: &mut Io<'_>,
+    ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
+        if paths.is_empty() {
+            return (Vec::new(), Vec::new());
+        }
+        let exports = self.exports.list_paths(&io.cwd);
+        let skipped = (&self.exclude, exports.as_slice());
+        inputs::collect_inputs(paths, self.options, skipped, sources, io)
+    }
+
     /// Reads context files, to which `exclude` does not apply.
     pub fn read_context(
         &self,

@@ -257,7 +257,7 @@ impl<'a> Loader<'a> {
         let (primary, context, mut failures) =
             self.reader.read_with_context(paths, with, &mut sources, io);
         let stdin = stdin_file(paths, &primary, &failures);
-        let (old, old_failures) = self.reader.read(self.request.old, &mut sources, io);
+        let (old, old_failures) = self.reader.read_old(self.request.old, &mut sources, io);
         failures.extend(old_failures);
         LoadedInputs {
             primary,

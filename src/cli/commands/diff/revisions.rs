@@ -147,13 +147,12 @@ impl DiffInputs {
                 "--render and --landscape require two directories or --git",
             ));
         }
-        for (path, inputs) in [(old, &mut manifests.old), (new, &mut manifests.new)] {
-            let failures;
-            (*inputs, failures) =
-                reader.read(std::slice::from_ref(path), &mut self.revisions.sources, io);
-            if let Some(failure) = failures.first() {
-                return Err(CliError::input(input_errors::describe_failure(failure)));
-            }
+        let sources = &mut self.revisions.sources;
+        let (old_failures, new_failures);
+        (manifests.old, old_failures) = reader.read_old(std::slice::from_ref(old), sources, io);
+        (manifests.new, new_failures) = reader.read(std::slice::from_ref(new), sources, io);
+        if let Some(failure) = old_failures.first().or(new_failures.first()) {
+            return Err(CliError::input(input_errors::describe_failure(failure)));
         }
         self.revisions.landscapes = vec![manifests];
         Ok(())
