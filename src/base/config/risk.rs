@@ -49,7 +49,7 @@ risk_kinds! {
         "A pool gets a provider image that was built for another architecture.",
         "Give each architecture its own image reference in `providerConfig`.";
     MaintenanceFails "maintenanceFails",
-        "A maintenance window fails, so none of its updates is applied.",
+        "A maintenance window fails to update the Shoot.",
         "Remove the obstacle from the Shoot before the update is due. `cpcap maintain` shows each window.";
     NoUpgradePath "noUpgradePath",
         "A version in use expires, and there is no version to upgrade to.",

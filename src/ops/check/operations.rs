@@ -15,6 +15,9 @@ use crate::ops::diff::{ChangeState, Diff};
 /// The webhook reports this for a NamespacedCloudProfile only when it is applied again.
 const ALREADY_IN_PARENT: &str = "provider/already-in-parent";
 
+/// Replaces a message that claims a rejection. The related locations and the help name the limit.
+const CREATE_ONLY: &str = "a new Shoot could no longer use this value. The existing Shoot keeps it, and can still be updated";
+
 /// Identifies an object by its file and qualified name.
 type ObjectName = (FileId, String);
 
@@ -78,10 +81,7 @@ impl LintComparison {
                 severity: Severity::Warning,
                 error_type: None,
                 message: match is_shoot(&error) {
-                    true => format!(
-                        "{}. This applies only if the Shoot is created again or changes the field",
-                        error.message
-                    ),
+                    true => CREATE_ONLY.to_owned(),
                     false => format!(
                         "{}. This takes effect when the object is next applied",
                         error.message
