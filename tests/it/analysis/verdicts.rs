@@ -641,8 +641,8 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
     for output in output {
         assert!(
             output.contains(
-                "affects: garden-shop/web (new/dev/shoots/web.yaml), garden-shop/web \
-                 (new/live/shoots/web.yaml)"
+                "affects: garden-shop/web in new/dev/shoots/web.yaml, garden-shop/web in \
+                 new/live/shoots/web.yaml"
             ),
             "{output}"
         );
@@ -833,7 +833,11 @@ fn blocking_all_shoot_updates_fails_the_run() {
             old.replacen("    - version: 1592.9.0\n", constraint, 1),
             Some("garden-shop/web (pool blue)"),
         ),
-        ("size", sized(", minSize: 60Gi"), Some("(pool blue)")),
+        (
+            "size",
+            sized(", minSize: 60Gi"),
+            Some("(pools blue, green)"),
+        ),
         (
             "type",
             old.replacen("  type: aws\n", "  type: gcp\n", 1),
@@ -941,7 +945,7 @@ fn files_outside_both_landscapes_belong_to_neither() {
         );
     }
     for output in reports(&change, &[]) {
-        assert!(output.contains("; pass them with --with"), "{output}");
+        assert!(output.contains("; pass them with --stored"), "{output}");
     }
 }
 
