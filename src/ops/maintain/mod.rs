@@ -4,6 +4,7 @@
 mod admission;
 mod artifact;
 mod calendar;
+mod node_totals;
 mod nodes;
 mod profile;
 mod shoot;

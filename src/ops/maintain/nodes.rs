@@ -1,46 +1,22 @@
 //! What the updates of a maintenance forecast do to the nodes.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
 
-use super::{
-    MaintenanceForecast, ShootForecast, SimulationMode, VersionComponent, VersionForecast,
-    WindowForecast,
-};
+use super::{ShootForecast, VersionComponent, VersionForecast, WindowForecast};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::join_truncated;
 use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
 use crate::gardener::nodes::{NodeAction, NodeRange, PoolState, is_hibernated};
 
-/// What one window does to the nodes of one pool.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct PoolUpdate<'v> {
-    pub shoot: &'v ShootForecast<'v>,
-    pub window: &'v WindowForecast<'v>,
-    pub pool: &'v str,
-    /// `None` means that kubelet restarts.
-    pub action: NodeAction,
-    pub nodes: NodeRange,
-}
-
-/// The nodes that are drained on one date. They count once for each window that updates them.
-#[derive(Debug, Default)]
-pub(crate) struct DateTotals {
-    pub replaced: NodeRange,
-    pub updated_in_place: NodeRange,
-    pub pools: usize,
-    pub shoots: usize,
-}
-
 /// The pools that have nodes.
-fn running_pools<'v>(item: &DecodedObject<'_>, shoot: &Shoot<'v>) -> Vec<PoolState<'v>> {
+pub(super) fn running_pools<'v>(item: &DecodedObject<'_>, shoot: &Shoot<'v>) -> Vec<PoolState<'v>> {
     let mut pools = PoolState::read_all(shoot);
     pools.retain(|pool| pool.size.maximum > 0 && !is_hibernated(item.cursor()));
     pools
 }
 
 /// Returns the positions of the pools that an update reaches, with its action in each.
-fn actions(
+pub(super) fn actions(
     window: &WindowForecast<'_>,
     version: &VersionForecast<'_>,
     pools: &[PoolState<'_>],
@@ -110,73 +86,4 @@ fn describe_action(action: NodeAction, pools: &[&PoolState<'_>], names_pools: bo
         text += &format!(" ({noun} {})", join_truncated(&names, 3, 4));
     }
     text
-}
-
-impl<'v> MaintenanceForecast<'v> {
-    /// Lists each pool once for each window that updates it, with the strongest action.
-    pub(crate) fn pool_updates(&'v self) -> Vec<PoolUpdate<'v>> {
-        let mut updates = Vec::new();
-        for (shoot, (item, _)) in self.report.shoots.iter().zip(&self.shoots) {
-            let pools = running_pools(item, &Shoot::read(item.cursor()));
-            let mut previous: &[VersionForecast<'_>] = &[];
-            for window in &shoot.windows {
-                let mut strongest = BTreeMap::new();
-                for (position, version) in window.versions.iter().enumerate() {
-                    // Independent windows repeat the updates of earlier dates.
-                    if previous
-                        .get(position)
-                        .is_some_and(|other| other.becomes == version.becomes && other.moves())
-                    {
-                        continue;
-                    }
-                    for (index, action) in actions(window, version, &pools) {
-                        let known = strongest.entry(index).or_insert(action);
-                        *known = action.min(*known);
-                    }
-                }
-                updates.extend(strongest.into_iter().map(|(index, action)| PoolUpdate {
-                    shoot,
-                    window,
-                    pool: pools[index].name,
-                    action,
-                    nodes: pools[index].size,
-                }));
-                if shoot.windows_are == SimulationMode::Timeline {
-                    previous = &window.versions;
-                }
-            }
-        }
-        updates
-    }
-
-    /// Sums the drained nodes by date. `None` stands for the first windows.
-    pub(crate) fn nodes_by_date(&'v self) -> BTreeMap<Option<Time>, DateTotals> {
-        let mut dates: BTreeMap<_, DateTotals> = BTreeMap::new();
-        let mut counted = HashSet::new();
-        let mut updates = self.pool_updates();
-        updates.retain(|update| update.action != NodeAction::None);
-        for PoolUpdate {
-            shoot,
-            window,
-            pool,
-            action,
-            nodes,
-        } in updates
-        {
-            let totals = dates.entry(window.date).or_default();
-            match action {
-                NodeAction::InPlace => totals.updated_in_place += nodes,
-                _ => totals.replaced += nodes,
-            }
-            let id = (
-                window.date.map(Time::unix),
-                shoot.place.file,
-                shoot.namespace,
-                shoot.name,
-            );
-            totals.shoots += usize::from(counted.insert((id, None)));
-            totals.pools += usize::from(counted.insert((id, Some(pool))));
-        }
-        dates
-    }
 }
