@@ -204,9 +204,9 @@ fn retire_uses_the_explicitly_selected_profile() {
 
 #[test]
 fn a_rejection_by_one_candidate_is_not_reported() {
-    let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
+    let older = SHOOT.replace("version: 1.32.5", "version: 1.32.4");
     each_order(|dir| {
-        dir.write("o/s.yaml", &newer);
+        dir.write("o/s.yaml", &older);
         let lint = dir.run(&["lint", "d"]);
         assert_eq!(lint.exit, Exit::Success, "{}", lint.stdout);
         assert!(
@@ -314,11 +314,13 @@ fn identical_or_distant_profiles_are_not_ambiguous() {
     ];
     for files in [&equal, &apart] {
         let dir = Dir::with(files);
-        for line in [&["resolve", "."][..], &["maintain", "."], &["uses", "."]] {
-            let ran = dir.run(line);
+        let coverage = "cpcap: read 1 Shoot in manifests, and no export of the live Shoots\n";
+        for (command, stderr) in [("resolve", ""), ("maintain", coverage), ("uses", coverage)] {
+            let line = [command, "."];
+            let ran = dir.run(&line);
             assert_eq!(
                 (ran.exit, &*ran.stderr),
-                (Exit::Success, ""),
+                (Exit::Success, stderr),
                 "{line:?}: {}",
                 ran.stdout
             );

@@ -201,7 +201,7 @@ fn a_copy_replaces_only_the_identical_profile() {
 }
 
 #[test]
-fn the_shallowest_profile_is_nearest() {
+fn depth_selects_only_a_profile_in_the_directory_of_the_shoot_or_above() {
     let dir = Dir::with(&[
         ("near/aws.yaml", PROFILE),
         ("near/web.yaml", SHOOT),
@@ -215,7 +215,7 @@ fn the_shallowest_profile_is_nearest() {
     ]);
     for (at, severity, file) in [
         ("near", "note", "near/aws.yaml"),
-        ("deep", "note", "deep/z/aws.yaml"),
+        ("deep", "warning", "deep/z/aws.yaml"),
         ("tied", "warning", "tied/a/aws.yaml"),
     ] {
         let rule = "shoot/ambiguous-profile";

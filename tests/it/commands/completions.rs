@@ -315,8 +315,15 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
             .collect();
         assert_eq!(shown, flags.iter().cloned().collect(), "{command}");
         for flag in &flags {
+            // These only refine another flag, and would not fit on the short page.
+            let refinements = [
+                "--context",
+                "--namespace",
+                "--live-timeout",
+                "--render-timeout",
+            ];
             assert!(
-                short.contains(flag.as_str()),
+                short.contains(flag.as_str()) || refinements.contains(&flag.as_str()),
                 "{command} -h does not show {flag}"
             );
             assert!(

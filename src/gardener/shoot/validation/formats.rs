@@ -1,5 +1,7 @@
 //! String formats, as the Go libraries used by Gardener accept them.
 
+use std::net::IpAddr;
+
 use super::cidr::Cidr;
 use super::field::{ShootField, ViolationHandle};
 use super::violation::ViolationKind::Malformed;
@@ -44,7 +46,7 @@ pub(super) const DNS_SUBDOMAIN: StringFormat =
     });
 pub(super) const HOST: StringFormat =
     StringFormat("an IP address or a lowercase DNS name", |text| {
-        text.parse::<std::net::IpAddr>().is_ok() || DNS_SUBDOMAIN.accepts(text)
+        text.parse::<IpAddr>().is_ok() || DNS_SUBDOMAIN.accepts(text)
     });
 pub(super) const UUID: StringFormat = StringFormat("a UUID", is_uuid);
 pub(super) const QUALIFIED_NAME: StringFormat = StringFormat(

@@ -139,7 +139,7 @@ fn the_language_server_has_no_side_effects() {
     );
 }
 
-/// The source uses no network API, and starts only git and the renderers.
+/// The source uses no network API, and starts only git, the renderers and, for `--live`, kubectl.
 #[test]
 fn sources_start_git_and_open_no_connection() {
     let addresses = regex::Regex::new(r"std::net::\{?(Ip(v[46])?Addr(, )?)+\}?;").unwrap();
@@ -175,7 +175,8 @@ fn sources_start_git_and_open_no_connection() {
         starts,
         [
             "src/cli/landscapes/render.rs: program",
-            "src/cli/repository/git.rs: \"git\""
+            "src/cli/repository/git.rs: \"git\"",
+            "src/cli/runner/stored/live.rs: \"kubectl\""
         ]
     );
 }
