@@ -579,6 +579,19 @@ pub fn with_provider_config(shoot: &str, provider: &str, zone: &str) -> String {
             format!("floatingPoolName: public, networks: {{{subnet}}}"),
             "loadBalancerProvider: octavia".to_owned(),
         ),
+        "alicloud" => (
+            format!("networks: {{vpc: {{id: vpc-1}}, zones: [{{name: {zone}, {subnet}}}]}}"),
+            String::new(),
+        ),
+        "stackit" => (
+            format!("floatingPoolName: public, networks: {{{subnet}}}"),
+            String::new(),
+        ),
+        "metal" => (
+            format!("projectID: shop, partitionID: {zone}, firewall: {{networks: [internet]}}"),
+            String::new(),
+        ),
+        "ironcore" | "ironcore-metal" => (String::new(), String::new()),
         _ => return shoot.to_owned(),
     };
     let header = format!("apiVersion: {provider}.provider.extensions.gardener.cloud/v1alpha1");

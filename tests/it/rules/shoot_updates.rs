@@ -339,7 +339,10 @@ fn internal_api_versions_are_rejected_regardless_of_other_errors() {
             &[LEGACY],
             None,
             text,
-            &["--ignore=shoot/malformed-kubernetes-version"],
+            &[
+                "--ignore=shoot/malformed-kubernetes-version",
+                "--ignore=shoot/unchecked-extension",
+            ],
         );
         if text.contains("1.33.x") {
             findings.retain(|finding| finding["rule"] != "shoot/unsupported-cri");

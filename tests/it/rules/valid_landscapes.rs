@@ -70,6 +70,7 @@ kind: Shoot
 metadata:
   name: NAME
   namespace: garden-project
+  annotations: {cluster.metal-stack.io/tenant: shop}
 spec:
   cloudProfile: PROFILE
   region: north
@@ -108,7 +109,16 @@ const PROVIDERS: &[(&str, &str, &str)] = &[
     ("ironcore-metal", "", "image: registry.example/gardenlinux:VERSION\n        architecture: amd64"),
     ("kubevirt", "", "sourceURL: https://images.example/VERSION.qcow2"),
     ("local", "", "image: registry.example/gardenlinux:VERSION"),
-    ("metal", "    metalControlPlanes: {}\n", ""),
+    (
+        "metal",
+        "    metalControlPlanes:
+      prod:
+        partitions: {north-a: {firewallTypes: [small]}}
+        firewallImages: [firewall-3.0]
+        firewallControllerVersions: [{version: v2.3.0, classification: supported}]
+",
+        "",
+    ),
     (
         "openstack",
         "    constraints: {floatingPools: [{name: public}], loadBalancerProviders: [{name: octavia}]}

@@ -3,7 +3,6 @@
 use std::collections::{HashMap, HashSet};
 
 use super::cidr::CidrField;
-use super::extensions::Extension;
 use super::field::{ShootField, UnknownValues, ViolationCollector};
 use super::version::VersionGuard;
 use crate::base::config::Deployment;
@@ -192,8 +191,6 @@ pub(super) struct ValidationContext<'a, 'p> {
     pub request: ValidationRequest<'a>,
     pub profile: Option<&'a ProfileCatalog<'p>>,
     pub environment: ShootEnvironment<'a>,
-    /// The provider extension whose webhooks run.
-    pub extension: Option<&'static Extension>,
     pub collector: &'a ViolationCollector<'a>,
     pub new: ShootSections<'a>,
     pub old: Option<ShootSections<'a>>,
@@ -236,7 +233,6 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
             request,
             profile,
             environment,
-            extension: request.provider.and_then(Extension::find_provider),
             collector,
             new,
             old,
@@ -268,13 +264,6 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
             self.collector.mark_failed();
         }
         has_failed
-    }
-
-    /// Whether the provider's mutator supplies `networking.type`, with a value that is not known.
-    pub fn is_network_type_defaulted(&self, shoot: &ShootSections<'_>) -> bool {
-        self.extension
-            .is_some_and(|extension| extension.defaults_network_type)
-            && !shoot.networking.has("type")
     }
 
     /// Returns the old Shoot if `kubectl apply` keeps its value of a server-populated `spec` field.

@@ -1,6 +1,7 @@
 //! `spec.networking`, and the size of the pod range that each node gets.
 
 use super::context::{ShootCheck, ShootSections, ValidationContext};
+use super::extensions::Extension;
 use super::field::ShootField;
 use super::formats::LABEL_VALUE;
 use super::table::FieldRequirement::{OneOf, Unique};
@@ -18,8 +19,14 @@ const IP_FAMILIES: &[CheckRow] = &[
     row(&["ipFamilies[]"], Unique),
 ];
 
+/// Whether the provider's mutator supplies `networking.type`, with a value that is not known.
+fn is_type_defaulted(context: &ValidationContext<'_, '_>, shoot: &ShootSections<'_>) -> bool {
+    Extension::for_provider(context).is_some_and(|provider| provider.defaults_network_type)
+        && !shoot.networking.has("type")
+}
+
 fn validate_type(context: &ValidationContext<'_, '_>) {
-    if context.new.is_workerless() || context.is_network_type_defaulted(&context.new) {
+    if context.new.is_workerless() || is_type_defaulted(context, &context.new) {
         return;
     }
     let plugin = context.new.networking.get("type");
@@ -228,7 +235,7 @@ pub(super) fn validate_networking_update(context: &ValidationContext<'_, '_>) {
     let (new, Some(old)) = (&context.new, &context.old) else {
         return;
     };
-    if !context.is_network_type_defaulted(new) && !context.is_network_type_defaulted(old) {
+    if !is_type_defaulted(context, new) && !is_type_defaulted(context, old) {
         new.networking.require_unchanged(old.networking, &["type"]);
     }
     for path in ["networking.pods", "networking.services"] {

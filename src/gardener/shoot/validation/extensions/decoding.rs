@@ -196,7 +196,7 @@ impl Extension {
         context: &ValidationContext<'a, '_>,
     ) -> Option<ShootField<'a>> {
         let config = context.new.networking.get("providerConfig");
-        let replaced = context.extension.and_then(|provider| {
+        let replaced = Self::for_provider(context).and_then(|provider| {
             context
                 .collector
                 .isolate(|| (provider.replaced_network_field)(config))

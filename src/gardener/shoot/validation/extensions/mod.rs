@@ -71,6 +71,11 @@ impl Extension {
         Self::all().find(|extension| extension.name == name && !extension.is_network())
     }
 
+    /// The provider extension whose webhooks run.
+    pub(super) fn for_provider(context: &ValidationContext<'_, '_>) -> Option<&'static Self> {
+        context.request.provider.and_then(Self::find_provider)
+    }
+
     pub fn find_network(name: &str) -> Option<&'static Self> {
         Self::all().find(|extension| extension.name == name && extension.is_network())
     }
@@ -113,9 +118,8 @@ impl Extension {
 
 /// Returns whether the provider's webhook stops before it looks up machine images.
 pub(super) fn run_webhooks(context: &ValidationContext<'_, '_>) -> bool {
-    let stopped_early = context
-        .extension
-        .is_some_and(|provider| provider.run(context));
+    let stopped_early =
+        Extension::for_provider(context).is_some_and(|provider| provider.run(context));
     // Without provider rules, no extension is assumed to be installed.
     let plugin = context.new.networking.get("type");
     if context.request.provider.is_some()

@@ -80,13 +80,16 @@ fn is_storage_uri(text: &str) -> bool {
 
 pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_>) {
     check_rows(config, WORKER_CONFIG);
-    config
-        .collector
-        .isolate(|| validate_volume_names(pool, config));
+    let volumes = index_by_name(pool.get("dataVolumes"));
     for entry in config.get("dataVolumes").items() {
         let Some(image) = entry.find("imageRef") else {
             continue;
         };
+        let name = entry.get("name");
+        if !volumes.contains_key(name.text()) {
+            name.invalid(Conflict, "must name a data volume of the pool")
+                .related(pool.get("dataVolumes"), "the pool's data volumes");
+        }
         if !image.entries().any(|(_, value)| value.is_set()) {
             image.invalid(
                 Missing,
@@ -106,17 +109,6 @@ pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_
             parsed.validate_subscription();
             parsed.validate_group();
         });
-    }
-}
-
-fn validate_volume_names(pool: ShootField<'_>, config: ShootField<'_>) {
-    let volumes = index_by_name(pool.get("dataVolumes"));
-    for entry in config.get("dataVolumes").items() {
-        let name = entry.get("name");
-        if entry.has("imageRef") && !volumes.contains_key(name.text()) {
-            name.invalid(Conflict, "must name a data volume of the pool")
-                .related(pool.get("dataVolumes"), "the pool's data volumes");
-        }
     }
 }
 
