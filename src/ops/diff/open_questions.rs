@@ -12,6 +12,7 @@ use crate::base::finding::Subject;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::qualified_name;
 use crate::base::model::shoot::Shoot;
+use crate::base::model::version::Version;
 use crate::base::source::{FileId, Place, Span};
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
@@ -378,8 +379,14 @@ fn possible_users<'a>(
             file: shoot.file,
             span,
         };
+        // Kubernetes cannot be downgraded, so the Shoot may be newer than its prefix resolves to.
+        let resolved = full.kubernetes.as_deref();
+        let oldest = resolved
+            .filter(|resolved| *resolved != *spec.kubernetes_version)
+            .and_then(Version::parse);
         let may = missing.kubernetes.iter().filter(|(version, _)| {
-            in_use::may_have_kubernetes(spec, version) && full.kubernetes.is_none()
+            in_use::may_have_kubernetes(spec, version)
+                && (oldest.is_none() || Version::parse(version) > oldest)
         });
         let may = may.map(|(version, span)| (format!("Kubernetes version {version}"), *span));
         kubernetes.add(shoot.name_at(), may);
@@ -393,9 +400,12 @@ fn possible_users<'a>(
                     .chain(others)
                     .any(|profile| has_image_version(profile, image, version))
             };
-            let full = full.images.get(&position);
+            let written = worker.image.and_then(|image| *image.version);
+            let resolved = full.images.get(&position);
+            let is_resolved =
+                resolved.is_some_and(|(_, version)| written != Some(version.as_str()));
             let may = missing.images.iter().filter(|(removed, _)| {
-                in_use::may_run_image(worker, **removed, lists) && full.is_none()
+                in_use::may_run_image(worker, **removed, lists) && !is_resolved
             });
             let named = |((image, version), span): (&(&str, &str), &Span)| {
                 (format!("version {version} of image {image}"), *span)

@@ -215,8 +215,8 @@ fn entry_body(entry: &ReportEntry) -> Markup {
 fn matrix_table(matrix: &ChangeMatrix) -> Markup {
     html! {
         h3 { (escape_line(&matrix.object)) }
-        div.scroll.table-box tabindex="0" role="group" aria-label="Machine types by image version" {
-            table.table.changes {
+        div.scroll.sheet-box tabindex="0" role="group" aria-label="Machine types by image version" {
+            table.sheet.changes {
                 thead {
                     tr {
                         th.corner scope="col" { "Machine type" }

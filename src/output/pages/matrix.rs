@@ -27,7 +27,7 @@ pub(super) fn draw(
             .chain(notes(profile_table)),
     );
     html! {
-        div.scroll.table-box tabindex="0" role="group" aria-label=(words.subtitle(profile_table)) {
+        div.scroll.sheet-box tabindex="0" role="group" aria-label=(words.subtitle(profile_table)) {
             (table(profile_table, at, words))
         }
         @if !quiet { div.legend { (legend.html()) } }
@@ -50,7 +50,7 @@ fn table(profile_table: &ProfileTable<'_>, at: usize, words: &TableNotation) -> 
     let depth = if grouped { "2" } else { "1" };
     let mut listed = listed_names(profile_table).into_iter();
     html! {
-        table.table data-profile_table=(at) data-kind=(kind(profile_table.kind)) {
+        table.sheet data-sheet=(at) data-kind=(kind(profile_table.kind)) {
             caption { (prose(&words.subtitle(profile_table))) }
             thead {
                 tr {

@@ -256,7 +256,7 @@ type ProfileLinks = (String, String, Vec<(String, &'static str)>);
 /// Renders the list of profiles, with links to their tables.
 fn overview(profiles: &[ProfileLinks]) -> Markup {
     html! {
-        div.scroll.table-box tabindex="0" {
+        div.scroll.sheet-box tabindex="0" {
             table.plain {
                 thead {
                     tr { @for heading in ["Profile", "File", "Tables"] { th scope="col" { (heading) } } }

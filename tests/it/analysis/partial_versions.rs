@@ -1,5 +1,5 @@
-//! Shoots with an omitted version or a prefix may run any version that the API server once
-//! defaulted it to.
+//! Shoots with an omitted version may run any version that the API server once defaulted it to. A
+//! prefix is resolved again by every apply.
 
 use serde_json::Value;
 
@@ -86,6 +86,8 @@ fn check_removal(shoot: &str, version: &str) -> (String, bool) {
 
 const ACCEPTED: (&str, bool) = ("accepted", false);
 const REFUSED: (&str, bool) = ("refused", false);
+/// Applying the old revision has moved the Shoot on. `uses` does not assume that it was applied.
+const SUPERSEDED: (&str, bool) = ("accepted", true);
 const UNKNOWN: (&str, bool) = ("notKnown", true);
 
 #[test]
@@ -93,17 +95,17 @@ fn a_kubernetes_prefix_may_be_any_matching_version() {
     for (written, version, expected) in [
         ("version: 1.33.1", "1.33.0", ACCEPTED),
         ("version: 1.32.5", "1.32.5", REFUSED),
-        ("version: '1.32'", "1.32.5", UNKNOWN),
+        ("version: '1.32'", "1.32.5", SUPERSEDED),
         ("version: '1.32'", "1.32.9", REFUSED),
         ("version: '1.32'", "1.33.0", ACCEPTED),
-        ("version: '1'", "1.32.9", UNKNOWN),
+        ("version: '1'", "1.32.9", SUPERSEDED),
         ("version: '1'", "1.34.1", REFUSED),
         ("version: ''", "1.32.9", UNKNOWN),
         ("", "1.32.9", UNKNOWN),
         ("", "1.33.0", UNKNOWN),
         // Unless there are exactly two components, only the first is compared.
-        ("version: 1.33.0.0", "1.32.9", UNKNOWN),
-        ("version: '1.'", "1.32.9", UNKNOWN),
+        ("version: 1.33.0.0", "1.32.9", SUPERSEDED),
+        ("version: '1.'", "1.32.9", SUPERSEDED),
         // A preview version is never a default.
         ("", "1.34.0", ACCEPTED),
     ] {
@@ -128,15 +130,38 @@ fn a_kubernetes_prefix_may_be_any_matching_version() {
 }
 
 #[test]
+fn a_shoot_may_be_newer_than_its_prefix_resolves_to() {
+    let shoot = shoot("version: '1.32'", ", version: 2.0.1");
+    let deprecate = |profile: &str| {
+        profile.replace(
+            "1.32.9, classification: supported",
+            "1.32.9, classification: deprecated",
+        )
+    };
+    let support = |profile: &str| {
+        deprecate(profile).replace(
+            "1.32.5, classification: deprecated",
+            "1.32.5, classification: supported",
+        )
+    };
+    // The prefix resolves to an older version, or to none.
+    for edit in [&support as &dyn Fn(&str) -> String, &deprecate] {
+        let (old, new) = (edit(PROFILE), edit(&without("1.32.9")));
+        let report = json(&old, &new, &[("shoot.yaml", shoot.as_str())]);
+        assert_ne!(report["verdict"], "accepted", "{report:#}");
+    }
+}
+
+#[test]
 fn an_image_prefix_may_be_any_matching_version() {
     for (written, version, expected) in [
         (", version: 2.0.1", "1.4.0", ACCEPTED),
         (", version: 1.4.0", "1.4.0", REFUSED),
-        (", version: '1'", "1.4.0", UNKNOWN),
+        (", version: '1'", "1.4.0", SUPERSEDED),
         (", version: '1'", "1.5.0", REFUSED),
         (", version: '1'", "2.0.1", ACCEPTED),
-        (", version: v1", "1.4.0", UNKNOWN),
-        (", version: 1.9.9.9", "1.4.0", UNKNOWN),
+        (", version: v1", "1.4.0", SUPERSEDED),
+        (", version: 1.9.9.9", "1.4.0", SUPERSEDED),
         (", version: ''", "1.4.0", UNKNOWN),
         ("", "2.0.1", UNKNOWN),
         // The profile defines this exact version, so it is not a prefix.

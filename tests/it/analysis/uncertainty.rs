@@ -103,7 +103,7 @@ fn scenarios() -> Vec<Scenario> {
         ),
         extra(
             "Partial version",
-            other.replace("1.33.1", "\"1.32\""),
+            other.replace("1.33.1", "\"\""),
             &["full version", "prefix", "partial version"],
             USAGE_COMMANDS,
         ),

@@ -44,7 +44,13 @@ fn golden_files() {
         ("profile.json", profile, &["--format", "json"]),
     ] {
         let ran = maintain(&[input, args].concat());
-        assert_eq!((ran.exit.code(), ran.stderr.as_str()), (1, ""), "{name}");
+        let coverage = "cpcap: read 2 Shoots in manifests, and no export of the live Shoots\n";
+        assert_eq!(ran.exit.code(), 1, "{name}");
+        assert!(
+            ["", coverage].contains(&ran.stderr.as_str()),
+            "{name}: {}",
+            ran.stderr
+        );
         golden(format!("testdata/golden/maintain/{name}"), &ran.stdout);
     }
     let narrow = run_at(

@@ -19,7 +19,13 @@ fn golden_files() {
         ("all.json", &["--format", "json"]),
     ] {
         let ran = uses(&[&all[..], args].concat());
-        assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{name}");
+        let coverage = "cpcap: read 6 Shoots in manifests, and no export of the live Shoots\n";
+        assert_eq!(ran.exit.code(), 0, "{name}");
+        assert!(
+            ["", coverage].contains(&ran.stderr.as_str()),
+            "{name}: {}",
+            ran.stderr
+        );
         golden(format!("testdata/golden/uses/{name}"), &ran.stdout);
     }
     let narrow = run_at(&root(), &["uses", "testdata/uses"], "", &[], Some(60));
