@@ -168,6 +168,16 @@ pub fn depends_on_shoots(old: &CloudProfile<'_>, new: &CloudProfile<'_>, vocabul
     EntryChanges::new(old, new, vocabulary).depends_on_shoots()
 }
 
+/// Whether an update can conflict with any Shoot or NamespacedCloudProfile. Most updates only add
+/// versions or change dates, and then the users of the profile need not be collected.
+pub(crate) fn may_conflict<'a>(old: &CloudProfile<'a>, new: &CloudProfile<'a>) -> bool {
+    let changes = EntryChanges::new(old, new, true);
+    changes.depends_on_shoots()
+        || !changes.images.is_empty()
+        || !changes.added_images.is_empty()
+        || !removed_values(old, new).is_empty()
+}
+
 /// The Kubernetes versions that an update removes, with their locations in the stored object.
 pub(super) fn removed_kubernetes_versions<'a>(
     old: &CloudProfile<'a>,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
-use crate::analysis::uses::in_use::{UsageConflict, depends_on_shoots};
+use crate::analysis::uses::in_use::{UsageConflict, depends_on_shoots, may_conflict};
 use crate::analysis::uses::required_fields::is_fully_readable;
 use crate::analysis::uses::{ProfileUses, unchecked};
 use crate::analysis::{Snapshot, Uncertainty, messages};
@@ -31,11 +31,15 @@ impl<'a> UpdateConflicts<'a> {
         pairs: &StoredObjects<'a>,
         settings: &Settings,
     ) -> Self {
-        if stored
-            .items
-            .iter()
-            .all(|item| item.body.profile().is_none())
-        {
+        let may_have_conflicts = |item: &'a DecodedObject<'a>| {
+            item.body.profile().is_some_and(|new| {
+                let old = pairs.of(item).and_then(|old| old.body.profile());
+                old.is_some_and(|old| may_conflict(old, new))
+            })
+        };
+        let (input, context): (&'a Landscape<'a>, &'a Landscape<'a>) =
+            (snapshot.input, snapshot.context);
+        if !(input.items.iter().chain(&context.items)).any(may_have_conflicts) {
             return Self::default();
         }
         let before = Snapshot::new(
