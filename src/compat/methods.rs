@@ -307,7 +307,7 @@ impl<'a> ShootView<'a> {
 impl<'a> UsageIndex<'a> {
     #[deprecated(note = "renamed to `mark_orphaned_users`")]
     pub fn mark_strays(&mut self, sources: &Sources) {
-        self.mark_orphaned_users(sources)
+        self.mark_orphaned_users(sources);
     }
 }
 

@@ -87,7 +87,7 @@ impl<'a> Forecaster<'_, 'a> {
         let mut all = Vec::new();
         for flavor in flavors {
             let mut capabilities = FlavorValues::new();
-            for capability in flavor.capabilities.iter() {
+            for capability in &flavor.capabilities {
                 let mut values: Vec<_> =
                     capability.values.iter().map(|value| value.value).collect();
                 values.sort_unstable();

@@ -129,7 +129,7 @@ impl<'a> ForecastComparison<'_, 'a> {
             ) {
                 (true, Some(_), _) => {}
                 (true, None, pools @ 1..) => {
-                    (0..pools).for_each(|pool| self.add(Some(pool), None, harm()))
+                    (0..pools).for_each(|pool| self.add(Some(pool), None, harm()));
                 }
                 (_, pool, _) => self.add(pool, None, harm()),
             }

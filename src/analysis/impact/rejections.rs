@@ -222,7 +222,7 @@ fn describe_invalid_pool<'a>(
             change.new = new
                 .offer
                 .region(region)
-                .and_then(|region| new.place(region.name.span))
+                .and_then(|region| new.place(region.name.span));
         }
         Cause::ReservedResources(name, resource) => {
             change.machine_types.push(name);
@@ -253,7 +253,7 @@ fn describe_invalid_pool<'a>(
         }
         Cause::UnsupportedRuntime(_, runtime) => change.before = text(format!("runs {runtime}")),
         Cause::UnsupportedInPlaceUpdate(_) => {
-            change.before = text("supports in-place updates".to_owned())
+            change.before = text("supports in-place updates".to_owned());
         }
         _ => {}
     }

@@ -412,7 +412,7 @@ fn find_unreadable(
     if item.unread.is_empty() && typos.is_empty() {
         return None;
     }
-    let search = FieldSearch { item, typos: typos };
+    let search = FieldSearch { item, typos };
     let mut fields = fields;
     fields.find_map(|field| {
         let parts: Vec<&str> = field.split('.').collect();

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin};
+use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::{ApplyRequest, object_name};

@@ -181,7 +181,7 @@ fn list_suppressions(
                     text.split('#').next().unwrap_or_default().trim().to_owned()
                 }
                 SuppressionScope::File => String::new(),
-                SuppressionScope::Object { subject, .. } => subject.qualified().to_string(),
+                SuppressionScope::Object { subject, .. } => subject.qualified().clone(),
             };
             // A renamed file keeps its suppressions.
             let path = Some(source.path())

@@ -300,7 +300,7 @@ pub(super) fn match_artifacts(
         ),
     ] {
         if !names.is_empty() {
-            let names = messages::quoted_short_list(names.into_iter(), MAX_LISTED);
+            let names = messages::quoted_short_list(names, MAX_LISTED);
             matched
                 .notes
                 .push(format!("{}: {subject}: {names}", table.file));

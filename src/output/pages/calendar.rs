@@ -183,7 +183,7 @@ fn rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
             dead_end.entry((case.image, case.version)).or_insert(case);
         }
         let row = |timeline: &'c VersionTimeline<'v>| VersionRow {
-            timeline: timeline,
+            timeline,
             part,
             now: calendar.profile.now,
             stuck: dead_end.get(&(timeline.image, timeline.version)).copied(),

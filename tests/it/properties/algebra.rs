@@ -150,7 +150,7 @@ fn the_order_of_flavors_never_matters() {
                 choose_flavor(&layout, &machine, &shuffled),
             ) {
                 (SelectionOutcome::One(index), SelectionOutcome::One(other)) => {
-                    assert_eq!(index, order[other])
+                    assert_eq!(index, order[other]);
                 }
                 (SelectionOutcome::Ambiguous(ties), SelectionOutcome::Ambiguous(others)) => {
                     assert_eq!(ties.len(), others.len());

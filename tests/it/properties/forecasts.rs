@@ -82,11 +82,11 @@ fn edit_profile(rng: &mut Rng, spec: &mut Value) {
         4..7 => spec["machineImages"][0]["versions"][image]["expirationDate"] = date,
         7 => {
             spec["machineImages"][0]["versions"][image]["kubeletVersionConstraint"] =
-                json!("< 1.34")
+                json!("< 1.34");
         }
         8 => {
             spec["machineImages"][0]["updateStrategy"] =
-                json!(pick(rng, &["patch", "minor", "major"]))
+                json!(pick(rng, &["patch", "minor", "major"]));
         }
         9 => spec["volumeTypes"][0]["minSize"] = json!("40Gi"),
         10 => remove_one(rng, &mut spec["machineTypes"]),
@@ -164,7 +164,7 @@ impl Landscape {
         };
         write_shoots("shoots.yaml", &|_| {});
         write_shoots("labelled.yaml", &|shoot| {
-            shoot["metadata"]["labels"] = json!({"team": "a"})
+            shoot["metadata"]["labels"] = json!({"team": "a"});
         });
         write_shoots("live.yaml", &|shoot| {
             shoot["metadata"]["uid"] = shoot["metadata"]["name"].clone();
@@ -255,7 +255,7 @@ fn is_worse(old: &Value, new: &Value) -> Option<bool> {
                     .iter()
                     .any(|event| event.0 <= *time && event.2 != "forced") =>
             {
-                verdict = None
+                verdict = None;
             }
             _ => return Some(true),
         }

@@ -167,7 +167,7 @@ impl<'a> NodePlan<'a> {
             match &shoot.event {
                 ShootEvent::StaysHibernated => steps.push(NodeStep::Hibernated(shoot)),
                 ShootEvent::Updated { renamed_pools } => {
-                    add_renames(shoot, renamed_pools, &mut risks)
+                    add_renames(shoot, renamed_pools, &mut risks);
                 }
                 ShootEvent::Created | ShootEvent::Deleted { .. } => {}
             }

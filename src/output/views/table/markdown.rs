@@ -54,7 +54,7 @@ fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
                 .legend(profile_table)
                 .into_iter()
                 .chain(notes(profile_table)),
-        )
+        );
     });
 }
 

@@ -169,7 +169,7 @@ impl<'p, 't> TableLayout<'p, 't> {
             .map(|column| heading(table, words, column, &widths, headings))
             .collect();
         Self {
-            table: table,
+            table,
             words,
             look: options,
             names,

@@ -672,7 +672,7 @@ fn shoot_impacts_reproduce_the_new_pools() {
                     ("impossible", _) => drop(gets.insert(item.to_owned(), Gets::default())),
                     // A newly compatible pair gets its new result.
                     ("compatible", _) => {
-                        drop(gets.insert(item.to_owned(), gets_after[item].clone()))
+                        drop(gets.insert(item.to_owned(), gets_after[item].clone()));
                     }
                     ("flavor", _) if gets[item].fits => {
                         gets.get_mut(item).unwrap().flavor.clone_from(&is);

@@ -60,7 +60,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
     // Infrastructure errors are reported without the path of `infrastructureConfig`.
     let run_infrastructure_stage = |checks: &[shared::ProviderCheck]| {
         collector.report_under(configs.infrastructure, context.new.root, || {
-            run_stage(checks)
+            run_stage(checks);
         });
     };
     run_infrastructure_stage(&[validate_vpc_update, validate_zone_update]);

@@ -71,7 +71,7 @@ fn run_mutator(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_
     }
     let errors = collector.count();
     collector.report_in(ValidationPhase::ProviderMutation, || {
-        check_rows(config, MUTATOR)
+        check_rows(config, MUTATOR);
     });
     collector.count() == errors && !context.check_profile(shoots::check_partition)
 }
@@ -85,7 +85,7 @@ fn validate_configs(context: &ValidationContext<'_, '_>, configs: &ProviderConfi
     // These errors are reported without the path of `infrastructureConfig`.
     let run_unprefixed_stage = |checks: &[shared::ProviderCheck]| {
         collector.report_under(configs.infrastructure, context.new.root, || {
-            run_stage(checks)
+            run_stage(checks);
         });
     };
     let check_against_profile = || {
