@@ -3,7 +3,7 @@
 use super::{Forecast, ForecastWindow};
 use crate::base::model::normalised;
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, Outcome};
+use crate::gardener::maintenance::{Cluster, Outcome, UpdateCause};
 use crate::gardener::shoot::ImageVersion;
 
 /// A version that maintenance updates. The numbers are pool indexes.
@@ -79,7 +79,7 @@ impl<'f, 'a> UpdateStep<'f, 'a> {
     }
 
     pub fn is_forced(self) -> bool {
-        self.outcome.cause().is_some_and(|cause| cause.forces())
+        self.outcome.cause().is_some_and(UpdateCause::forces)
     }
 
     pub fn fails(self) -> bool {

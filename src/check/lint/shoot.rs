@@ -244,12 +244,12 @@ pub(super) fn lint_shoot<'a>(
             check(&view, &mut rule.reporter_of(item, found));
         }
     }
-    add_errors_of_readable_part(view, stored, profiles, found);
+    add_errors_of_readable_part(&view, stored, profiles, found);
 }
 
 /// Validates a Shoot against the readable fields of a partly unreadable profile.
 fn add_errors_of_readable_part<'v, 'a: 'v>(
-    view: ShootView<'v>,
+    view: &ShootView<'v>,
     stored: Option<(&'a DecodedObject<'a>, &Shoot<'a>)>,
     profiles: ShootLintContext<'a>,
     found: &mut Vec<Finding>,
@@ -276,7 +276,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
         profile: ProfileLookup::Known(usable, catalog),
         maintenance: None,
         planned: None,
-        ..view
+        ..*view
     };
     add_new_errors(found, errors_to_findings(&view));
 }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::cli::CliResult;
 use crate::cli::landscapes::content::names_gardener_kind;
 use crate::cli::landscapes::inventory::SourceInventory;
+use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::summary::SummaryCache;
 use crate::cli::landscapes::workspace::open_work_tree;
 use crate::cli::paths::matches_patterns;
@@ -35,7 +36,7 @@ pub(in crate::cli) fn find_unevaluated_mentions(
     let roots = inventory.root_kustomizations();
     let roots = roots.filter(|root| inventory.builds_gardener_objects(&tree, root));
     let patches: HashSet<&str> = roots
-        .flat_map(|root| root.fragments())
+        .flat_map(Kustomization::fragments)
         .map(String::as_str)
         .collect();
     let mut paths = tree.manifests_in(&directory);

@@ -152,11 +152,6 @@ pub(crate) fn compare<T>(
             .as_ref()
             .is_none_or(|selected| selected.contains(&file))
     };
-    let is_context = |file: FileId| {
-        selected
-            .as_ref()
-            .is_some_and(|selected| !selected.contains(&file))
-    };
     let [hidden_before, hidden_after, _] = [&mut *old, &mut *new, &mut *context]
         .map(|files| unreadable::remove_unreadable(files, &stays));
     let context = &*context;
@@ -214,10 +209,10 @@ pub(crate) fn compare<T>(
     let jobs = landscapes.prepare_comparisons(&all);
     let matchers = objects::build_matchers(&jobs);
     let referred = landscapes.shoot_profiles(&all);
-    let shoot_entries = referred
+    let shoot_matchers = referred
         .as_ref()
         .map(|sides| sides.each_ref().map(|side| side.matchers(settings.preview)));
-    let sides = referred.as_ref().zip(shoot_entries.as_ref());
+    let sides = referred.as_ref().zip(shoot_matchers.as_ref());
     let now = settings.now;
     let sides = sides
         .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
@@ -240,7 +235,7 @@ pub(crate) fn compare<T>(
     // Unreadable context does not stop the comparison.
     let (context_findings, unreadable) = unreadable
         .into_iter()
-        .partition(|finding| is_context(finding.place.file));
+        .partition(|finding| !is_selected(finding.place.file));
     unchecked.extend::<Vec<Finding>>(context_findings);
     let diff = Diff {
         objects,

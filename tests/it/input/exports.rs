@@ -56,7 +56,7 @@ fn stored(mut shoot: Value) -> Value {
 }
 
 fn list(items: Vec<Value>) -> Value {
-    json!({"apiVersion": "v1", "kind": "List", "items": items})
+    json!({"apiVersion": "v1", "kind": "List", "items": Value::Array(items)})
 }
 
 fn export() -> Value {

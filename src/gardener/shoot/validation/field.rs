@@ -109,14 +109,14 @@ impl<'a> ViolationCollector<'a> {
     pub fn report_under(
         &self,
         from: ShootField<'_>,
-        to: impl Into<FieldPath> + Clone,
+        to: impl Into<FieldPath>,
         check: impl FnOnce(),
     ) {
-        let start = self.count();
+        let (start, to): (usize, FieldPath) = (self.count(), to.into());
         self.isolate(check);
         for violation in &mut self.violations.borrow_mut()[start..] {
             if let Some(rest) = violation.reported_path.below(&from.path()) {
-                violation.reported_path = to.clone().into().join(&FieldPath::of(rest));
+                violation.reported_path = to.clone().join(&FieldPath::of(rest));
             }
         }
     }

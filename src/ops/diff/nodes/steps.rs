@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::{NodePlan, ShootEvent, ShootPlan};
 use crate::analysis::impact::AffectedPool;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::config::risk::RiskKind;
 use crate::gardener::nodes::{CauseKind, NodeAction, NodeRange, NodeTiming, PoolChange};
 
@@ -204,7 +205,7 @@ impl<'a> NodePlan<'a> {
                     pool.change.is_manual,
                 ),
                 matches!(pool.shoot.event, ShootEvent::Deleted { is_confirmed: true }),
-                profile.map(|profile| profile.object_id()),
+                profile.map(DecodedObject::object_id),
                 causes
                     .map(|cause| (&cause.field, &cause.kind))
                     .collect::<Vec<_>>(),

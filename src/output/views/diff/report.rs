@@ -7,6 +7,7 @@ use super::matrix::ChangeMatrix;
 use super::{
     ReportEntry, ReportFinding, ReportStatus, fields, messages, nodes, risks, routine, summary,
 };
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
@@ -219,7 +220,7 @@ impl<'a> ReportContext<'a> {
             }),
             ItemContent::Change(object, _) if object.is_removed_in_use() => {
                 let title = messages::object_title(object, self.sources);
-                let user = object.lost.all().next().map(|user| user.name_at());
+                let user = object.lost.all().next().map(DecodedObject::name_at);
                 let message = format!("{title} is deleted but still in use");
                 wrap(object_finding(
                     "check/deleted-in-use",

@@ -321,7 +321,7 @@ impl<'a> RetireReport<'a> {
             lost: failing_shoots(plan, None),
             profile_shoots: 0,
             is_unannounced_removal: false,
-            diff: changes.map(|changes| changes.json()),
+            diff: changes.map(EditEffects::json),
         };
         report.with_steps(plan)
     }
