@@ -20,7 +20,7 @@ use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml;
 
 use changes::{Change, Operation, find_changes};
-use origins::{OriginIndex, SourceDocument};
+use origins::{OriginIndex, SourceDocument, mask_expressions};
 
 /// The number of origins that are tried for one change. Each costs a run of the renderer.
 const MAX_ATTEMPTS: usize = 12;
@@ -90,9 +90,21 @@ impl Transfer<'_> {
             .map_or(self.sources.get(file).text(), String::as_str)
     }
 
-    fn parse<'t>(&'t self, texts: &'t FileTexts) -> Vec<SourceDocument<'t>> {
-        let parse = |file: &FileId| SourceDocument::parse_all(*file, self.text(texts, *file));
-        self.inputs.iter().flat_map(parse).collect()
+    fn mask(&self, texts: &FileTexts) -> Vec<String> {
+        let mask = |file: &FileId| mask_expressions(self.text(texts, *file));
+        self.inputs.iter().map(mask).collect()
+    }
+
+    fn parse<'t>(&'t self, texts: &'t FileTexts, masked: &'t [String]) -> Vec<SourceDocument<'t>> {
+        let mut documents = Vec::new();
+        for (file, masked) in self.inputs.iter().zip(masked) {
+            documents.extend(SourceDocument::parse_all(
+                *file,
+                self.text(texts, *file),
+                masked,
+            ));
+        }
+        documents
     }
 
     /// Makes the outermost changes to one list, each in its best untried origin. Returns the new texts and the
@@ -105,7 +117,8 @@ impl Transfer<'_> {
     ) -> Result<(FileTexts, HashSet<String>), String> {
         let (current, intended) = (yaml::read(rendered), yaml::read(self.intended));
         let changes = find_changes(&current, (self.intended, &intended));
-        let documents = self.parse(texts);
+        let masked = self.mask(texts);
+        let documents = self.parse(texts, &masked);
         let mut index = OriginIndex::new(&documents);
         let mut edits: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
         let (mut paths, mut targets) = (HashSet::new(), HashSet::new());
@@ -158,7 +171,8 @@ impl Transfer<'_> {
         let (current, intended) = (yaml::read(original), yaml::read(self.intended));
         let changes = find_changes(&current, (self.intended, &intended));
         let unedited = FileTexts::new();
-        let documents = self.parse(&unedited);
+        let masked = self.mask(&unedited);
+        let documents = self.parse(&unedited, &masked);
         let origin = changes
             .iter()
             .find(|change| path.starts_with(&change.path))

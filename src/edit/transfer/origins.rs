@@ -25,9 +25,12 @@ pub(super) struct SourceDocument<'t> {
 }
 
 impl<'t> SourceDocument<'t> {
-    pub fn parse_all(file: FileId, text: &'t str) -> Vec<Self> {
-        let parse = |text: &'t str, offset| {
-            let documents = yaml::read(text).into_iter().filter(YamlDocument::readable);
+    /// `masked` is the result of [`mask_expressions`] for `text`.
+    pub fn parse_all(file: FileId, text: &'t str, masked: &'t str) -> Vec<Self> {
+        let parse = |text: &'t str, masked: &'t str, offset: u32| {
+            let documents = yaml::read(masked)
+                .into_iter()
+                .filter(YamlDocument::readable);
             documents.map(move |document| Self {
                 file,
                 offset,
@@ -35,7 +38,7 @@ impl<'t> SourceDocument<'t> {
                 document,
             })
         };
-        let mut documents: Vec<Self> = parse(text, 0).collect();
+        let mut documents: Vec<Self> = parse(text, masked, 0).collect();
         let mut blocks = Vec::new();
         for source in &documents {
             let layout = source.layout();
@@ -52,6 +55,7 @@ impl<'t> SourceDocument<'t> {
         for block in blocks {
             documents.extend(parse(
                 text.get(block.range()).unwrap_or_default(),
+                masked.get(block.range()).unwrap_or_default(),
                 block.start,
             ));
         }
@@ -65,6 +69,23 @@ impl<'t> SourceDocument<'t> {
     pub fn tree(&self) -> &Tree<'_> {
         &self.document.tree
     }
+}
+
+/// Blanks out template expressions, so that the lists between them parse at the same offsets.
+pub(super) fn mask_expressions(text: &str) -> String {
+    let (mut masked, mut rest) = (String::with_capacity(text.len()), text);
+    while let Some(start) = rest.find("{{")
+        && let Some(length) = rest[start..].find("}}")
+    {
+        let end = start + length + 2;
+        masked.push_str(&rest[..start]);
+        masked.extend(rest[start..end].bytes().map(|byte| match byte {
+            b'\n' | b'\r' => char::from(byte),
+            _ => ' ',
+        }));
+        rest = &rest[end..];
+    }
+    masked + rest
 }
 
 /// A collection in a source file that may be the origin of a rendered one.
