@@ -1,7 +1,7 @@
 //! The verdict and the totals of `cpcap check`.
 
 use super::CheckReport;
-use crate::analysis::messages::{join_with_and, pluralize};
+use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::ops::assessment::{Category, Summary, Verdict};
 use crate::output::views::diff::{
     ChangeReport, ReportStatus, describe_effects, describe_unanalyzed,
@@ -30,19 +30,27 @@ impl CheckReport {
         }
     }
 
-    /// Shows how to accept the first failing risk, unless there are errors to fix first.
+    /// Shows how to accept the failing risks, unless there are errors to fix first.
     fn hint(&self) -> Option<String> {
-        let mut failing = self.findings.iter().filter(|finding| finding.fails);
-        let (risk, shoots) = failing.find_map(|finding| Some((finding.risk?, &finding.shoots)))?;
-        let shoots = match shoots.as_slice() {
-            [shoot] => shoot,
-            _ => "NAMESPACE/NAME",
-        };
-        let risk = risk.code();
+        let failing = self.findings.iter().filter(|finding| finding.fails);
+        let risks = group_by_key(
+            failing.filter_map(|finding| Some((finding.risk?.code(), &finding.shoots))),
+        );
+        let (first, _) = risks.first()?;
+        let entries = risks.iter().map(|(risk, lists)| {
+            let mut shoots = lists.iter().flat_map(|shoots| shoots.iter());
+            let shoot = match shoots.next() {
+                Some(shoot) if shoots.all(|other| other == shoot) => shoot.as_str(),
+                _ => "NAMESPACE/NAME",
+            };
+            format!("`{{risk: {risk}, shoots: [{shoot}], until: DATE, reason: TEXT}}`")
+        });
+        let entries: Vec<String> = entries.collect();
         (self.summary.verdict() != Verdict::Rejected).then(|| {
             format!(
-                "See `cpcap explain {risk}`. If the risk is intended, accept it in .cpcap.yaml: \
-                 `check: {{accept: [{{risk: {risk}, shoots: [{shoots}], until: DATE, reason: TEXT}}]}}`"
+                "See `cpcap explain {first}`. To accept an intended risk, add it to the list \
+                 `check.accept` in .cpcap.yaml: {}",
+                entries.join(", ")
             )
         })
     }

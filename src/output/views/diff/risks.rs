@@ -123,7 +123,7 @@ fn describe<'a>(
         return entry;
     };
     let further = effects.filter(|effect| effect.text != first.text);
-    let further = distinct(further.map(|effect| (effect.kind, effect.text)));
+    let mut further = distinct(further.map(|effect| (effect.kind, effect.text)));
     (entry.text, entry.location) = (first.text, context.location(first.place));
     for (label, text) in first.details {
         entry.add_detail(label, text);
@@ -135,6 +135,7 @@ fn describe<'a>(
         entry.add_detail("reason", first.reason.filter(|_| first.explains_edit));
         let edit = CombinedChange::new(&edits);
         let mut cause = ChangeDescription::new(object, &edit, None, context.expand).text();
+        further.retain(|(_, text)| *text != cause);
         match context.location(edit.change.new.or(edit.change.old)) {
             location if location.is_empty() || location == entry.location => {}
             location if entry.location.is_empty() => entry.location = location,
@@ -174,7 +175,7 @@ fn describe<'a>(
     entry
 }
 
-/// Describes the effects of `risks`. An edit that is harmful in itself comes first.
+/// Describes the effects of `risks`. The most severe comes first.
 fn describe_effects<'a>(
     context: ReportContext<'a>,
     risks: &[&AssessedRisk<'a>],
@@ -243,7 +244,11 @@ fn describe_effects<'a>(
         }
     });
     let mut texts: Vec<_> = texts.collect();
-    texts.sort_by_key(|effect| !effect.is_edit);
+    texts.sort_by_key(|effect| (effect.kind, !effect.is_edit));
+    // An edit that is harmful in itself stands for the other effects of its kind.
+    texts.dedup_by(|next, first| {
+        !expand && first.is_edit && !next.is_edit && first.kind == next.kind
+    });
     texts
 }
 
