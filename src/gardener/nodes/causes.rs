@@ -281,7 +281,7 @@ impl<'a> CauseCollector<'_, 'a> {
                 field: format!("spec.{field}"),
                 place: Place {
                     file,
-                    span: after.at(),
+                    span: after.span(),
                 },
                 is_in_profile: true,
                 timing: NodeTiming::NextReconciliation,

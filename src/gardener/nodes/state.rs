@@ -161,10 +161,12 @@ impl<'a> ShootState<'a> {
         self.spec("provider.workers").list(|worker| worker).value
     }
 
+    /// The location of a scalar's value, or else of the nearest key.
     pub(super) fn place(&self, cursor: Cursor<'_>) -> Place {
+        let scalar = cursor.optional_string();
         Place {
             file: self.file,
-            span: cursor.at(),
+            span: scalar.value.map_or(cursor.at(), |_| scalar.span),
         }
     }
 

@@ -154,7 +154,12 @@ impl FieldFinder {
         let count = self.found.len();
         let are = |kind| (values.iter()).all(|value| value.value() == kind || !value.is_set());
         if are(NodeValue::Mapping) {
+            // The header of an added or removed extension config is no setting of its own.
+            let has_header = old.is_set() != new.is_set() && path.ends_with("Config");
             for (name, fields) in pair_fields(values) {
+                if has_header && matches!(name, "apiVersion" | "kind") {
+                    continue;
+                }
                 self.find_values(fields, section, &format!("{path}.{name}"));
             }
         } else if are(NodeValue::Sequence) && values.into_iter().all(has_named_entries) {

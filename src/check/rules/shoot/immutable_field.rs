@@ -30,11 +30,11 @@ pub(in crate::check::rules) fn report(
         ),
         ImmutabilityReason::Strategy => (
             "a pool cannot switch between rolling and in-place updates",
-            "replace the pool with one that has a different name and the new strategy",
+            "add a pool with the new strategy first, and remove this one in a later change",
         ),
         ImmutabilityReason::InPlace => (
             "the pool updates its nodes in place, so their settings cannot change",
-            "replace the pool with one that has a different name",
+            "add a new pool first, and remove this one in a later change",
         ),
     };
     let message = format!("`{name}` cannot change ({was}): {because}");

@@ -80,7 +80,13 @@ impl<'a> NodePlan<'a> {
     /// Moves the locations in rendered text to their Helm or Kustomize sources.
     fn trace_places(&mut self, sources: &Sources) {
         let mut map = SourceMap::new(sources);
-        let mut trace = |place: &mut Place| *place = map.trace(*place).unwrap_or(*place);
+        let mut trace = |place: &mut Place| {
+            // A key would be traced to the base, even if a patch changes what is below it.
+            let rest = sources.get(place.file).text().get(place.span.range().end..);
+            if !rest.is_some_and(|rest| rest.starts_with(':')) {
+                *place = map.trace(*place).unwrap_or(*place);
+            }
+        };
         for shoot in &mut self.shoots {
             trace(&mut shoot.place);
             for pool in &mut shoot.pools {

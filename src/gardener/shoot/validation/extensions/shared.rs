@@ -340,7 +340,7 @@ pub(super) fn validate_pool_updates(context: &ValidationContext<'_, '_>, _: &Pro
                 )
                 .related(old_zones, "previous value")
                 .help(
-                    "to leave a zone, replace the worker pool with one that has a different name",
+                    "to leave a zone, add a new pool first, and remove this one in a later change",
                 );
         }
         if !defaulted.is_in_place() {
