@@ -109,13 +109,13 @@ pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before:
         };
         let manifest = result.request.manifest;
         let pinned = ShootVersions::read(manifest.cursor());
-        let outdated = updates.iter().find_map(|(stored, target)| {
+        let outdated = updates.iter().filter_map(|(stored, target)| {
             let field = pinned
                 .get(stored)
                 .filter(|field| (field.image, *field.version) == (stored.image, *stored.version))?;
             Some((field, *target))
         });
-        if let Some((field, target)) = outdated {
+        for (field, target) in outdated {
             version_drift::report_likely(
                 manifest,
                 field,

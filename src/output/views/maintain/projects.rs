@@ -1,6 +1,6 @@
 //! Lists the updates of a fleet by project, with the people to notify.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -87,10 +87,13 @@ impl<'a> ProjectUpdates<'a> {
                 out.wrapped(0, format!("Owner: {owner}"));
             }
             out.push(DocumentBlock::Table(project.table()));
-            for (shoot, update) in project.updates() {
+            let mut explained = BTreeSet::new();
+            for (_, update) in project.updates() {
                 for reason in &update.reasons {
-                    let subject = format!("{}, {} {}", shoot.name, update.component(), update.from);
-                    out.remark(|out| out.wrapped(1, format!("{subject}: {reason}")));
+                    if explained.insert((update.image, update.from, *reason)) {
+                        let text = format!("{} {}: {reason}", update.component(), update.from);
+                        out.remark(|out| out.wrapped(1, text));
+                    }
                 }
             }
         }
@@ -137,13 +140,27 @@ impl<'a> AffectedProject<'a> {
 
     fn table(&self) -> DocumentTable {
         let has_creators = self.shoots.iter().any(|shoot| shoot.created_by.is_some());
-        let columns = ["Shoot", "Date", "Component", "From", "To", "Update"].into_iter();
+        let columns = [
+            "Shoot",
+            "Pools",
+            "Date",
+            "Component",
+            "From",
+            "To",
+            "Update",
+        ]
+        .into_iter();
         let columns = columns.chain(has_creators.then_some("Created by"));
         let mut table = DocumentTable::new(columns, ColumnWidths::Within);
         for (shoot, update) in self.updates() {
             let date = describe_date(update.date);
+            let pools = match update.pools.as_slice() {
+                [] => "—".to_owned(),
+                pools => pools.join(", "),
+            };
             let cells = [
                 shoot.name,
+                &pools,
                 &date,
                 update.component(),
                 update.from,
