@@ -176,6 +176,12 @@ impl<'a> Assessment<'a> {
     }
 
     fn add(&mut self, category: Category, content: ItemContent<'a>) {
+        if let ItemContent::Question(question) = &content
+            && matches!(question.why, OpenReason::NoShoots { .. })
+            && self.allows_missing(&content)
+        {
+            self.summary.may_harm_others = true;
+        }
         let fails = match &content {
             ItemContent::Risk(risk) => {
                 self.exit

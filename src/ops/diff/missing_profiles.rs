@@ -105,6 +105,23 @@ pub(super) fn sort_missing_profiles<'a>(
     notes.extend(unchecked.extract_if(.., |finding| {
         MISSING_PROFILE_RULES.contains(&finding.rule) && !keys.contains(&finding_key(finding))
     }));
+    if !after.sources.deployment().exports.is_empty() {
+        let missing: HashSet<(FileId, String)> = dependent
+            .iter()
+            .filter(|(item, _)| after.candidates(item).is_empty())
+            .map(|(item, _)| item_key(item))
+            .collect();
+        // A related location is a similar name, which is the better advice.
+        for finding in unchecked.iter_mut().filter(|finding| {
+            MISSING_PROFILE_RULES.contains(&finding.rule)
+                && finding.related.is_empty()
+                && missing.contains(&finding_key(finding))
+        }) {
+            let help = "the stored objects do not have it either; check its name, and export \
+                        `cloudprofiles` and `namespacedcloudprofiles` too";
+            finding.help = Some(help.to_owned());
+        }
+    }
     if !after.input.hides_objects && !after.context.hides_objects {
         return;
     }

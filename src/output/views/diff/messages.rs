@@ -28,8 +28,11 @@ pub(super) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
             } else if *elsewhere {
                 "The Shoots in the input belong to a closer profile with the same name; pass this \
                  profile's Shoots with --with, or compare the files in their landscape directory"
-            } else {
+            } else if sources.deployment().exports.is_empty() {
                 "The input has no Shoots for this profile; pass them with --stored or --live"
+            } else {
+                "The stored objects have no Shoots for this profile either; check that they are \
+                 from the right garden cluster"
             };
             format!("{subject} ({at}): the removed entries may still be in use. {reason}")
         }
