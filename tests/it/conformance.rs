@@ -230,7 +230,10 @@ fn every_recorded_answer_has_an_area_and_a_name_of_its_own() {
 #[test]
 #[ignore = "slow sweep"]
 fn recorded_answers_for_mutated_input_agree() {
-    compare_areas(mutated_areas(), |_| true);
+    let skipped = compare_areas(mutated_areas(), |_| true);
+    if !recorded::are_elsewhere() {
+        assert_eq!(skipped, 12, "the number in testdata/conformance/README.md");
+    }
 }
 
 #[test]
@@ -270,7 +273,9 @@ fn recorded_shoot_validation_agrees() {
     compare_areas(areas(), |area| area.contains("shoot") && area != "shoot");
 }
 
-fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) {
+/// Returns the number of cases that were skipped.
+fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
+    let mut skipped = 0;
     let shows_all = recorded::all_cases();
     let mut failed = Vec::new();
     for (name, file, area, agrees) in areas {
@@ -306,6 +311,7 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) {
         if cases.len() < least {
             failed.push(format!("{name} has {} cases only", cases.len()));
         }
+        skipped += all_cases - cases.len();
         let left_out = match all_cases - cases.len() {
             0 => String::new(),
             count => format!(" ({count} left out, since the core part lists a name twice)"),
@@ -323,6 +329,7 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) {
         }
     }
     assert!(failed.is_empty(), "{}", failed.join("; "));
+    skipped
 }
 
 /// Whoever adds an answer learns from these messages what a line lacks.

@@ -44,7 +44,8 @@ pub(super) struct RiskFinder<'a> {
     exit: ExitPolicy<'a>,
     /// The old locations of the entries whose removal the API server rejects, or may reject.
     rejected_removals: HashSet<Place>,
-    rejected_shoots: HashSet<(FileId, String)>,
+    /// By file and name. A rendered Shoot has no file here if its finding points to a source file.
+    rejected_shoots: HashSet<(Option<FileId>, String)>,
     without_shoots: HashSet<String>,
 }
 
@@ -59,6 +60,8 @@ impl<'a> RiskFinder<'a> {
         let doubtful = (comparison.diff.open.iter())
             .filter(|open| matches!(open.why, OpenReason::UnnamedVersions { .. }))
             .flat_map(|open| open.places.iter().copied());
+        let objects = comparison.diff.objects.iter();
+        let files: HashSet<FileId> = objects.map(|object| object.item.file).collect();
         Self {
             policy,
             exit,
@@ -68,7 +71,10 @@ impl<'a> RiskFinder<'a> {
                 .collect(),
             rejected_shoots: rejections()
                 .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
-                .map(|finding| (finding.place.file, finding.subject.qualified()))
+                .map(|finding| {
+                    let file = files.get(&finding.place.file).copied();
+                    (file, finding.subject.qualified())
+                })
                 .collect(),
             without_shoots: comparison.profiles_without_shoots(),
         }
@@ -86,8 +92,10 @@ impl<'a> RiskFinder<'a> {
     pub fn assess(&self, index: usize, object: ComparedObject<'a>) -> AssessedObject<'a> {
         let name = object.item.object.qualified();
         let lacks_shoots = !object.is_shoot() && self.without_shoots.contains(&name);
-        let is_rejected =
-            object.is_shoot() && self.rejected_shoots.contains(&(object.item.file, name));
+        let is_rejected = object.is_shoot()
+            && [Some(object.item.file), None]
+                .into_iter()
+                .any(|file| self.rejected_shoots.contains(&(file, name.clone())));
         let kept = self.kept_versions(object);
         let mut assessed = AssessedObject::default();
         let mut effects = Vec::new();

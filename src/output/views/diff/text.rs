@@ -48,6 +48,11 @@ fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out:
         _ => TextStyle::PLAIN,
     };
     out.line([StyledText::new(section.heading(), style.bold())]);
+    let mut entries = entries.to_vec();
+    if entries.len() > limit {
+        // Additions matter least, so they are omitted first.
+        entries.sort_by_key(|entry| entry.symbol == "+");
+    }
     let (shown, omitted) = entries.split_at(limit.min(entries.len()));
     for (object, entries) in ReportEntry::group_by_object(shown) {
         let mut indent = 2;

@@ -503,7 +503,7 @@ fn large_reports_show_the_most_severe_impacts_and_count_the_rest() {
     let new = PROFILE.replace("    - version: 1.32.5\n", &many);
     // Objects without impacts count towards the limit.
     let child = CHILD.split("  machineImages:").next().unwrap();
-    let new = (0..50).fold(new, |all, n| {
+    let new = (0..150).fold(new, |all, n| {
         format!(
             "{all}---\n{}",
             child.replace("name: shop,", &format!("name: s{n},"))
@@ -525,7 +525,7 @@ fn large_reports_show_the_most_severe_impacts_and_count_the_rest() {
         "the worst: {findings}"
     );
     assert!(
-        findings.contains("\n  2951 more not shown (use --max-impacts 0 to show all)\n"),
+        findings.contains("\n  52 more not shown (use --max-impacts 0 to show all)\n"),
         "{findings}"
     );
 
@@ -536,9 +536,9 @@ fn large_reports_show_the_most_severe_impacts_and_count_the_rest() {
             findings.contains("ot shown"),
         )
     };
-    for all in [&["--max-impacts", "0"][..], &["--expand"]] {
-        assert_eq!(shown(all), (3000, false), "{all:?}");
-    }
+    // The added versions are one entry, unless lists are expanded.
+    assert_eq!(shown(&["--max-impacts", "0"]), (1, false));
+    assert_eq!(shown(&["--expand"]), (3000, false));
     assert!(shown(&["--expand", "--max-impacts", "7"]).0 < 7);
     assert_eq!(
         json(PROFILE, &new, &[])["counts"]["added"],
