@@ -1,4 +1,4 @@
-//! The release table. `docs/guide/gardener-releases.md` is generated from it.
+//! The release table. `docs/reference/releases.md` is generated from it.
 
 use super::ReleaseEffect::{
     self, AddsField, Introduces, NotSimulated, RemovesField, SupportsKubernetes,

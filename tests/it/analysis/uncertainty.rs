@@ -183,7 +183,7 @@ fn every_command_handles_every_uncertainty_as_documented() {
         }
         table.push('\n');
     }
-    let path = root().join("docs/reference/incomplete-input.md");
+    let path = root().join("testdata/golden/incomplete-input.md");
     let page = fs::read_to_string(&path).unwrap();
     let (introduction, _) = page.split_once("| Command |").unwrap();
     golden(&path, &format!("{introduction}{table}"));

@@ -123,8 +123,8 @@ fn the_language_server_uses_the_configured_release() {
 }
 
 #[test]
-fn the_guide_shows_the_table() {
-    let path = root().join("docs/guide/gardener-releases.md");
+fn the_reference_shows_the_table() {
+    let path = root().join("docs/reference/releases.md");
     let (page, header) = (fs::read_to_string(&path).unwrap(), "| Release | Change |\n");
     let mut expected = format!(
         "{}{header}| --- | --- |\n",

@@ -1,4 +1,4 @@
-//! Every guarantee in `docs/reference/guarantees.md` names test modules that exist.
+//! Every guarantee in `docs/reference/guarantees.md` has test modules that exist.
 
 use crate::common::root;
 
@@ -11,12 +11,23 @@ fn is_test_module(name: &str) -> bool {
 
 #[test]
 fn each_guarantee_names_its_tests() {
-    let page = std::fs::read_to_string(root().join("docs/reference/guarantees.md")).unwrap();
+    let read = |path| std::fs::read_to_string(root().join(path)).unwrap();
+    let page = read("docs/development/guarantee-tests.md");
     let tables = page
         .split("\n\n")
         .filter(|block| block.starts_with("| Guarantee |"));
     let rows: Vec<&str> = tables.flat_map(|table| table.lines().skip(2)).collect();
     assert!(rows.len() > 20, "{rows:#?}");
+    let guarantees = read("docs/reference/guarantees.md");
+    let listed: Vec<&str> = guarantees
+        .lines()
+        .filter_map(|line| line.strip_prefix("- ")?.strip_suffix('.'))
+        .collect();
+    let tested: Vec<&str> = rows
+        .iter()
+        .map(|row| row.split('|').nth(1).unwrap().trim())
+        .collect();
+    assert_eq!(listed, tested);
     for row in rows {
         let modules = row.rsplit('|').nth(1).unwrap().trim();
         assert!(
