@@ -466,10 +466,7 @@ fn unchecked_shoot_fields_are_listed() {
         (
             "{version: 1.32.5}",
             "{version: 1.32.5, kubeAPIServer: {}, kubelet: {maxPods: 9}}",
-            &[
-                "spec.kubernetes.kubeAPIServer",
-                "spec.kubernetes.kubelet.maxPods",
-            ],
+            &["spec.kubernetes.kubeAPIServer"],
         ),
         (
             "    type: aws\n",
@@ -477,13 +474,11 @@ fn unchecked_shoot_fields_are_listed() {
             &["spec.provider.controlPlaneConfig"],
         ),
         ("minimum: 2", "minimum: 1", &[]),
+        // The node plan explains these.
         (
             "minimum: 2",
-            "providerConfig: {a: b}\n      kubernetes: {kubelet: {maxPods: 9, kubeReserved: {cpu: 10m}}}\n      minimum: 2",
-            &[
-                "spec.provider.workers[].providerConfig",
-                "spec.provider.workers[].kubernetes.kubelet",
-            ],
+            "providerConfig: {apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1, kind: WorkerConfig}\n      kubernetes: {kubelet: {maxPods: 9, kubeReserved: {cpu: 10m}}}\n      minimum: 2",
+            &[],
         ),
         (
             "minimum: 2",
