@@ -267,7 +267,9 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
     let (mut made, mut new) = (0, Vec::new());
     let mut position = number;
     for (name, text) in files {
-        if !example.args.iter().any(|arg| arg == name) {
+        // A damaged export stops the command, so it cannot add findings.
+        let is_export = args.windows(2).any(|pair| pair == ["--stored", name]);
+        if is_export || !example.args.iter().any(|arg| arg == name) {
             continue;
         }
         for (span, with) in replacements(text) {
