@@ -71,7 +71,7 @@ runs:
         esac
         release=$GITHUB_SERVER_URL/${REPOSITORY:-$GITHUB_REPOSITORY}/releases/download/$tag
         archive=cpcap-$target.tar.gz
-        cd "$RUNNER_TEMP/cpcap"
+        cd "$RUNNER_TEMP/cpcap" || exit
         if [ -n "$tag" ] && [ -n "$target" ] && curl -fsSL --retry 3 -o "$archive" "$release/$archive"; then
           curl -fsSL --retry 3 -o SHA256SUMS "$release/SHA256SUMS"
           if ! grep -qxF "$(sha256 < "$archive")  $archive" SHA256SUMS; then
@@ -108,7 +108,7 @@ runs:
           origin=(--git "$GITHUB_SERVER_URL/${REPOSITORY:-$GITHUB_REPOSITORY}" --tag "v${VERSION#v}" cpcap)
         fi
         # The checkout is untrusted, and could select a toolchain or configure Cargo.
-        cd "$RUNNER_TEMP"
+        cd "$RUNNER_TEMP" || exit
         cargo install --locked --profile dist --root "$RUNNER_TEMP/cpcap" "${origin[@]}"
     # A separate step, because the automatic save is skipped when the check fails.
     - name: Save the build
