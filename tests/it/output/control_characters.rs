@@ -363,7 +363,7 @@ fn no_hidden_character_reaches_a_terminal() {
         commands.push(vec!["diff", "broken", "new", "--format", format]);
     }
     let for_people = formats_but("add", &["json"]);
-    assert_eq!(for_people, formats_but("retire", &["json"]));
+    assert_eq!(for_people, formats_but("retire", &["csv", "json"]));
     let (image, large, old) = (word("linux"), word("large"), word("1.29.0-"));
     for (command, what) in [
         ("retire", &["kubernetes", "1.30.3"][..]),
