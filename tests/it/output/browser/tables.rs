@@ -6,14 +6,17 @@ use crate::common::{Dir, recorded, root, run_in};
 use crate::output::browser::page::{page, page_of};
 use crate::output::browser::{Tab, in_tab};
 
-/// Extracts the visible row names, column names and cells of each table.
+/// Extracts the visible row names, column names and cells of each table. Flavor labels are left
+/// out, because the JSON has only the index.
 const SHOWN: &str = "[...document.querySelectorAll('table[data-sheet]')].map(table => ({
     kind: table.dataset.kind,
     rows: [...table.tBodies[0].rows].map(row => row.cells[0].querySelector('.names').textContent),
     columns: [...[...table.tHead.rows].at(-1).cells].slice(-table.tFoot.rows[0].cells.length)
         .map(cell => cell.querySelector('.names')?.textContent).filter(name => name !== undefined),
     cells: [...table.tBodies[0].rows].map(row => [...row.cells].filter(cell => cell.matches(
-        '.yes, .no, .mixed, .wrong, .hole')).map(cell => cell.innerText)),
+        '.yes, .no, .mixed, .wrong, .hole')).map(cell => cell.querySelector('.flavor')
+            ? cell.firstChild.textContent + cell.querySelector('small').textContent
+            : cell.innerText)),
 }))";
 
 /// Converts a JSON cell to its expected text.
