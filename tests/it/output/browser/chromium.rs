@@ -327,7 +327,7 @@ impl<'b> Tab<'b> {
     pub fn click(&mut self, selector: &str) {
         let find = format!(
             "(() => {{ const e = document.querySelector({selector:?}); if (!e) return null; \
-             e.scrollIntoView({{block: 'center', inline: 'center'}}); \
+             e.scrollIntoView({{block: 'center', inline: 'center', behavior: 'instant'}}); \
              const r = e.getBoundingClientRect(); \
              return [r.x + r.width / 2, r.y + r.height / 2]; }})()"
         );
