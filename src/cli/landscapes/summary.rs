@@ -35,7 +35,7 @@ impl FileSummary {
                 true => contains_gardener_objects(&text),
                 false => names_gardener_kind(&text),
             },
-            has_garden: kinds_in(&text).any(|kind| kind == "Garden"),
+            has_garden: text.contains("Garden") && kinds_in(&text).any(|kind| kind == "Garden"),
             ..Self::default()
         };
         let markers = [
