@@ -101,18 +101,22 @@ pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], bef
             .collect();
         let ids: Vec<_> = rejected.iter().map(|result| result.request.id).collect();
         for (result, existing) in rejected.into_iter().zip(before.revalidate(&ids)) {
+            // Reversed, so that the first of equal findings is kept.
+            let old_places: HashMap<_, _> = existing
+                .iter()
+                .rev()
+                .map(|old| ((old.rule, &old.field, &old.message), old.place))
+                .collect();
             for finding in result
                 .findings
                 .iter_mut()
                 .filter(|finding| is_rejection(finding))
             {
-                let same = existing.iter().find(|old| {
-                    (old.rule, &old.field, &old.message)
-                        == (finding.rule, &finding.field, &finding.message)
-                });
-                finding.related.extend(same.map(|old| {
+                let key = (finding.rule, &finding.field, &finding.message);
+                let old_place = old_places.get(&key).copied();
+                finding.related.extend(old_place.map(|place| {
                     Label {
-                        place: old.place,
+                        place,
                         text:
                             "the previous revision already has this error. It blocks every update \
                            of the object, even if the rule is ignored"
