@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
 
+use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
@@ -72,8 +73,8 @@ pub struct Snapshot<'a> {
     parents: OnceLock<ParentIndex<'a>>,
     ties: OnceLock<ProfileAmbiguities<'a>>,
     referred: OnceLock<ShootProfiles<'a>>,
-    /// Effective profiles, keyed by the address of their object.
-    effective: HashMap<usize, OnceLock<Option<SharedProfile<'a>>>>,
+    /// Effective profiles, by the ID of their object.
+    effective: HashMap<ObjectId<'a>, OnceLock<Option<SharedProfile<'a>>>>,
     /// The few objects with unreadable fields, which `uses` checks against every changed profile.
     pub(super) partly_readable: OnceLock<Vec<&'a DecodedObject<'a>>>,
 }
@@ -102,7 +103,7 @@ impl<'a> Snapshot<'a> {
             ties: OnceLock::new(),
             referred: OnceLock::new(),
             effective: profiles
-                .map(|profile| (address(profile), OnceLock::new()))
+                .map(|profile| (profile.object_id(), OnceLock::new()))
                 .collect(),
             partly_readable: OnceLock::new(),
         }
@@ -234,12 +235,8 @@ impl<'a> Snapshot<'a> {
             Some(Arc::new(effective))
         };
         self.effective
-            .get(&address(profile))?
+            .get(&profile.object_id())?
             .get_or_init(compute)
             .as_ref()
     }
-}
-
-fn address(object: &DecodedObject<'_>) -> usize {
-    std::ptr::from_ref(object).addr()
 }

@@ -132,6 +132,20 @@ pub struct Subject {
     pub name: Option<String>,
 }
 
+/// Identifies the object of a finding while that object or one of its findings exists.
+///
+/// Equal subjects can belong to different objects, and a finding can point into another object's
+/// file. The released [`Finding`] cannot gain a field, so the ID is derived from the allocation that
+/// all findings about an object share.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct SubjectId(usize);
+
+impl SubjectId {
+    pub(crate) fn new(subject: &Arc<Subject>) -> Self {
+        Self(Arc::as_ptr(subject).addr())
+    }
+}
+
 impl Subject {
     /// The object's kind, or an empty string if unknown.
     #[must_use]
@@ -213,6 +227,10 @@ pub struct Finding {
 }
 
 impl Finding {
+    pub(crate) fn subject_id(&self) -> SubjectId {
+        SubjectId::new(&self.subject)
+    }
+
     /// Creates a finding that a command reports itself. `code` takes the place of a rule name.
     pub(crate) fn without_rule(
         code: &'static str,

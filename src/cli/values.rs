@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
+use crate::analysis::messages::join_truncated;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::config::{self, ProviderRules};
 use crate::base::finding::Severity;
@@ -332,15 +333,10 @@ pub(super) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a 
     match closest_name(text, names.iter().copied()) {
         Some(name) => format!("; did you mean `{name}`?"),
         None if names.is_empty() => String::new(),
-        None if names.len() <= MAX_LISTED => format!(" (available: {})", names.join(", ")),
-        None => {
-            let (listed, rest) = names.split_at(MAX_LISTED / 2);
-            format!(
-                " (available: {} and {} more)",
-                listed.join(", "),
-                rest.len()
-            )
-        }
+        None => format!(
+            " (available: {})",
+            join_truncated(names, MAX_LISTED / 2, MAX_LISTED)
+        ),
     }
 }
 

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use serde_json::Value as Json;
 
 use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::finding::{Finding, Subject};
+use crate::base::finding::{Finding, Subject, SubjectId};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place};
@@ -60,7 +60,9 @@ impl DecodedObject<'_> {
             [self, other].map(|item| item.text.get(item.document.span.range()));
         let matched =
             self.object.prefix.is_root() && other.object.prefix.is_root() && own_text == other_text;
-        matched || self.is(other) || {
+        // Objects of different `Sources` can have equal IDs.
+        let is_same = std::ptr::eq(self.text, other.text) && self.is_same_object(other);
+        matched || is_same || {
             let json = |item: &DecodedObject<'_>| item.document.tree.to_json(item.object.node);
             json(self) == json(other)
         }
@@ -83,8 +85,14 @@ impl DecodedObject<'_> {
             && finding.field.below(&self.object.prefix).is_some()
     }
 
-    fn is(&self, other: &DecodedObject<'_>) -> bool {
-        std::ptr::eq(self.text, other.text) && self.object_id() == other.object_id()
+    /// Whether both are the same object of one [`Sources`](crate::base::source::Sources).
+    pub(crate) fn is_same_object(&self, other: &DecodedObject<'_>) -> bool {
+        self.object_id() == other.object_id()
+    }
+
+    /// The ID that the findings about this object have.
+    pub(crate) fn subject_id(&self) -> SubjectId {
+        SubjectId::new(self.subject())
     }
 }
 

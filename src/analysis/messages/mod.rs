@@ -222,7 +222,7 @@ pub(crate) fn quoted_short_list<'a>(
 
 /// Lists names, followed by the number omitted.
 pub(crate) fn quoted_list_with_rest(names: &[&str], more: usize) -> String {
-    join(names, (more > 0).then(|| format!("{more} more")))
+    join(names, format_omitted(more, ""))
 }
 
 fn join(names: &[&str], rest: Option<String>) -> String {
@@ -249,16 +249,34 @@ pub(crate) fn join_with_commas<T: AsRef<str>>(parts: &[T]) -> String {
         .join(", ")
 }
 
+/// Keeps the first `limit` parts and replaces the rest with one part, such as `7 more`, that starts
+/// with `prefix`. Only the kept parts are produced.
+pub(crate) fn truncate_list(
+    parts: impl IntoIterator<Item = impl AsRef<str>, IntoIter: ExactSizeIterator>,
+    limit: usize,
+    prefix: &str,
+) -> Vec<String> {
+    let parts = parts.into_iter();
+    let omitted = parts.len().saturating_sub(limit);
+    let kept = parts.take(limit).map(|part| part.as_ref().to_owned());
+    kept.chain(format_omitted(omitted, prefix)).collect()
+}
+
+fn format_omitted(count: usize, prefix: &str) -> Option<String> {
+    (count > 0).then(|| format!("{prefix}{count} more"))
+}
+
 /// Lists the first `shown` parts as `a, b and 7 more`, or all parts if there are at most `most`.
-pub(crate) fn join_truncated<T: AsRef<str>>(parts: &[T], shown: usize, most: usize) -> String {
+pub(crate) fn join_truncated(
+    parts: impl IntoIterator<Item = impl AsRef<str>, IntoIter: ExactSizeIterator>,
+    shown: usize,
+    most: usize,
+) -> String {
+    let parts = parts.into_iter();
     if parts.len() <= most {
-        return join_with_commas(parts);
+        return truncate_list(parts, most, "").join(", ");
     }
-    format!(
-        "{} and {} more",
-        join_with_commas(&parts[..shown]),
-        parts.len() - shown
-    )
+    join_with_and(&truncate_list(parts, shown, ""))
 }
 
 /// Formats a timestamp. The time is omitted at the end of a day, which is how readers understand

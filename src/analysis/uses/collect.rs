@@ -244,7 +244,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         let child = own.item;
         for parent in &parents {
             // Ambiguous children can share a parent; count the Shoot only once there.
-            let is_new = |last: &ProfileShoot<'a>| !std::ptr::eq(last.item, item);
+            let is_new = |last: &ProfileShoot<'a>| !last.item.is_same_object(item);
             if let Some(parent) = self.profiles.get_mut(*parent)
                 && parent.shoots.last().is_none_or(is_new)
             {
@@ -431,7 +431,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             .and_then(|profile| profile.entry(key, presence))
         {
             let is_same =
-                |last: &EntryUser<'a>| std::ptr::eq(last.item, user.item) && last.how == user.how;
+                |last: &EntryUser<'a>| last.item.is_same_object(user.item) && last.how == user.how;
             if !entry.users.last().is_some_and(is_same) {
                 entry.users.push(user);
             }

@@ -204,7 +204,7 @@ impl EntryUsage<'_> {
     /// The number of distinct objects that use it. A Shoot with several pools counts once.
     #[must_use]
     pub fn objects(&self) -> usize {
-        let objects = self.users.iter().map(|user| std::ptr::from_ref(user.item));
+        let objects = self.users.iter().map(|user| user.item.object_id());
         objects.collect::<HashSet<_>>().len()
     }
 }

@@ -1,9 +1,9 @@
 //! The third step of an apply: running the lint rules on merged objects.
 
 use std::collections::HashMap;
-use std::sync::Arc;
 
 use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::Landscape;
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::resolution::projects::ProjectNames;
@@ -64,13 +64,13 @@ pub(super) fn admit(
     let positions: HashMap<_, usize> = input
         .items
         .iter()
-        .map(|item| Arc::as_ptr(item.subject()))
+        .map(DecodedObject::subject_id)
         .zip(0..)
         .collect();
     let mut findings = vec![Vec::new(); requests.len()];
     for mut finding in lint::validate_objects(&snapshot, &stored, &pairs, projects, settings) {
         if (is_rejection(&finding) || describes_change(&finding, settings.operation))
-            && let Some(&position) = positions.get(&Arc::as_ptr(&finding.subject))
+            && let Some(&position) = positions.get(&finding.subject_id())
         {
             // A fix could refer to retained fields, which are not in the file.
             let retained = requests[position].object.overlay.as_ref();

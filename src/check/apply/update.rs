@@ -1,7 +1,6 @@
 //! Connects the store to `lint --old` and to the commands that edit manifests.
 
 use std::collections::{HashMap, HashSet};
-use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::base::config::{Operation, Settings};
@@ -106,7 +105,7 @@ fn replace_rejections(
         object.status != ApplyStatus::Unchanged || simulation.export(object.request.id).is_some()
     });
     let subjects: HashSet<_> = validated
-        .map(|object| Arc::as_ptr(object.request.manifest.subject()))
+        .map(|object| object.request.manifest.subject_id())
         .collect();
     let rejections = simulation
         .objects
@@ -121,7 +120,7 @@ fn replace_rejections(
     });
     let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
     let superseded = findings.extract_if(.., |finding| {
-        subjects.contains(&Arc::as_ptr(&finding.subject)) && is_from_store(finding)
+        subjects.contains(&finding.subject_id()) && is_from_store(finding)
     });
     let fixes: HashMap<_, _> = superseded
         .map(|finding| (key(&finding), finding.fix))

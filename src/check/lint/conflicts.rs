@@ -126,7 +126,7 @@ fn keep_certain<'a>(by_place: &mut ConflictsByProfile<'a>, ties: &ProfileAmbigui
     let loses = |profile: &'a DecodedObject<'a>, conflict: &UsageConflict<'a>| {
         let found = by_place.get(&profile.object_id()).map(|(_, found)| found);
         let is_it = |other: &UsageConflict<'a>| {
-            other.what == conflict.what && std::ptr::eq(other.user, conflict.user)
+            other.what == conflict.what && other.user.is_same_object(conflict.user)
         };
         found.is_some_and(|found| found.iter().any(is_it))
     };
@@ -163,13 +163,11 @@ fn find_possible_users<'a>(
         .map(|parent| &parent.profile);
     let definite: HashSet<_> = conflicts
         .iter()
-        .map(|conflict| std::ptr::from_ref(conflict.user))
+        .map(|conflict| conflict.user.object_id())
         .collect();
     let mut partial = unchecked::partial_version_users((old, new), parent, uses, settings.now);
     // Shoots with a conflict or an unreadable field are already reported.
-    partial.retain(|shoot| {
-        !definite.contains(&std::ptr::from_ref(*shoot)) && is_fully_readable(shoot)
-    });
+    partial.retain(|shoot| !definite.contains(&shoot.object_id()) && is_fully_readable(shoot));
     let orphans = snapshot
         .orphaned_shoots(uses.item)
         .into_iter()

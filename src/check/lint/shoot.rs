@@ -181,7 +181,7 @@ pub(super) fn lint_shoot<'a>(
     let gaps = ManifestGaps(&item.unread, undecodable);
     let old_gaps = old.map(|old| ManifestGaps(&old.unread, &old.refused));
     let previous = match (replaced, stored) {
-        (Some((old, shoot)), _) if !std::ptr::eq(old, item) => {
+        (Some((old, shoot)), _) if !old.is_same_object(item) => {
             PreviousShoot::Replaced(SubmittedShoot {
                 manifest: old.cursor(),
                 shoot,

@@ -24,7 +24,7 @@ pub(super) fn add_violations(
     findings: &mut Vec<Finding>,
 ) {
     let item = view.item;
-    let old = view.old.filter(|old| !std::ptr::eq(*old, item));
+    let old = view.old.filter(|old| !old.is_same_object(item));
     if outcome.violations.is_empty() {
         return;
     }

@@ -1,10 +1,9 @@
 //! Tracks each object's verdict independently of which findings are displayed.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Severity, Subject};
+use crate::base::finding::{Finding, Severity, SubjectId};
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
 
@@ -70,7 +69,7 @@ pub(super) struct FindingTracker {
     is_on: bool,
     answers: LintVerdicts,
     /// Object indices, by the subject that their findings point to.
-    by_subject: BTreeMap<*const Subject, usize>,
+    by_subject: BTreeMap<SubjectId, usize>,
     /// The only object in each document, to which syntax findings are attributed.
     by_document: BTreeMap<(FileId, usize), Option<usize>>,
     /// The findings left after the last filter: per object, and without an object.
@@ -98,7 +97,7 @@ impl FindingTracker {
                 hidden: FilteredCounts::default(),
                 findings: Vec::new(),
             });
-            new.by_subject.insert(Arc::as_ptr(item.subject()), at);
+            new.by_subject.insert(item.subject_id(), at);
             new.by_document
                 .entry((item.file, document))
                 .and_modify(|only| *only = None)
@@ -128,7 +127,7 @@ impl FindingTracker {
                 *self.by_document.get(&document)?
             }
         };
-        let named = self.by_subject.get(&Arc::as_ptr(subject)).copied();
+        let named = self.by_subject.get(&finding.subject_id()).copied();
         named.or_else(by_document)
     }
 

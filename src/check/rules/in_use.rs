@@ -28,25 +28,16 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
         };
         messages::quoted(&name) + &file
     };
-    let names: Vec<String> = shoots.iter().take(SHOWN).map(one).collect();
-    let more = if shoots.len() > SHOWN {
-        format!(" and {} more", shoots.len() - SHOWN)
-    } else {
-        String::new()
-    };
+    let names = messages::truncate_list(shoots.iter().map(one), SHOWN, "");
     let refer = if shoots.len() == 1 {
         "the Shoot"
     } else {
         "the Shoots"
     };
     let message = format!(
-        "{refer} {}{more} {} to this {kind}. A finalizer blocks deletion until no Shoot \
+        "{refer} {} {} to this {kind}. A finalizer blocks deletion until no Shoot \
          references the profile",
-        if more.is_empty() {
-            messages::join_with_and(&names)
-        } else {
-            names.join(", ")
-        },
+        messages::join_with_and(&names),
         if shoots.len() == 1 { "refers" } else { "refer" }
     );
     let metadata = Path::new("metadata");

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::directive::{self, Directive, DirectiveError, NAME, SelectorState, SuppressionSelector};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::config::selector_specificity;
+use crate::base::finding::SubjectId;
 use crate::base::finding::{Finding, Subject};
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::base::yaml::{self, Comment, NodeValue};
@@ -48,7 +49,7 @@ pub struct SuppressionIndex {
     by_line: BTreeMap<(FileId, usize), Vec<usize>>,
     by_file: BTreeMap<FileId, Vec<usize>>,
     /// By the identity of the subject, which all findings about an object share.
-    by_object: BTreeMap<usize, usize>,
+    by_object: BTreeMap<SubjectId, usize>,
     /// By where an object begins; objects do not overlap.
     by_byte: BTreeMap<(FileId, u32), usize>,
 }
@@ -82,7 +83,7 @@ impl SuppressionIndex {
             }
             SuppressionScope::File => self.by_file.entry(file).or_default().push(index),
             SuppressionScope::Object { subject, span } => {
-                self.by_object.insert(identity(subject), index);
+                self.by_object.insert(SubjectId::new(subject), index);
                 self.by_byte.insert((file, span.start), index);
             }
         }
@@ -122,7 +123,7 @@ impl SuppressionIndex {
             .chain(self.by_file.get(&file))
             .flatten()
             .copied();
-        let object = self.by_object.get(&identity(&finding.subject)).copied();
+        let object = self.by_object.get(&finding.subject_id()).copied();
         let found: Vec<usize> = listed.chain(object).chain(around.filter(inside)).collect();
         let mut suppressed = false;
         for index in found {
@@ -140,11 +141,6 @@ impl SuppressionIndex {
         }
         suppressed
     }
-}
-
-/// All findings about an object hold the same subject.
-fn identity(subject: &Arc<Subject>) -> usize {
-    Arc::as_ptr(subject).addr()
 }
 
 fn comments(file: &ParsedFile<'_>, source: &Source) -> Vec<Suppression> {

@@ -4,6 +4,7 @@
 
 use super::{UpdateOutcome, WindowForecast};
 use crate::analysis::messages::rejections::describe_rejection;
+use crate::analysis::messages::truncate_list;
 use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::Rejection;
 
@@ -26,10 +27,7 @@ pub(super) fn reject_window(
             None => cause,
         }
     };
-    let mut errors: Vec<String> = (rejections.iter().take(MAX_REJECTIONS).map(describe)).collect();
-    if rejections.len() > errors.len() {
-        errors.push(format!("and {} more", rejections.len() - errors.len()));
-    }
+    let errors = truncate_list(rejections.iter().map(describe), MAX_REJECTIONS, "and ");
     window.fails = true;
     for version in &mut window.versions {
         if let Some(target) = version.after.take() {

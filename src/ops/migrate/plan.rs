@@ -654,21 +654,16 @@ impl MigrationRun<'_> {
         };
         let outcome = lint_with_context(self.texts.sources, own, &around, &[], self.settings);
         let errors = outcome.errors_of(self.texts.inputs[input].file, item.document.index);
-        let mut errors: Vec<String> = errors.iter().map(Finding::field_and_message).collect();
         if errors.is_empty() {
             return Ok(());
         }
-        let more = errors.len().saturating_sub(MAX_LISTED_ERRORS);
-        errors.truncate(MAX_LISTED_ERRORS);
-        if more > 0 {
-            errors.push(format!("and {more} more"));
-        }
+        let errors = errors.iter().map(Finding::field_and_message);
         Err(MigrationFailure {
             why: format!(
                 "{} already has errors; fix them first (run `cpcap lint` for details)",
                 messages::describe_object(item)
             ),
-            details: errors,
+            details: messages::truncate_list(errors, MAX_LISTED_ERRORS, "and "),
         })
     }
 }

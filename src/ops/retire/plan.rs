@@ -90,7 +90,7 @@ pub(crate) fn plan_retirement<T>(
         let item = new_items.get(index)?;
         old.zip(profile_of(item, new_snapshot.referred(), &new_profiles))
     });
-    let index = old_items.iter().position(|old| std::ptr::eq(old, item));
+    let index = old_items.iter().position(|old| old.is_same_object(item));
     let effective = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
     let others = other_versions(spec, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();

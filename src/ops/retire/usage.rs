@@ -23,16 +23,20 @@ pub(super) struct EntryUsage<'a> {
 impl<'a> EntryUsage<'a> {
     pub fn new(snapshot: &Snapshot<'a>, profile: &ProfileUses<'a>, entry: EntryKey<'a>) -> Self {
         let users = snapshot.users_of(profile, entry);
-        let address = |item: &DecodedObject<'_>| std::ptr::from_ref(item).addr();
-        let indices: HashMap<usize, usize> =
-            snapshot.input.items.iter().map(address).zip(0..).collect();
+        let indices: HashMap<_, usize> = snapshot
+            .input
+            .items
+            .iter()
+            .map(DecodedObject::object_id)
+            .zip(0..)
+            .collect();
         let mut usage = Self {
             hides_users: profile.listed(entry).is_some_and(|entry| entry.is_hidden),
             knows_shoots: true,
             ..Self::default()
         };
         for user in users.definite {
-            match (user.how, indices.get(&address(user.item))) {
+            match (user.how, indices.get(&user.item.object_id())) {
                 // A child's machine types do not depend on its parent's.
                 (UsageKind::Child(_), _) if entry.what != EntryKind::MachineType => {
                     usage.children.push(user.item);

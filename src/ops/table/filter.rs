@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use crate::analysis::messages::join_truncated;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::spelling::near;
@@ -325,15 +326,6 @@ fn hint(pattern: &str, what: &str, names: &[&str]) -> String {
             once.push(name);
         }
     }
-    let shown: Vec<String> = once
-        .iter()
-        .take(NAMES)
-        .map(|name| format!("`{name}`"))
-        .collect();
-    let more = if once.len() > NAMES {
-        format!(" and {} more", once.len() - NAMES)
-    } else {
-        String::new()
-    };
-    format!("available {what}s: {}{more}", shown.join(", "))
+    let names = once.iter().map(|name| format!("`{name}`"));
+    format!("available {what}s: {}", join_truncated(names, NAMES, NAMES))
 }

@@ -3,6 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::messages::join_truncated;
 use crate::analysis::messages::{self, pluralize};
 use crate::analysis::uses::{self, EntryKind};
 use crate::base::finding::Finding;
@@ -394,15 +395,7 @@ impl<'a> AddReport<'a> {
                 (true, [one]) => one.clone(),
                 (true, several) => format!("ambiguous: {}", several.join(" | ")),
             };
-            let shown = group.machine_types.len().min(NAMED);
-            let more = match group.machine_types.len() - shown {
-                0 => String::new(),
-                more => format!(" and {more} more"),
-            };
-            table.row([
-                flavor,
-                format!("{}{more}", group.machine_types[..shown].join(", ")),
-            ]);
+            table.row([flavor, join_truncated(group.machine_types, NAMED, NAMED)]);
         }
         table
     }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, Subject};
+use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, SubjectId};
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::base::source::{FileId, Place};
@@ -27,14 +27,14 @@ pub fn link_causes<'f, 's: 'f>(
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,
 ) {
-    let object_files: BTreeMap<*const Subject, FileId> = items
-        .filter_map(|item| Some((Arc::as_ptr(item.known_subject()?), item.file)))
+    let object_files: BTreeMap<SubjectId, FileId> = items
+        .filter_map(|item| Some((SubjectId::new(item.known_subject()?), item.file)))
         .collect();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
-    let mut objects: BTreeMap<*const Subject, Vec<usize>> = BTreeMap::new();
+    let mut objects: BTreeMap<SubjectId, Vec<usize>> = BTreeMap::new();
     for (at, finding) in findings.iter().enumerate() {
         if finding.severity == Severity::Error {
-            let object = Arc::as_ptr(&finding.subject);
+            let object = finding.subject_id();
             objects.entry(object).or_default().push(at);
         }
     }

@@ -21,7 +21,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         };
         let several = users
             .iter()
-            .any(|user| !std::ptr::eq(user.user, first.user));
+            .any(|user| !user.user.is_same_object(first.user));
         let (verb, owner) = if several {
             ("use", "these Shoots")
         } else {

@@ -25,7 +25,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let all = users::format_users(&users);
         let several = users
             .iter()
-            .any(|user| !std::ptr::eq(user.user, first.user));
+            .any(|user| !user.user.is_same_object(first.user));
         let verb = if several { "use" } else { "uses" };
         let report = FindingBuilder::new(
             at,

@@ -41,7 +41,7 @@ pub(super) fn group_by_entry<'g, 'a>(
 /// `Shoot garden-x/a (pools blue, green) and NamespacedCloudProfile garden-x/b`
 pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
     let objects: Vec<&[&UsageConflict<'_>]> = users
-        .chunk_by(|a, b| std::ptr::eq(a.user, b.user))
+        .chunk_by(|a, b| a.user.is_same_object(b.user))
         .collect();
     let several = messages::names_in_several_files(
         users
@@ -54,28 +54,15 @@ pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
         if several.contains(&name) {
             name += &format!(" in {}", object[0].user.source.name());
         }
-        let more = if pools.len() > SHOWN {
-            format!(", {} more", pools.len() - SHOWN)
-        } else {
-            String::new()
-        };
         let noun = if pools.len() == 1 { "pool" } else { "pools" };
-        let pools = pools[..pools.len().min(SHOWN)].join(", ");
+        let pools = messages::truncate_list(pools, SHOWN, "").join(", ");
         if pools.is_empty() {
             name
         } else {
-            format!("{name} ({noun} {pools}{more})")
+            format!("{name} ({noun} {pools})")
         }
     };
-    let names: Vec<String> = objects.iter().take(SHOWN).map(one).collect();
-    match (
-        objects.len().saturating_sub(names.len()),
-        names.split_last(),
-    ) {
-        (0, Some((last, []))) => last.clone(),
-        (0, Some((last, before))) => format!("{} and {last}", before.join(", ")),
-        (more, _) => format!("{} and {more} more", names.join(", ")),
-    }
+    messages::join_with_and(&messages::truncate_list(objects.iter().map(one), SHOWN, ""))
 }
 
 fn compare_names(a: &DecodedObject<'_>, b: &DecodedObject<'_>) -> Ordering {

@@ -30,7 +30,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     };
     let others = || {
         let candidates = found.candidates.iter();
-        candidates.filter(|candidate| !std::ptr::eq(candidate.item, used))
+        candidates.filter(|candidate| !candidate.item.is_same_object(used))
     };
     let is_open = found.tied && others().any(|other| !other.item.has_the_spec_of(used));
     let mut report = FindingBuilder::new(

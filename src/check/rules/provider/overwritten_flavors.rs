@@ -47,19 +47,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             }
             let path = versions.index(index);
-            let shown: Vec<String> = after
-                .capability_flavors
-                .iter()
-                .take(SHOWN)
-                .map(|flavor| names::capabilities(&flavor.capabilities))
-                .collect();
-            let more = after.capability_flavors.len().saturating_sub(SHOWN);
-            let more = if more > 0 {
-                format!(" and {more} more")
-            } else {
-                String::new()
-            };
-            let (does, effective) = if shown.is_empty() {
+            let flavors = after.capability_flavors.iter();
+            let flavors = flavors.map(|flavor| names::capabilities(&flavor.capabilities));
+            let (does, effective) = if after.capability_flavors.is_empty() {
                 (
                     "removes",
                     ", since its entry in `providerConfig` has none".to_owned(),
@@ -68,8 +58,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 (
                     "replaces",
                     format!(
-                        " with those from `providerConfig`: {}{more}",
-                        shown.join(", ")
+                        " with those from `providerConfig`: {}",
+                        messages::join_truncated(flavors, SHOWN, SHOWN)
                     ),
                 )
             };

@@ -53,7 +53,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             "the one in the nearest directory"
         }
     );
-    let is_other = |other: &&&DecodedObject<'_>| !std::ptr::eq(**other, usable.item);
+    let is_other = |other: &&&DecodedObject<'_>| !other.is_same_object(usable.item);
     let mut others = view.namesakes.iter().filter(is_other);
     let is_in_file = others.any(|other| other.file == usable.item.file);
     let mut report = FindingBuilder::new(reference.name.span, path, message)

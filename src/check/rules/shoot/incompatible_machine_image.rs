@@ -27,31 +27,21 @@ pub(in crate::check::rules) fn report(
     let worker = view.worker(fault)?;
     let demand = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
     let reasons = catalog.matcher.reasons_for(machine, version, demand);
-    let flavors: Vec<String> = reasons
-        .flavors
-        .iter()
-        .enumerate()
-        .take(MOST_FLAVORS)
-        .map(|(index, clashes)| {
-            format!(
-                "{} does not match ({})",
-                names::flavor(index),
-                names::clashes(clashes)
-            )
-        })
-        .collect();
-    let more = match reasons.flavors.len() - flavors.len() {
-        0 => String::new(),
-        more => format!("; and {more} more"),
-    };
+    let flavors = reasons.flavors.iter().enumerate().map(|(index, clashes)| {
+        format!(
+            "{} does not match ({})",
+            names::flavor(index),
+            names::clashes(clashes)
+        )
+    });
     let message = format!(
         "{} uses machine type {}, whose capabilities are incompatible with version {} of \
-         image {}. {}{more}",
+         image {}. {}",
         view.describe_pool(fault),
         messages::quoted(*machine.machine_type.name),
         messages::quoted(fault.value),
         messages::quoted(*version.image.name),
-        flavors.join("; "),
+        messages::truncate_list(flavors, MOST_FLAVORS, "and ").join("; "),
     );
     let compatible: Vec<String> = images::compatible_versions(view, fault, version.image_index)
         .take(6)

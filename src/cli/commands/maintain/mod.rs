@@ -232,7 +232,7 @@ impl MaintainCommand<'_> {
         for profile in &mut uses.profiles {
             profile.asked = profiles
                 .iter()
-                .any(|usable| std::ptr::eq(usable.item, profile.item));
+                .any(|usable| usable.item.is_same_object(profile.item));
         }
         let calendars = profiles
             .iter()

@@ -18,7 +18,7 @@ pub fn lenses(view: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
         let Some(profile) = uses
             .profiles
             .iter()
-            .find(|profile| std::ptr::eq(profile.item, *item))
+            .find(|profile| profile.item.is_same_object(item))
         else {
             continue;
         };
@@ -27,11 +27,11 @@ pub fn lenses(view: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
             .iter()
             .map(|entry| {
                 let is_shoot = |body: &ObjectSpec<'_>| matches!(body, ObjectSpec::Shoot(_));
-                let mut shoots: Vec<*const _> = entry
+                let mut shoots: Vec<_> = entry
                     .users
                     .iter()
                     .filter(|user| is_shoot(&user.item.body))
-                    .map(|user| std::ptr::from_ref(user.item))
+                    .map(|user| user.item.object_id())
                     .collect();
                 shoots.sort_unstable();
                 shoots.dedup();

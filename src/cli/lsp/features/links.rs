@@ -73,7 +73,7 @@ fn target<'v>(
     };
     let mut definers = view.definers(item).into_iter();
     let profile = definers.find(|profile| {
-        !std::ptr::eq(*profile, item) && *profile.object.meta.name.value == *name
+        !profile.is_same_object(item) && *profile.object.meta.name.value == *name
     })?;
     let line = profile
         .source

@@ -83,7 +83,7 @@ pub fn references(
     let (symbol, definers) = (mention.resolved_symbol(item, &uses), view.definers(item));
     let is_definer = |item: &DecodedObject<'_>| {
         let mut all = definers.iter();
-        all.any(|definer| std::ptr::eq(*definer, item))
+        all.any(|definer| definer.is_same_object(item))
     };
     let mut found = Vec::new();
     for item in view.all() {

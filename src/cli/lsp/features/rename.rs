@@ -100,7 +100,7 @@ pub fn rename(
     let mut first = RenameEdits::new();
     for item in view.all() {
         let is_definer =
-            |object: &DecodedObject<'_>| definers.iter().any(|known| std::ptr::eq(*known, object));
+            |object: &DecodedObject<'_>| definers.iter().any(|known| known.is_same_object(object));
         if !view.definers(item).into_iter().any(is_definer) {
             continue;
         }

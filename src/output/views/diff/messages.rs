@@ -78,12 +78,8 @@ pub(super) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
 }
 
 fn locations(places: &[Place], sources: &Sources) -> String {
-    let shown = places.iter().take(MAX_NAMES);
-    let mut parts: Vec<String> = shown.map(|place| sources.place_of(*place)).collect();
-    if places.len() > MAX_NAMES {
-        parts.push(format!("{} more", places.len() - MAX_NAMES));
-    }
-    messages::join_with_and(&parts)
+    let places = places.iter().map(|place| sources.place_of(*place));
+    messages::join_with_and(&messages::truncate_list(places, MAX_NAMES, ""))
 }
 
 /// Returns `CloudProfile aws`, followed by the file if another object has the same name.

@@ -3,6 +3,7 @@
 use std::borrow::Borrow;
 
 use crate::analysis::messages::numbered_name;
+use crate::analysis::messages::truncate_list;
 use crate::gardener::matching::Matcher;
 use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::{Color, Document, DocumentBlock, Paragraph, StyledText, TextStyle};
@@ -57,12 +58,9 @@ impl MatchPrinter {
         if names.len() <= SHOWN_NAMES || self.look.expand {
             return names.join(", ");
         }
-        let shown = SHOWN_NAMES / 2;
-        format!(
-            "{} … and {} more",
-            names[..shown].join(", "),
-            names.len() - shown
-        )
+        let mut parts = truncate_list(names.iter().map(S::borrow), SHOWN_NAMES / 2, "… and ");
+        let rest = parts.pop().unwrap_or_default();
+        format!("{} {rest}", parts.join(", "))
     }
 }
 

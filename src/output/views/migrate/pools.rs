@@ -136,20 +136,15 @@ pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
 /// Lists the Shoots that were not verified.
 #[must_use]
 pub fn unjudged_line(pools: &PoolVerification) -> Option<String> {
-    let (all, more) = (
-        pools.unjudged.len(),
-        pools.unjudged.len().saturating_sub(SHOWN),
-    );
-    let names = pools.unjudged.iter().map(String::as_str).take(SHOWN);
-    let mut line = format!(
-        "{} could not be verified: {}",
-        pluralize(all, "Shoot"),
-        messages::join_with_commas(&names.collect::<Vec<_>>())
-    );
-    if more > 0 {
-        line.push_str(&format!(", and {more} more (see --format json)"));
-    }
-    (all > 0).then_some(line)
+    let count = pools.unjudged.len();
+    let names = messages::truncate_list(&pools.unjudged, SHOWN, "and ").join(", ");
+    let hint = if count > SHOWN {
+        " (see --format json)"
+    } else {
+        ""
+    };
+    let shoots = pluralize(count, "Shoot");
+    (count > 0).then(|| format!("{shoots} could not be verified: {names}{hint}"))
 }
 
 /// `linux 1.0.0 with ami a`

@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::codes::codes;
+use crate::analysis::messages::join_truncated;
 use crate::analysis::messages::{self, pluralize};
 use crate::analysis::uses::{self, EntryKind, required_fields};
 use crate::base::model::lifecycle::CurrentClassification;
@@ -411,13 +412,8 @@ impl<'a> RetireReport<'a> {
             out.wrapped(0, caveat);
         }
         if !self.others.is_empty() && !self.shoots.is_empty() {
-            let shown = self.others.len().min(NAMED);
-            let more = match self.others.len() - shown {
-                0 => String::new(),
-                more => format!(" and {more} more"),
-            };
-            let names = self.others[..shown].join(", ");
-            out.remark(|out| out.wrapped(0, format!("Other supported versions: {names}{more}.")));
+            let names = join_truncated(self.others.iter(), NAMED, NAMED);
+            out.remark(|out| out.wrapped(0, format!("Other supported versions: {names}.")));
         }
         out
     }

@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::analysis::messages::numbered_name;
+use crate::analysis::messages::truncate_list;
 use crate::base::sanitize::escape_name as clean;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::ops::table::{ProfileTable, RegionRowDetails, TableColumn, TableKind};
@@ -71,7 +72,7 @@ pub(crate) fn notes(table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
             format!("{} ", group_of(column))
         };
         notes.push(DefinitionEntry::name(
-            format!("{group}{} + {} more", names[0], names.len() - 1),
+            format!("{group}{}", truncate_list(&names, 1, "+ ").join(" ")),
             names.join(", "),
         ));
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use crate::analysis::messages::truncate_list;
 use crate::analysis::messages::{format_document, numbered_name, pluralize};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name as clean;
@@ -209,11 +210,7 @@ impl TableNotation {
                 names[0].push(',');
                 names
             }
-            (all, None) => {
-                names.truncate(1);
-                names.push(format!("+ {} more", all - 1));
-                names
-            }
+            (_, None) => truncate_list(names, 1, "+ "),
         }
     }
 

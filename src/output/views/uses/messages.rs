@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::join_truncated;
+use crate::analysis::messages::truncate_list;
 use crate::analysis::messages::{format_document, join_with_commas, pluralize};
 use crate::analysis::uses::{
     CONTROL_PLANE, EntryKind, EntryPresence, EntryUsage, EntryUser, ProfileUses, UsageKind,
@@ -135,7 +137,7 @@ impl<'v> ObjectNamer<'v> {
     fn new(view: UsesView<'v>, users: &[&'v DecodedObject<'v>]) -> Self {
         let mut known = BTreeMap::new();
         let mut users = users.to_vec();
-        users.dedup_by(|a, b| std::ptr::eq(*a, *b));
+        users.dedup_by(|a, b| a.is_same_object(b));
         for user in users {
             *known.entry(user.object.qualified()).or_default() += 1;
         }
@@ -184,7 +186,7 @@ pub(super) fn children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
             let next = (user.item, how.code());
             if all
                 .last()
-                .is_none_or(|last| !std::ptr::eq(last.0, next.0) || last.1 != next.1)
+                .is_none_or(|last| !last.0.is_same_object(next.0) || last.1 != next.1)
             {
                 all.push(next);
             }
@@ -197,7 +199,7 @@ pub(super) fn children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
         let place = place.map_or_else(String::new, |place| format!("{place}; "));
         format!("{name} ({place}{how})")
     });
-    list(all.len(), "NamespacedCloudProfile", view.expand, named)
+    list("NamespacedCloudProfile", view.expand, named)
 }
 
 /// Lists the Shoots with their pools, such as `garden-x/a (pool1, pool2)`.
@@ -207,30 +209,23 @@ pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
         .iter()
         .filter(|user| matches!(user.how, UsageKind::Shoot { .. }))
         .collect();
-    let groups = || shoot_entries.chunk_by(|a, b| std::ptr::eq(a.item, b.item));
-    let items: Vec<&DecodedObject<'_>> = groups().map(|group| group[0].item).collect();
+    let groups: Vec<_> = shoot_entries
+        .chunk_by(|a, b| a.item.is_same_object(b.item))
+        .collect();
+    let items: Vec<&DecodedObject<'_>> = groups.iter().map(|group| group[0].item).collect();
     let subject = ObjectNamer::new(view, &items);
-    let named = groups().map(|group| {
+    let named = groups.iter().map(|group| {
         let (name, place) = subject.of(group[0].item);
         let mut pools: Vec<&str> = group.iter().filter_map(|user| pool(user)).collect();
         if !pools.is_empty() && group.iter().any(|user| is_control_plane(user)) {
             pools.insert(0, CONTROL_PLANE);
         }
-        let shown = if expand {
-            pools.len()
-        } else {
-            NAMED.min(pools.len())
-        };
-        let more = if shown < pools.len() {
-            format!(", {} more", pools.len() - shown)
-        } else {
-            String::new()
-        };
+        let limit = if expand { usize::MAX } else { NAMED };
         let written = group
             .iter()
             .find_map(|user| user.written)
             .map(|written| format!("resolved from {written}"));
-        let pools = (!pools.is_empty()).then(|| format!("{}{more}", pools[..shown].join(", ")));
+        let pools = (!pools.is_empty()).then(|| truncate_list(&pools, limit, "").join(", "));
         let inside: Vec<String> = place.into_iter().chain(pools).chain(written).collect();
         if inside.is_empty() {
             name
@@ -238,7 +233,7 @@ pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
             format!("{name} ({})", inside.join("; "))
         }
     });
-    list(groups().count(), "Shoot", expand, named)
+    list("Shoot", expand, named)
 }
 
 /// Returns the worker pool that a use refers to.
@@ -255,17 +250,13 @@ fn is_control_plane(user: &EntryUser<'_>) -> bool {
 }
 
 /// Joins names, abbreviating a long list.
-fn list(total: usize, what: &str, expand: bool, names: impl Iterator<Item = String>) -> String {
+fn list(noun: &str, expand: bool, names: impl ExactSizeIterator<Item = String>) -> String {
+    let total = names.len();
     if expand || total <= NAMED {
         return join_with_commas(&names.collect::<Vec<_>>());
     }
-    let named: Vec<String> = names.take(NAMED - 1).collect();
-    format!(
-        "{}: {} and {} more",
-        pluralize(total, what),
-        join_with_commas(&named),
-        total - named.len()
-    )
+    let names = join_truncated(names, NAMED - 1, NAMED);
+    format!("{}: {names}", pluralize(total, noun))
 }
 
 /// Lists the objects whose profile is missing, if any.
@@ -294,6 +285,6 @@ pub(super) fn dangling(view: &UsesView<'_>) -> Option<String> {
     Some(format!(
         "{} {lead} not in the input: {}",
         pluralize(all.len(), "object"),
-        list(all.len(), "object", view.expand, names)
+        list("object", view.expand, names)
     ))
 }
