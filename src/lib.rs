@@ -19,6 +19,7 @@
 //! documentation exist for the binary and the tests. `docs/development/architecture.md` describes
 //! the layers.
 
+#![warn(unreachable_pub)]
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 
 pub mod analysis;

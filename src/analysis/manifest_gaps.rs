@@ -9,7 +9,7 @@ use crate::gardener::shoot::validation::UnknownValues;
 pub(crate) struct ManifestGaps<'a>(pub &'a UnreadableFields, pub &'a RejectedFields);
 
 impl ManifestGaps<'_> {
-    pub fn if_any(&self) -> Option<&dyn UnknownValues> {
+    pub(crate) fn if_any(&self) -> Option<&dyn UnknownValues> {
         if self.0.is_empty() && self.1.is_empty() {
             None
         } else {

@@ -27,7 +27,7 @@ pub(crate) struct Projects(HashMap<String, Ownership>);
 
 impl Projects {
     /// Of several Projects with the same namespace, the first one counts.
-    pub fn new<'f>(files: impl IntoIterator<Item = &'f ParsedFile<'f>>) -> Self {
+    pub(crate) fn new<'f>(files: impl IntoIterator<Item = &'f ParsedFile<'f>>) -> Self {
         let mut projects = Self::default();
         for document in files.into_iter().flat_map(|file| &file.documents) {
             let tree = &document.tree;
@@ -61,7 +61,7 @@ impl Projects {
         });
     }
 
-    pub fn ownership(&self, shoot: &DecodedObject<'_>) -> Ownership {
+    pub(crate) fn ownership(&self, shoot: &DecodedObject<'_>) -> Ownership {
         let namespace = *shoot.object.meta.namespace;
         let project = self.0.get(namespace).cloned().unwrap_or_else(|| Ownership {
             project: namespace

@@ -26,7 +26,7 @@ pub(crate) struct SourceMap<'s> {
 }
 
 impl<'s> SourceMap<'s> {
-    pub fn new(sources: &'s Sources) -> Self {
+    pub(crate) fn new(sources: &'s Sources) -> Self {
         Self {
             sources,
             rendered: None,
@@ -36,7 +36,7 @@ impl<'s> SourceMap<'s> {
     }
 
     /// Moves a finding in rendered text to its origin, or else adds the source as a related location.
-    pub fn relocate(&mut self, finding: &mut Finding) {
+    pub(crate) fn relocate(&mut self, finding: &mut Finding) {
         for label in &mut finding.related {
             label.place = self.trace(label.place).unwrap_or(label.place);
         }
@@ -60,7 +60,7 @@ impl<'s> SourceMap<'s> {
     }
 
     /// Returns the origin of a rendered key or value, if it is certain.
-    pub fn trace(&mut self, place: Place) -> Option<Place> {
+    pub(crate) fn trace(&mut self, place: Place) -> Option<Place> {
         let source = self.sources.get(place.file);
         let inputs = source.rendered_from().filter(|inputs| !inputs.is_empty())?;
         self.rendered.take_if(|(file, _)| *file != place.file);

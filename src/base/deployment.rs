@@ -46,7 +46,7 @@ pub(crate) struct OwnedObjectKey {
 }
 
 impl OwnedObjectKey {
-    pub fn is_shoot(&self) -> bool {
+    pub(crate) fn is_shoot(&self) -> bool {
         self.kind == "Shoot"
     }
 }
@@ -69,7 +69,7 @@ pub(crate) struct ExportSummary {
 }
 
 impl ExportSummary {
-    pub fn new(name: &str, namespaces: Option<Vec<String>>) -> Self {
+    pub(crate) fn new(name: &str, namespaces: Option<Vec<String>>) -> Self {
         Self {
             name: name.to_owned(),
             namespaces,
@@ -78,7 +78,7 @@ impl ExportSummary {
     }
 
     /// Counts an object. `is_new` says whether only this export has it so far.
-    pub fn count(&mut self, is_shoot: bool, is_new: bool) {
+    pub(crate) fn count(&mut self, is_shoot: bool, is_new: bool) {
         self.shoots += usize::from(is_shoot);
         self.shoots_without_manifest += usize::from(is_shoot && is_new);
         self.profiles += usize::from(!is_shoot);

@@ -21,7 +21,7 @@ pub(crate) enum FileEncoding {
 
 impl FileEncoding {
     /// Decodes valid UTF-16 that starts with a byte order mark.
-    pub fn decode_utf16(bytes: &[u8]) -> Option<(String, Self)> {
+    pub(crate) fn decode_utf16(bytes: &[u8]) -> Option<(String, Self)> {
         let (big_endian, rest) = match bytes {
             [0xFF, 0xFE, rest @ ..] => (false, rest),
             [0xFE, 0xFF, rest @ ..] => (true, rest),
@@ -45,7 +45,7 @@ impl FileEncoding {
 
     /// Decodes the bytes that are not valid UTF-8 as Windows-1252, a superset of Latin-1. Each byte
     /// gets a character that the rest of the file does not contain, so the mapping is reversible.
-    pub fn decode_legacy(bytes: &[u8]) -> Option<(String, Self)> {
+    pub(crate) fn decode_legacy(bytes: &[u8]) -> Option<(String, Self)> {
         let valid: String = bytes.utf8_chunks().map(|chunk| chunk.valid()).collect();
         let (mut text, mut table) = (String::new(), Vec::<(char, u8)>::new());
         for chunk in bytes.utf8_chunks() {
@@ -70,7 +70,7 @@ impl FileEncoding {
     }
 
     /// Returns the invalid byte that `character` represents, if any.
-    pub fn legacy_byte(&self, character: char) -> Option<u8> {
+    pub(crate) fn legacy_byte(&self, character: char) -> Option<u8> {
         match self {
             Self::Legacy(table) if !character.is_ascii() => table
                 .iter()
@@ -81,7 +81,7 @@ impl FileEncoding {
     }
 
     /// Encodes `text`. Unchanged text yields the original bytes.
-    pub fn encode<'t>(&self, text: &'t str) -> Cow<'t, [u8]> {
+    pub(crate) fn encode<'t>(&self, text: &'t str) -> Cow<'t, [u8]> {
         let mut bytes: Vec<u8> = Vec::new();
         match self {
             Self::Utf8 => return Cow::Borrowed(text.as_bytes()),

@@ -21,7 +21,7 @@ struct MemoState<K, V> {
 }
 
 impl<K: Ord, V: Clone> Memo<K, V> {
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self(Mutex::new(MemoState {
             entries: BTreeMap::new(),
             hits: 0,
@@ -29,7 +29,7 @@ impl<K: Ord, V: Clone> Memo<K, V> {
         }))
     }
 
-    pub fn get_or_compute(&self, key: K, compute: impl FnOnce() -> V) -> V {
+    pub(crate) fn get_or_compute(&self, key: K, compute: impl FnOnce() -> V) -> V {
         let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let mut state = lock();
         if let Some(value) = state.entries.get(&key).cloned() {

@@ -32,25 +32,25 @@ pub(super) enum CliError {
 }
 
 impl CliError {
-    pub fn usage(message: impl Into<String>) -> Self {
+    pub(crate) fn usage(message: impl Into<String>) -> Self {
         Self::Usage(message.into())
     }
 
-    pub fn input(message: impl Into<String>) -> Self {
+    pub(crate) fn input(message: impl Into<String>) -> Self {
         Self::Input(message.into())
     }
 
-    pub fn write(name: impl fmt::Display, source: io::Error) -> Self {
+    pub(crate) fn write(name: impl fmt::Display, source: io::Error) -> Self {
         let name = name.to_string();
         Self::Write { name, source }
     }
 
-    pub fn operation(error: impl Into<Box<dyn Error>>) -> Self {
+    pub(crate) fn operation(error: impl Into<Box<dyn Error>>) -> Self {
         Self::Operation(error.into())
     }
 
     /// Prints the error to stderr.
-    pub fn report(&self, io: &mut Io<'_>) {
+    pub(crate) fn report(&self, io: &mut Io<'_>) {
         io.complain(&self.to_string());
         if let Self::Ambiguous { candidates, .. } = self {
             candidates.iter().for_each(|line| io.print_detail(line));

@@ -51,7 +51,7 @@ pub(super) struct ExportPlan {
 }
 
 impl ExportPlan {
-    pub fn new(args: &StoredArgs, config: Option<&LoadedConfig>, cwd: &Path) -> Self {
+    pub(crate) fn new(args: &StoredArgs, config: Option<&LoadedConfig>, cwd: &Path) -> Self {
         let mut plan = Self::default();
         if args.live {
             plan.add_argument(ExportOrigin::Cluster, None, Precedence::Live, cwd);
@@ -131,7 +131,7 @@ impl ExportPlan {
     }
 
     /// Moves the exports above `min_size` from the `arguments` to the plan.
-    pub fn take_exports(&mut self, arguments: &mut Vec<PathBuf>, min_size: u64, cwd: &Path) {
+    pub(crate) fn take_exports(&mut self, arguments: &mut Vec<PathBuf>, min_size: u64, cwd: &Path) {
         for path in arguments.extract_if(.., |path| is_export_file(&cwd.join(path), min_size, cwd))
         {
             self.add_argument(
@@ -143,22 +143,22 @@ impl ExportPlan {
         }
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.requests.is_empty()
     }
 
-    pub fn reads_stdin(&self) -> bool {
+    pub(crate) fn reads_stdin(&self) -> bool {
         let mut origins = self.requests.iter().map(|request| &request.origin);
         origins.any(|origin| *origin == ExportOrigin::Stdin)
     }
 
     /// The absolute paths of the files.
-    pub fn paths(&self) -> &[PathBuf] {
+    pub(crate) fn paths(&self) -> &[PathBuf] {
         &self.paths
     }
 
     /// The absolute paths of the files that kubectl wrote, as opposed to plain manifests.
-    pub fn list_paths(&self, cwd: &Path) -> Vec<PathBuf> {
+    pub(crate) fn list_paths(&self, cwd: &Path) -> Vec<PathBuf> {
         let paths = self.paths.iter();
         let lists = paths.filter(|path| is_export_file(path, 0, cwd));
         lists.cloned().collect()

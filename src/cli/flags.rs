@@ -105,7 +105,7 @@ pub(super) struct LandscapeArgs {
 
 impl LandscapeArgs {
     /// Whether a flag asks for rendering.
-    pub fn is_requested(&self) -> bool {
+    pub(crate) fn is_requested(&self) -> bool {
         self.render || self.landscape.is_some()
     }
 }
@@ -140,7 +140,7 @@ pub(super) struct ProviderArgs {
 
 impl ProviderArgs {
     /// Returns the value of `--provider-rules`, if given.
-    pub fn rules(&self) -> Option<ProviderRules> {
+    pub(crate) fn rules(&self) -> Option<ProviderRules> {
         self.provider_rules.clone()
     }
 }
@@ -168,7 +168,7 @@ pub(super) enum PreviewName {
 
 impl PreviewArgs {
     /// Returns the enabled previews.
-    pub fn enabled(&self) -> Preview {
+    pub(crate) fn enabled(&self) -> Preview {
         Preview {
             worker_capabilities: self.preview.contains(&PreviewName::WorkerCapabilities),
         }

@@ -49,7 +49,7 @@ pub(super) struct PluginStderr<'a> {
 }
 
 impl<'a> PluginStderr<'a> {
-    pub fn new(inner: &'a mut dyn Write) -> Self {
+    pub(crate) fn new(inner: &'a mut dyn Write) -> Self {
         Self {
             inner,
             line: Vec::new(),

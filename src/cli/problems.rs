@@ -68,19 +68,19 @@ pub(super) struct ProblemReporter<'a> {
 
 impl ProblemReporter<'_> {
     /// Records an uncertainty that affects the command's result.
-    pub fn report(&mut self, uncertainty: &Uncertainty<'_>) {
+    pub(crate) fn report(&mut self, uncertainty: &Uncertainty<'_>) {
         self.failed |= self.command.fails_on(uncertainty);
         self.warn(uncertainty);
     }
 
     /// Records an uncertainty without affecting the exit code.
-    pub fn warn(&mut self, uncertainty: &Uncertainty<'_>) {
+    pub(crate) fn warn(&mut self, uncertainty: &Uncertainty<'_>) {
         self.messages
             .push(describe_uncertainty(uncertainty, self.sources));
     }
 
     /// Records the objects without a valid profile reference, which may use any profile.
-    pub fn report_invalid_references(&mut self, snapshot: &Snapshot<'_>) {
+    pub(crate) fn report_invalid_references(&mut self, snapshot: &Snapshot<'_>) {
         for object in snapshot
             .objects()
             .iter()
@@ -92,7 +92,7 @@ impl ProblemReporter<'_> {
         }
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.input.is_empty() && self.messages.is_empty()
     }
 

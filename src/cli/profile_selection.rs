@@ -26,7 +26,7 @@ pub(super) struct ProfileSelection {
 }
 
 impl ProfileSelection {
-    pub fn new(values: &[PathBuf], is_context: bool) -> Self {
+    pub(crate) fn new(values: &[PathBuf], is_context: bool) -> Self {
         Self {
             values: values.to_vec(),
             is_context,
@@ -37,7 +37,7 @@ impl ProfileSelection {
     }
 
     /// Selects profiles among files that are already loaded.
-    pub fn by_name(names: &[PathBuf]) -> Self {
+    pub(crate) fn by_name(names: &[PathBuf]) -> Self {
         Self {
             names: names
                 .iter()
@@ -48,7 +48,7 @@ impl ProfileSelection {
     }
 
     /// Whether a profile in the primary files is selected. Without names, all of them are.
-    pub fn includes(&self, item: &DecodedObject<'_>) -> bool {
+    pub(crate) fn includes(&self, item: &DecodedObject<'_>) -> bool {
         let file = Path::new(item.source.path());
         let contains_file = |path: &PathBuf| {
             file.starts_with(path)
@@ -61,7 +61,7 @@ impl ProfileSelection {
     }
 
     /// For commands that report on whole files: warns if that includes unselected profiles.
-    pub fn warn_about_shared_file(&self, io: &mut Io<'_>) {
+    pub(crate) fn warn_about_shared_file(&self, io: &mut Io<'_>) {
         if let Some(file) = &self.shared_file {
             io.complain(&format!(
                 "warning: the other profiles in {file} are included too"
@@ -70,7 +70,7 @@ impl ProfileSelection {
     }
 
     /// For commands that edit whole files: fails if that would include unselected profiles.
-    pub fn require_whole_files(&self) -> CliResult<()> {
+    pub(crate) fn require_whole_files(&self) -> CliResult<()> {
         match &self.shared_file {
             Some(file) => Err(CliError::usage(format!(
                 "{file} also contains other profiles; pass its path to edit all of them"
@@ -79,12 +79,12 @@ impl ProfileSelection {
         }
     }
 
-    pub fn has_names(&self) -> bool {
+    pub(crate) fn has_names(&self) -> bool {
         !self.names.is_empty()
     }
 
     /// Returns the profile name, if exactly one was given.
-    pub fn single_name(&self) -> Option<&str> {
+    pub(crate) fn single_name(&self) -> Option<&str> {
         match &self.names[..] {
             [name] => Some(name),
             _ => None,
@@ -92,7 +92,7 @@ impl ProfileSelection {
     }
 
     /// Adds the files of the profiles to the primary `paths` or to the context paths `with`.
-    pub fn add_paths(
+    pub(crate) fn add_paths(
         &mut self,
         paths: &mut Vec<PathBuf>,
         with: &mut Vec<PathBuf>,
@@ -150,7 +150,7 @@ impl ProfileSelection {
     }
 
     /// Turns the primary files that contain no selected profile into context.
-    pub fn narrow(
+    pub(crate) fn narrow(
         &mut self,
         primary: &mut Vec<InputFile>,
         context: &mut Vec<InputFile>,

@@ -35,7 +35,7 @@ pub(super) struct InputReader<'a> {
 
 impl<'a> InputReader<'a> {
     /// Loads the configuration file, if there is one.
-    pub fn new(options: &'a InputArgs, io: &mut Io<'_>) -> CliResult<Self> {
+    pub(crate) fn new(options: &'a InputArgs, io: &mut Io<'_>) -> CliResult<Self> {
         let found = settings::load_config(&options.file, io)?;
         let exclude = settings::exclude_patterns(found.as_ref());
         Ok(Self {
@@ -47,22 +47,22 @@ impl<'a> InputReader<'a> {
         })
     }
 
-    pub fn options(&self) -> &'a InputArgs {
+    pub(crate) fn options(&self) -> &'a InputArgs {
         self.options
     }
 
-    pub fn landscapes(&self) -> &[LandscapeConfig] {
+    pub(crate) fn landscapes(&self) -> &[LandscapeConfig] {
         self.config()
             .map_or(&[], |config| config.file.landscapes.as_slice())
     }
 
     /// Whether a flag or the configuration file asks for rendering.
-    pub fn renders(&self) -> bool {
+    pub(crate) fn renders(&self) -> bool {
         self.options.landscapes.is_requested() || !self.landscapes().is_empty()
     }
 
     /// Returns a reader that uses the Gardener version and feature gates of a landscape.
-    pub fn for_landscape(&self, name: Option<&str>) -> Self {
+    pub(crate) fn for_landscape(&self, name: Option<&str>) -> Self {
         let mut reader = self.clone();
         let landscape = self
             .landscapes()
@@ -82,7 +82,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Returns a reader with other flags.
-    pub fn with_options(&self, options: &'a InputArgs) -> Self {
+    pub(crate) fn with_options(&self, options: &'a InputArgs) -> Self {
         Self {
             options,
             ..self.clone()
@@ -90,7 +90,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Returns a reader that uses another revision of the configuration file.
-    pub fn with_config(&self, file: &Configuration) -> Self {
+    pub(crate) fn with_config(&self, file: &Configuration) -> Self {
         let mut reader = self.clone();
         if let Some(config) = &mut reader.found {
             config.file = file.clone();
@@ -98,25 +98,25 @@ impl<'a> InputReader<'a> {
         reader
     }
 
-    pub fn config(&self) -> Option<&LoadedConfig> {
+    pub(crate) fn config(&self) -> Option<&LoadedConfig> {
         self.found.as_ref()
     }
 
-    pub fn exports(&self) -> &ExportPlan {
+    pub(crate) fn exports(&self) -> &ExportPlan {
         &self.exports
     }
 
-    pub fn exports_mut(&mut self) -> &mut ExportPlan {
+    pub(crate) fn exports_mut(&mut self) -> &mut ExportPlan {
         &mut self.exports
     }
 
     /// Returns the patterns that directory searches skip.
-    pub fn exclude(&self) -> &Gitignore {
+    pub(crate) fn exclude(&self) -> &Gitignore {
         &self.exclude
     }
 
     /// Returns the `with` paths of the configuration file, relative to `cwd`, except for exports.
-    pub fn configured_context_paths(&self, cwd: &Path) -> Vec<PathBuf> {
+    pub(crate) fn configured_context_paths(&self, cwd: &Path) -> Vec<PathBuf> {
         let mut paths = settings::context(self.config(), cwd);
         paths.retain(|path| {
             !self
@@ -128,7 +128,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Reads primary input files.
-    pub fn read(
+    pub(crate) fn read(
         &self,
         paths: &[PathBuf],
         sources: &mut Sources,
@@ -139,7 +139,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Reads the old revision. A manifest in it may also be given as the stored state.
-    pub fn read_old(
+    pub(crate) fn read_old(
         &self,
         paths: &[PathBuf],
         sources: &mut Sources,
@@ -154,7 +154,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Reads context files, to which `exclude` does not apply.
-    pub fn read_context(
+    pub(crate) fn read_context(
         &self,
         paths: &[PathBuf],
         sources: &mut Sources,
@@ -174,7 +174,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Reads the primary files and the context files. A file that is in both sets is primary.
-    pub fn read_with_context(
+    pub(crate) fn read_with_context(
         &self,
         primary: &[PathBuf],
         with: &[PathBuf],
@@ -199,12 +199,12 @@ impl<'a> InputReader<'a> {
     }
 
     /// Returns the provider validation to apply.
-    pub fn provider_rules(&self, args: &ProviderArgs) -> ProviderRules {
+    pub(crate) fn provider_rules(&self, args: &ProviderArgs) -> ProviderRules {
         settings::provider_rules(args, self.config())
     }
 
     /// Combines the API server settings of the flags, the configuration file and any Garden.
-    pub fn server_settings(
+    pub(crate) fn server_settings(
         &self,
         flags: &GateArgs,
         provider: &ProviderArgs,

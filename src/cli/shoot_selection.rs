@@ -74,13 +74,13 @@ impl ShootMatches<'_> {
 }
 
 impl ShootArgs {
-    pub fn is_set(&self) -> bool {
+    pub(crate) fn is_set(&self) -> bool {
         !self.shoots.is_empty()
     }
 
     /// Runs `body` on each landscape with only the selected Shoots. Every pattern must match a Shoot
     /// in some landscape.
-    pub fn run(
+    pub(crate) fn run(
         &self,
         (command, preview): (AnalysisCommand, Preview),
         request: &InputRequest<'_>,

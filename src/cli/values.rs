@@ -53,7 +53,7 @@ impl ValueError {
     }
 
     /// Suggests the closest of the `known` names, or lists all of them.
-    pub fn unknown<'a>(
+    pub(crate) fn unknown<'a>(
         kind: &'static str,
         name: &str,
         known: impl IntoIterator<Item = &'a str>,
@@ -95,7 +95,7 @@ pub(super) enum TimeArg {
 }
 
 impl TimeArg {
-    pub fn resolve(self, now: Time) -> Time {
+    pub(crate) fn resolve(self, now: Time) -> Time {
         match self {
             Self::At(time) => time,
             Self::In(seconds) => Time::from_unix(now.unix().saturating_add(seconds)),
@@ -103,7 +103,7 @@ impl TimeArg {
     }
 
     /// Resolves `when`, defaulting to `now`.
-    pub fn or_now(when: Option<Self>, now: Time) -> Time {
+    pub(crate) fn or_now(when: Option<Self>, now: Time) -> Time {
         when.map_or(now, |when| when.resolve(now))
     }
 }
@@ -384,7 +384,7 @@ pub(super) struct ImageSelector {
 }
 
 impl ImageSelector {
-    pub fn parse(text: &str) -> Result<Self, ValueError> {
+    pub(crate) fn parse(text: &str) -> Result<Self, ValueError> {
         let (name, version) = match text.split_once(':') {
             Some(("", _) | (_, "")) => return Err(ValueError::expected("NAME or NAME:VERSION")),
             Some((name, version)) => (name, Some(version)),
@@ -399,12 +399,12 @@ impl ImageSelector {
         })
     }
 
-    pub fn names(images: &[Self]) -> Vec<NamePattern> {
+    pub(crate) fn names(images: &[Self]) -> Vec<NamePattern> {
         images.iter().map(|image| image.name.clone()).collect()
     }
 
     /// Combines the versions in `images` with those of `--version`, which apply to every image.
-    pub fn versions(images: &[Self], shared: &[VersionPattern]) -> Vec<VersionPattern> {
+    pub(crate) fn versions(images: &[Self], shared: &[VersionPattern]) -> Vec<VersionPattern> {
         let mut versions = shared.to_vec();
         if images.iter().any(|image| image.version.is_some()) {
             let any_version = VersionPattern::parse("*")

@@ -25,7 +25,7 @@ pub(crate) struct ItemCopy {
 
 impl ObjectEditor<'_> {
     /// Inserts copies at `position` in the list at path `at`.
-    pub fn insert_copies(
+    pub(crate) fn insert_copies(
         &mut self,
         at: &FieldPath,
         list: NodeId,
@@ -237,7 +237,7 @@ impl SourceLayout<'_> {
     }
 
     /// Whether a node contains an alias or a merge key.
-    pub fn uses_aliases(&self, node: NodeId) -> bool {
+    pub(crate) fn uses_aliases(&self, node: NodeId) -> bool {
         match &self.tree.node(node).kind {
             NodeKind::Alias(_) => true,
             NodeKind::Scalar { .. } => false,

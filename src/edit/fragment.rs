@@ -38,7 +38,7 @@ pub(crate) struct FragmentItem {
 
 impl Fragment {
     /// Switches a collection to flow style if `flow` is set.
-    pub fn flow_if(self, flow: bool) -> Self {
+    pub(crate) fn flow_if(self, flow: bool) -> Self {
         match self {
             Self::Map(pairs) if flow => Self::FlowMap(pairs),
             Self::List(items) if flow => Self::FlowList(items),
@@ -63,7 +63,7 @@ fn comma_separated(parts: impl Iterator<Item = String>) -> String {
 
 impl SourceLayout<'_> {
     /// Returns the value that a fragment represents.
-    pub fn value(&self, fragment: &Fragment) -> Json {
+    pub(crate) fn value(&self, fragment: &Fragment) -> Json {
         match fragment {
             Fragment::Node(node) => self.tree.to_json(*node),
             Fragment::Flow(value) => value.clone(),
@@ -142,7 +142,7 @@ impl SourceLayout<'_> {
     }
 
     /// Renders a fragment in block style. All lines but the first are indented to `column`.
-    pub fn block(&self, fragment: &Fragment, column: usize) -> String {
+    pub(crate) fn block(&self, fragment: &Fragment, column: usize) -> String {
         match fragment {
             Fragment::Node(node) => {
                 self.reindent(self.start(*node), self.line_end(self.end(*node)), column)

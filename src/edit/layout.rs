@@ -52,7 +52,7 @@ pub(crate) struct SourceLayout<'a> {
 
 impl<'a> SourceLayout<'a> {
     /// Detects the style of an object from the lists in its `spec`.
-    pub fn for_object(item: &'a DecodedObject<'_>) -> Self {
+    pub(crate) fn for_object(item: &'a DecodedObject<'_>) -> Self {
         let tree = &item.document.tree;
         let layout = Self {
             text: item.text,
@@ -231,7 +231,7 @@ impl<'a> SourceLayout<'a> {
     }
 
     /// Returns the start of a node, including its anchor and tag.
-    pub fn start(&self, node: NodeId) -> usize {
+    pub(crate) fn start(&self, node: NodeId) -> usize {
         let own = self.tree.span(node).start;
         let anchor = self
             .tree
@@ -244,17 +244,17 @@ impl<'a> SourceLayout<'a> {
             .min(anchor) as usize
     }
 
-    pub fn end(&self, node: NodeId) -> usize {
+    pub(crate) fn end(&self, node: NodeId) -> usize {
         self.tree.span(node).end as usize
     }
 
     /// Returns the start of a node's content.
-    pub fn content_start(&self, node: NodeId) -> usize {
+    pub(crate) fn content_start(&self, node: NodeId) -> usize {
         self.tree.span(node).start as usize
     }
 
     /// Whether a node is a scalar or a flow collection.
-    pub fn is_flow(&self, node: NodeId) -> bool {
+    pub(crate) fn is_flow(&self, node: NodeId) -> bool {
         let node = self.tree.target(node);
         let collection = matches!(
             self.tree.node(node).kind,
@@ -268,7 +268,7 @@ impl<'a> SourceLayout<'a> {
     }
 
     /// Skips a trailing comment, if there is one.
-    pub fn line_end(&self, at: usize) -> usize {
+    pub(crate) fn line_end(&self, at: usize) -> usize {
         let rest = self.text.get(at..).unwrap_or_default();
         let line = rest
             .split(LINE_BREAKS)
@@ -283,20 +283,20 @@ impl<'a> SourceLayout<'a> {
         }
     }
 
-    pub fn line_start(&self, at: usize) -> usize {
+    pub(crate) fn line_start(&self, at: usize) -> usize {
         self.text
             .get(..at)
             .and_then(|before| before.rfind(LINE_BREAKS))
             .map_or(0, |eol| eol + 1)
     }
 
-    pub fn column(&self, at: usize) -> usize {
+    pub(crate) fn column(&self, at: usize) -> usize {
         at - self.line_start(at)
     }
 
     /// Returns the start of the comment lines above a node. The node must begin its line or, if
     /// `dash` is set, follow a list dash.
-    pub fn comments_start(&self, node: NodeId, dash: bool) -> usize {
+    pub(crate) fn comments_start(&self, node: NodeId, dash: bool) -> usize {
         let at = self.start(node);
         let mut from = self.line_start(at);
         let before = self.slice(from, at).trim();

@@ -30,7 +30,7 @@ pub(crate) struct ObjectEditor<'a> {
 
 impl<'a> ObjectEditor<'a> {
     /// Returns `None` if the object has no `spec`.
-    pub fn new(item: &'a DecodedObject<'_>) -> Option<Self> {
+    pub(crate) fn new(item: &'a DecodedObject<'_>) -> Option<Self> {
         let (tree, root) = (&item.document.tree, item.object.node);
         tree.get(root, "spec")?;
         Some(Self {
@@ -59,7 +59,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Replaces the string at `path`, keeping its quoting style.
-    pub fn set_string(&mut self, path: &FieldPath, node: NodeId, value: &str) -> Option<()> {
+    pub(crate) fn set_string(&mut self, path: &FieldPath, node: NodeId, value: &str) -> Option<()> {
         let layout = self.layout;
         let text = quote_like(layout.tree.raw(node, layout.text), layout.json, value);
         self.push(Edit {
@@ -71,7 +71,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Returns the expected value at a path.
-    pub fn expected_at(&mut self, at: &FieldPath) -> Option<&mut Json> {
+    pub(crate) fn expected_at(&mut self, at: &FieldPath) -> Option<&mut Json> {
         let mut steps = at.steps().iter();
         steps.try_fold(&mut self.expected, |value, step| match step {
             PathStep::Index(at) => value.get_mut(*at),
@@ -81,7 +81,7 @@ impl ObjectEditor<'_> {
 
     /// Sets an entry of the map at path `at`. A new entry follows `beside`, or replaces it if
     /// `instead` is set. Without `beside`, it is appended.
-    pub fn set(
+    pub(crate) fn set(
         &mut self,
         at: &FieldPath,
         map: NodeId,
@@ -102,7 +102,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Sets an entry. A new one precedes the first of the `before` keys and its comments.
-    pub fn set_before(
+    pub(crate) fn set_before(
         &mut self,
         at: &FieldPath,
         map: NodeId,
@@ -127,7 +127,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Removes a map entry. Fails if it is inherited through a merge key.
-    pub fn remove(&mut self, at: &FieldPath, map: NodeId, name: &str) -> Option<()> {
+    pub(crate) fn remove(&mut self, at: &FieldPath, map: NodeId, name: &str) -> Option<()> {
         let layout = self.layout;
         let map = layout.tree.target(map);
         if layout.tree.get(map, name).is_none() {
@@ -139,7 +139,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Replaces a list item. The caller updates the expected value.
-    pub fn replace_item(&mut self, item: NodeId, value: &Fragment) {
+    pub(crate) fn replace_item(&mut self, item: NodeId, value: &Fragment) {
         let layout = self.layout;
         let (start, end) = (layout.content_start(item), layout.end(item));
         let text = if matches!(value, Fragment::FlowMap(_)) {
@@ -154,13 +154,13 @@ impl ObjectEditor<'_> {
     }
 
     /// Removes a list item and its comments. The caller updates the expected value.
-    pub fn remove_item(&mut self, list: NodeId, item: NodeId) -> Option<()> {
+    pub(crate) fn remove_item(&mut self, list: NodeId, item: NodeId) -> Option<()> {
         self.delete(self.layout.item_removal_span(list, item)?);
         Some(())
     }
 
     /// Applies and verifies the edits.
-    pub fn finish(&self) -> Option<String> {
+    pub(crate) fn finish(&self) -> Option<String> {
         finish_all(std::slice::from_ref(self))
     }
 
@@ -175,7 +175,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Serializes an entry from scratch, discarding its formatting and pending edits.
-    pub fn reserialize(&mut self, map: NodeId, name: &str, value: &Json) -> Option<()> {
+    pub(crate) fn reserialize(&mut self, map: NodeId, name: &str, value: &Json) -> Option<()> {
         let layout = self.layout;
         let (key, old) = self.layout.own_entry(map, name)?;
         let (start, end) = (layout.end(key), layout.end(old));

@@ -30,7 +30,7 @@ pub(crate) struct EditTarget {
 
 impl EditTarget {
     /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of.
-    pub fn matching(&self, entry: EntryKey<'_>) -> Vec<&str> {
+    pub(crate) fn matching(&self, entry: EntryKey<'_>) -> Vec<&str> {
         let names = self.entries.iter().map(String::as_str);
         if let Some(exact) = names.clone().find(|name| *name == entry.name) {
             return vec![exact];
@@ -106,7 +106,10 @@ pub(crate) struct EditedFiles {
 }
 
 impl EditedFiles {
-    pub fn new<'t>(original: &Sources, texts: impl IntoIterator<Item = (FileId, &'t str)>) -> Self {
+    pub(crate) fn new<'t>(
+        original: &Sources,
+        texts: impl IntoIterator<Item = (FileId, &'t str)>,
+    ) -> Self {
         let (mut sources, mut copies) = (original.clone(), BTreeMap::new());
         for (id, text) in texts {
             let file = sources.add(original.get(id).with_text(text));
@@ -116,7 +119,7 @@ impl EditedFiles {
     }
 
     /// Parses the edited copies.
-    pub fn parse(&self) -> Vec<ParsedFile<'_>> {
+    pub(crate) fn parse(&self) -> Vec<ParsedFile<'_>> {
         parse_files(
             &self.sources,
             &self.copies.values().copied().collect::<Vec<_>>(),
@@ -124,7 +127,7 @@ impl EditedFiles {
     }
 
     /// Returns the errors that applying the edit to the deployed `files` causes, in any object.
-    pub fn new_errors(&self, files: &[ParsedFile<'_>], settings: &Settings) -> Vec<Finding> {
+    pub(crate) fn new_errors(&self, files: &[ParsedFile<'_>], settings: &Settings) -> Vec<Finding> {
         let edited = self.parse();
         rejections_caused_by(
             &self.sources,
@@ -136,7 +139,7 @@ impl EditedFiles {
     }
 
     /// Formats errors, with the location of those outside the edited files.
-    pub fn describe(&self, errors: &[Finding]) -> Vec<String> {
+    pub(crate) fn describe(&self, errors: &[Finding]) -> Vec<String> {
         let describe = |error: &Finding| {
             if self
                 .copies
@@ -156,7 +159,7 @@ impl EditedFiles {
     }
 
     /// Assesses the edit of `inputs`. Without a `policy`, the default one applies.
-    pub fn assess<T>(
+    pub(crate) fn assess<T>(
         &self,
         inputs: &[InputFile],
         policy: Option<LandscapePolicy<'_>>,

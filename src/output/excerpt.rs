@@ -82,7 +82,7 @@ pub(crate) struct ExcerptRenderer<'a> {
 }
 
 impl<'a> ExcerptRenderer<'a> {
-    pub fn new(sources: &'a Sources, options: TerminalOptions) -> Self {
+    pub(crate) fn new(sources: &'a Sources, options: TerminalOptions) -> Self {
         let theme = GraphicalTheme {
             characters: ThemeCharacters::unicode(),
             styles: if options.color {
@@ -109,7 +109,7 @@ impl<'a> ExcerptRenderer<'a> {
     }
 
     /// Appends a rendered excerpt to `out`.
-    pub fn draw(&mut self, excerpt: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
+    pub(crate) fn draw(&mut self, excerpt: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
         let source = self.sources.get(excerpt.place.file);
         let text = self
             .texts
@@ -174,7 +174,7 @@ impl<'a> ExcerptRenderer<'a> {
 
 impl ExcerptRenderer<'_> {
     /// Renders only the location and source lines. Returns `None` if rendering fails.
-    pub fn lines(&mut self, place: Place, labels: &[(Span, &str)]) -> Option<String> {
+    pub(crate) fn lines(&mut self, place: Place, labels: &[(Span, &str)]) -> Option<String> {
         let excerpt = Excerpt {
             message: "",
             title: None,

@@ -18,7 +18,7 @@ const MAX_INDENT_LEVEL: usize = 4;
 
 impl Document {
     /// Renders the document as the body of a page section.
-    pub fn html(&self) -> Markup {
+    pub(crate) fn html(&self) -> Markup {
         blocks(&self.blocks)
     }
 }
@@ -251,17 +251,17 @@ pub(crate) struct InternedDocuments {
 
 impl DocumentInterner {
     /// Interns a document and returns its index.
-    pub fn add(&mut self, document: &Document) -> usize {
+    pub(crate) fn add(&mut self, document: &Document) -> usize {
         let parts = self.parts(&document.blocks);
         self.documents.add(parts)
     }
 
     /// Interns a span and returns its index.
-    pub fn span(&mut self, span: &StyledText) -> usize {
+    pub(crate) fn span(&mut self, span: &StyledText) -> usize {
         self.text(&span.text, span.style)
     }
 
-    pub fn data(self) -> InternedDocuments {
+    pub(crate) fn data(self) -> InternedDocuments {
         InternedDocuments {
             texts: self.texts.all,
             lines: self.lines.all,

@@ -57,38 +57,38 @@ pub(crate) struct TextStyle {
 }
 
 impl TextStyle {
-    pub const PLAIN: Self = Self {
+    pub(crate) const PLAIN: Self = Self {
         color: None,
         bold: false,
         dimmed: false,
         underlined: false,
     };
-    pub const BOLD: Self = Self {
+    pub(crate) const BOLD: Self = Self {
         bold: true,
         ..Self::PLAIN
     };
-    pub const DIMMED: Self = Self {
+    pub(crate) const DIMMED: Self = Self {
         dimmed: true,
         ..Self::PLAIN
     };
-    pub const UNDERLINED: Self = Self {
+    pub(crate) const UNDERLINED: Self = Self {
         underlined: true,
         ..Self::PLAIN
     };
 
-    pub const fn new(color: Color) -> Self {
+    pub(crate) const fn new(color: Color) -> Self {
         Self {
             color: Some(color),
             ..Self::PLAIN
         }
     }
 
-    pub const fn bold(self) -> Self {
+    pub(crate) const fn bold(self) -> Self {
         Self { bold: true, ..self }
     }
 
     /// The colour of a severity.
-    pub const fn for_severity(severity: Severity) -> Self {
+    pub(crate) const fn for_severity(severity: Severity) -> Self {
         match severity {
             Severity::Error => Self::new(Color::Red),
             Severity::Warning => Self::new(Color::Yellow),
@@ -105,7 +105,7 @@ pub(crate) struct StyledText {
 }
 
 impl StyledText {
-    pub fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
+    pub(crate) fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
         Self {
             text: sanitize::escape_line(text.as_ref()).into_owned(),
             style,
@@ -113,12 +113,12 @@ impl StyledText {
     }
 
     /// Returns the display width in columns.
-    pub fn width(&self) -> usize {
+    pub(crate) fn width(&self) -> usize {
         wrap::width(&self.text)
     }
 
     /// Creates a plain span, replacing line breaks with spaces.
-    pub fn prose(text: &str) -> Self {
+    pub(crate) fn prose(text: &str) -> Self {
         Self {
             text: sanitize::escape_prose(text).into_owned(),
             style: TextStyle::PLAIN,
@@ -193,7 +193,7 @@ impl Default for DocumentTable {
 
 impl DocumentTable {
     /// Creates an empty table.
-    pub fn new<T: Into<TableCell>>(
+    pub(crate) fn new<T: Into<TableCell>>(
         header: impl IntoIterator<Item = T>,
         widths: ColumnWidths,
     ) -> Self {
@@ -204,7 +204,7 @@ impl DocumentTable {
         }
     }
 
-    pub fn row<T: Into<TableCell>>(&mut self, cells: impl IntoIterator<Item = T>) {
+    pub(crate) fn row<T: Into<TableCell>>(&mut self, cells: impl IntoIterator<Item = T>) {
         self.rows.push(cells.into_iter().map(Into::into).collect());
     }
 }
@@ -229,7 +229,7 @@ pub(crate) struct TableCell {
 }
 
 impl TableCell {
-    pub fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
+    pub(crate) fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
         Self {
             lines: sanitize::escape_line(text.as_ref()).into_owned(),
             style,
@@ -237,7 +237,10 @@ impl TableCell {
     }
 
     /// Creates a multi-line cell.
-    pub fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>, style: TextStyle) -> Self {
+    pub(crate) fn lines<T: AsRef<str>>(
+        lines: impl IntoIterator<Item = T>,
+        style: TextStyle,
+    ) -> Self {
         let lines: Vec<String> = lines
             .into_iter()
             .map(|line| sanitize::escape_line(line.as_ref()).into_owned())
@@ -265,7 +268,7 @@ pub(crate) struct DefinitionEntry {
 }
 
 impl DefinitionEntry {
-    pub fn name(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
+    pub(crate) fn name(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
         let [term, text] =
             [term.as_ref(), text.as_ref()].map(|text| sanitize::escape_line(text).into_owned());
         Self {
@@ -275,7 +278,7 @@ impl DefinitionEntry {
         }
     }
 
-    pub fn symbol(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
+    pub(crate) fn symbol(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
         Self {
             sign: true,
             ..Self::name(term, text)
@@ -337,23 +340,23 @@ pub(crate) struct Document {
 
 impl Document {
     /// Creates a single-line document.
-    pub fn from_line(spans: impl IntoIterator<Item = impl Into<StyledText>>) -> Self {
+    pub(crate) fn from_line(spans: impl IntoIterator<Item = impl Into<StyledText>>) -> Self {
         let mut document = Self::default();
         document.line(spans);
         document
     }
 
-    pub fn push(&mut self, block: DocumentBlock) {
+    pub(crate) fn push(&mut self, block: DocumentBlock) {
         self.blocks.push(block);
     }
 
     /// Appends the blocks of another document.
-    pub fn append(&mut self, other: Self) {
+    pub(crate) fn append(&mut self, other: Self) {
         self.blocks.extend(other.blocks);
     }
 
     /// Adds explanatory text that `--quiet` omits, such as a legend.
-    pub fn remark(&mut self, write: impl FnOnce(&mut Self)) {
+    pub(crate) fn remark(&mut self, write: impl FnOnce(&mut Self)) {
         let mut remark = Self::default();
         write(&mut remark);
         if !remark.blocks.is_empty() {
@@ -362,37 +365,37 @@ impl Document {
     }
 
     /// Removes all remarks if `quiet` is set.
-    pub fn quiet(mut self, quiet: bool) -> Self {
+    pub(crate) fn quiet(mut self, quiet: bool) -> Self {
         if quiet {
             self.blocks.retain_mut(DocumentBlock::retain_when_quiet);
         }
         self
     }
 
-    pub fn blank(&mut self) {
+    pub(crate) fn blank(&mut self) {
         self.push(DocumentBlock::Blank);
     }
 
-    pub fn heading(&mut self, text: impl AsRef<str>) {
+    pub(crate) fn heading(&mut self, text: impl AsRef<str>) {
         self.push(DocumentBlock::Heading(
             sanitize::escape_line(text.as_ref()).into_owned(),
         ));
     }
 
     /// Adds a line that wraps with a hanging indent.
-    pub fn line(&mut self, spans: impl IntoIterator<Item = impl Into<StyledText>>) {
+    pub(crate) fn line(&mut self, spans: impl IntoIterator<Item = impl Into<StyledText>>) {
         self.push(DocumentBlock::Line(
             spans.into_iter().map(Into::into).collect(),
         ));
     }
 
     /// Adds wrapped text with mixed styles.
-    pub fn flow(&mut self, spans: Vec<StyledText>) {
+    pub(crate) fn flow(&mut self, spans: Vec<StyledText>) {
         self.push(DocumentBlock::Flow(spans));
     }
 
     /// Adds an indented paragraph. Long words overflow.
-    pub fn paragraph(&mut self, indent: usize, text: impl Into<StyledText>) {
+    pub(crate) fn paragraph(&mut self, indent: usize, text: impl Into<StyledText>) {
         self.push(DocumentBlock::Paragraph(Paragraph {
             text: text.into(),
             first: indent,
@@ -402,7 +405,7 @@ impl Document {
     }
 
     /// Adds an indented paragraph. Long words are split.
-    pub fn wrapped(&mut self, indent: usize, text: impl Into<StyledText>) {
+    pub(crate) fn wrapped(&mut self, indent: usize, text: impl Into<StyledText>) {
         self.push(DocumentBlock::Paragraph(Paragraph {
             text: text.into(),
             first: indent,
@@ -413,7 +416,7 @@ impl Document {
     }
 
     /// Adds the blocks that the closure writes as one list item.
-    pub fn item(&mut self, mark: ListMarker, write: impl FnOnce(&mut Self)) {
+    pub(crate) fn item(&mut self, mark: ListMarker, write: impl FnOnce(&mut Self)) {
         let mut item = Self::default();
         write(&mut item);
         let blocks = item.blocks.into_iter();
@@ -424,7 +427,7 @@ impl Document {
     }
 
     /// Adds a definition list, unless it is empty.
-    pub fn list(&mut self, entries: impl IntoIterator<Item = DefinitionEntry>) {
+    pub(crate) fn list(&mut self, entries: impl IntoIterator<Item = DefinitionEntry>) {
         let entries: Vec<DefinitionEntry> = entries.into_iter().collect();
         if !entries.is_empty() {
             self.push(DocumentBlock::List(entries));
@@ -432,11 +435,11 @@ impl Document {
     }
 
     /// Renders the document for a terminal.
-    pub fn text(&self, options: TerminalOptions) -> String {
+    pub(crate) fn text(&self, options: TerminalOptions) -> String {
         runner_commands::escape_runner_commands(terminal::text(&self.blocks, options))
     }
 
-    pub fn markdown(&self) -> String {
+    pub(crate) fn markdown(&self) -> String {
         markdown::render_blocks(&self.blocks)
     }
 }

@@ -39,7 +39,10 @@ pub(crate) struct UpdateSimulator<'s, 'a> {
 }
 
 impl<'s, 'a> UpdateSimulator<'s, 'a> {
-    pub fn new(forecaster: &'s Forecaster<'s, 'a>, subject: ForecastSubject<'s, 'a>) -> Self {
+    pub(crate) fn new(
+        forecaster: &'s Forecaster<'s, 'a>,
+        subject: ForecastSubject<'s, 'a>,
+    ) -> Self {
         Self {
             forecaster,
             subject,
@@ -48,13 +51,13 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
     }
 
     /// Validates an update that changes no field of the spec, such as a new label.
-    pub fn check_unrelated_update(&self) -> Vec<Rejection<'a>> {
+    pub(crate) fn check_unrelated_update(&self) -> Vec<Rejection<'a>> {
         let ForecastSubject { item, shoot } = self.subject;
         self.check_update(shoot, (shoot, item.cursor()), self.forecaster.catalog)
     }
 
     /// Validates the one request in which the controller sends all updates of a window.
-    pub fn check_window(&self, window: &SimulatedWindow<'a>) -> Vec<Rejection<'a>> {
+    pub(crate) fn check_window(&self, window: &SimulatedWindow<'a>) -> Vec<Rejection<'a>> {
         if !window.plan.moves() {
             return Vec::new();
         }

@@ -24,7 +24,7 @@ pub(crate) struct ProfileEdits<'a> {
 }
 
 impl<'a> ProfileEdits<'a> {
-    pub fn new(old: &EffectiveProfile<'a>, new: &EffectiveProfile<'a>) -> Self {
+    pub(crate) fn new(old: &EffectiveProfile<'a>, new: &EffectiveProfile<'a>) -> Self {
         let mut edits = Self {
             is_global: old.item.release() != new.item.release(),
             ..Self::default()

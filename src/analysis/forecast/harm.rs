@@ -59,7 +59,7 @@ pub(crate) enum Harm<'a> {
 }
 
 impl Harm<'_> {
-    pub fn kind(&self) -> RiskKind {
+    pub(crate) fn kind(&self) -> RiskKind {
         match self {
             Self::Blocked(_) => RiskKind::UpdatesBlocked,
             Self::Unavailable(_) => RiskKind::Unavailable,

@@ -25,7 +25,7 @@ pub(super) struct PoolComparison<'f, 'a> {
 
 impl<'a> PoolComparison<'_, 'a> {
     /// `steps` holds the pool's image updates in both revisions. Returns each harm with its date.
-    pub fn compare_images(
+    pub(crate) fn compare_images(
         &self,
         steps: &[Vec<UpdateStep<'_, 'a>>; 2],
     ) -> Vec<(Option<Time>, Harm<'a>)> {

@@ -29,12 +29,12 @@ pub(crate) struct SelectedImage<'a> {
 }
 
 impl<'a> SelectedImage<'a> {
-    pub fn fields(&self) -> Option<&ArtifactFields<'a>> {
+    pub(crate) fn fields(&self) -> Option<&ArtifactFields<'a>> {
         self.artifact.as_ref()?.as_ref().ok()
     }
 
     /// Why there is no provider image, if that is certain.
-    pub fn missing(&self) -> Option<&MissingArtifact> {
+    pub(crate) fn missing(&self) -> Option<&MissingArtifact> {
         let missing = self.artifact.as_ref()?.as_ref().err();
         missing.filter(|missing| missing.is_certain())
     }

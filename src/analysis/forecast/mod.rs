@@ -90,7 +90,7 @@ pub(crate) struct Forecaster<'p, 'a> {
 
 impl<'p, 'a> Forecaster<'p, 'a> {
     /// `catalog` must be prepared for `start`, the time of the first window.
-    pub fn new(
+    pub(crate) fn new(
         profile: &'a EffectiveProfile<'a>,
         maintenance: &'p Maintenance<'a, 'a, 'a>,
         catalog: &'p ProfileCatalog<'a>,
@@ -117,7 +117,10 @@ impl<'p, 'a> Forecaster<'p, 'a> {
     }
 
     /// Uses the result of [`build_image_lookup`] for this profile, if the caller has it.
-    pub fn with_image_lookup(mut self, lookup: Option<&'p ImageLookupCache<'a, 'a>>) -> Self {
+    pub(crate) fn with_image_lookup(
+        mut self,
+        lookup: Option<&'p ImageLookupCache<'a, 'a>>,
+    ) -> Self {
         self.shared_lookup = lookup;
         self
     }

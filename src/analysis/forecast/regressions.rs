@@ -22,7 +22,7 @@ pub(super) struct ForecastComparison<'f, 'a> {
 }
 
 impl<'a> ForecastComparison<'_, 'a> {
-    pub fn find_regressions(mut self) -> Vec<Regression<'a>> {
+    pub(crate) fn find_regressions(mut self) -> Vec<Regression<'a>> {
         self.compare_admission();
         self.compare_rejected_windows();
         self.compare_blocked_images();

@@ -17,13 +17,13 @@ pub(crate) enum Component {
 
 impl Component {
     /// The control plane, followed by the versions of each pool.
-    pub fn list(cluster: &Cluster<'_>) -> impl Iterator<Item = Self> + use<> {
+    pub(crate) fn list(cluster: &Cluster<'_>) -> impl Iterator<Item = Self> + use<> {
         let pools =
             (0..cluster.pools.len()).flat_map(|pool| [Self::Image(pool), Self::Kubelet(pool)]);
         std::iter::once(Self::ControlPlane).chain(pools)
     }
 
-    pub fn pool(self) -> Option<usize> {
+    pub(crate) fn pool(self) -> Option<usize> {
         match self {
             Self::ControlPlane => None,
             Self::Kubelet(pool) | Self::Image(pool) => Some(pool),
@@ -31,7 +31,7 @@ impl Component {
     }
 
     /// The image is empty for Kubernetes.
-    pub fn find_version<'a>(self, cluster: &Cluster<'a>) -> Option<ImageVersion<'a>> {
+    pub(crate) fn find_version<'a>(self, cluster: &Cluster<'a>) -> Option<ImageVersion<'a>> {
         Some(match self {
             Self::ControlPlane => ("", cluster.kubernetes),
             Self::Kubelet(pool) => ("", cluster.pools.get(pool)?.kubernetes?),
@@ -54,7 +54,7 @@ pub(super) struct UpdateStep<'f, 'a> {
 
 impl<'f, 'a> UpdateStep<'f, 'a> {
     /// Returns `None` if the window leaves the component alone.
-    pub fn find(window: &'f ForecastWindow<'a>, component: Component) -> Option<Self> {
+    pub(crate) fn find(window: &'f ForecastWindow<'a>, component: Component) -> Option<Self> {
         let plan = &window.simulated.plan;
         let outcome = match component {
             Component::ControlPlane => &plan.kubernetes.outcome,
@@ -69,25 +69,25 @@ impl<'f, 'a> UpdateStep<'f, 'a> {
         })
     }
 
-    pub fn time(self) -> Time {
+    pub(crate) fn time(self) -> Time {
         self.window.simulated.at
     }
 
     /// The planned version, even if the window is rejected.
-    pub fn target(self) -> Option<&'a str> {
+    pub(crate) fn target(self) -> Option<&'a str> {
         Some(self.outcome.moves()?.to)
     }
 
-    pub fn is_forced(self) -> bool {
+    pub(crate) fn is_forced(self) -> bool {
         self.outcome.cause().is_some_and(UpdateCause::forces)
     }
 
-    pub fn fails(self) -> bool {
+    pub(crate) fn fails(self) -> bool {
         self.outcome.fails() || !self.window.rejections.is_empty()
     }
 
     /// The Kubernetes minor version that a successful minor upgrade reaches.
-    pub fn reached_minor(self) -> Option<(u64, u64)> {
+    pub(crate) fn reached_minor(self) -> Option<(u64, u64)> {
         let minor =
             |version| normalised::number(version).map(|number| (number.major, number.minor));
         let reached = minor(self.target()?)?;

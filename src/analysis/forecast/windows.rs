@@ -24,12 +24,12 @@ pub(crate) struct ForecastWindow<'a> {
 
 impl<'a> ForecastWindow<'a> {
     /// Whether any version changes.
-    pub fn updates_shoot(&self) -> bool {
+    pub(crate) fn updates_shoot(&self) -> bool {
         self.rejections.is_empty() && self.simulated.plan.moves()
     }
 
     /// The versions after the window.
-    pub fn resulting_cluster(&self) -> Cluster<'a> {
+    pub(crate) fn resulting_cluster(&self) -> Cluster<'a> {
         let SimulatedWindow { cluster, plan, .. } = &self.simulated;
         if self.updates_shoot() {
             cluster.after(plan)
@@ -87,7 +87,10 @@ impl VersionTransition {
 
 impl<'a> Forecaster<'_, 'a> {
     /// The windows of a Shoot up to the end of the forecast.
-    pub fn forecast_windows(&self, subject: ForecastSubject<'_, 'a>) -> Arc<[ForecastWindow<'a>]> {
+    pub(crate) fn forecast_windows(
+        &self,
+        subject: ForecastSubject<'_, 'a>,
+    ) -> Arc<[ForecastWindow<'a>]> {
         let schedule = self.plan_schedule(Cluster::new(subject.shoot));
         let simulator = UpdateSimulator::new(self, subject);
         self.admit_schedule(schedule, &|window| simulator.check_window(window))

@@ -20,7 +20,7 @@ pub(super) struct ProfileComparison<'c, 'a> {
 impl ProfileComparison<'_, '_> {
     /// The causes of a different Kubernetes update. `affected` holds the current version and both
     /// targets.
-    pub fn kubernetes_causes(self, affected: &[&str]) -> Vec<ImpactCause> {
+    pub(crate) fn kubernetes_causes(self, affected: &[&str]) -> Vec<ImpactCause> {
         let mut found = Vec::new();
         for name in affected {
             found.extend(self.kubernetes_version_cause(name));
@@ -48,7 +48,7 @@ impl ProfileComparison<'_, '_> {
     }
 
     /// The causes of a different image update for a worker pool with `machine_type`.
-    pub fn maintenance_causes(
+    pub(crate) fn maintenance_causes(
         self,
         image: &str,
         machine_type: Option<&str>,
@@ -63,7 +63,7 @@ impl ProfileComparison<'_, '_> {
     }
 
     /// The causes of a different default image version.
-    pub fn default_causes(
+    pub(crate) fn default_causes(
         self,
         image: &str,
         machine_type: Option<&str>,

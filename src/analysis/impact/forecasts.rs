@@ -43,7 +43,7 @@ pub(super) struct ProfileForecasts<'c, 'a> {
 }
 
 impl<'c, 'a> ProfileForecasts<'c, 'a> {
-    pub fn new(comparison: ProfileComparison<'c, 'a>) -> Self {
+    pub(crate) fn new(comparison: ProfileComparison<'c, 'a>) -> Self {
         let ProfileComparison { old, new, now, .. } = comparison;
         Self {
             comparison,
@@ -54,7 +54,7 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
     }
 
     /// `stored` is the old revision of `user` after defaulting.
-    pub fn compare(
+    pub(crate) fn compare(
         &self,
         user: &ReferencingShoot<'a>,
         stored: &Shoot<'a>,

@@ -77,7 +77,7 @@ pub(crate) struct ChangeMerger<'a> {
 
 impl<'a> ChangeMerger<'a> {
     /// Starts with the impacts of a parent profile.
-    pub fn from_parent(all: Vec<Change<'a>>) -> Self {
+    pub(crate) fn from_parent(all: Vec<Change<'a>>) -> Self {
         let mut by_key = BTreeMap::new();
         for (at, impact) in all.iter().enumerate() {
             by_key.entry(merge_key(impact)).or_insert(at);
@@ -91,7 +91,7 @@ impl<'a> ChangeMerger<'a> {
 
     /// Moves the impacts of an unchanged NamespacedCloudProfile to its parent. Those that concern
     /// its `own` entries remain in `child`.
-    pub fn take(&mut self, child: &mut Vec<Change<'a>>, own: impl Fn(&Change<'a>) -> bool) {
+    pub(crate) fn take(&mut self, child: &mut Vec<Change<'a>>, own: impl Fn(&Change<'a>) -> bool) {
         for impact in std::mem::take(child) {
             let Some(impact) = self.add_if(impact, is_per_pool) else {
                 continue;
@@ -141,7 +141,7 @@ impl<'a> ChangeMerger<'a> {
     }
 
     /// Returns the merged impacts in report order.
-    pub fn done(mut self) -> Vec<Change<'a>> {
+    pub(crate) fn done(mut self) -> Vec<Change<'a>> {
         for impact in &mut self.all {
             if is_per_pool(impact) {
                 deduplicate_names(impact);

@@ -38,7 +38,7 @@ pub(super) struct PoolRegression<'a> {
 }
 
 impl<'a> PoolRegression<'a> {
-    pub fn pool(&self) -> Option<&MaintainedPool<'a>> {
+    pub(crate) fn pool(&self) -> Option<&MaintainedPool<'a>> {
         self.cluster.pools.get(self.regression.pool?)
     }
 }

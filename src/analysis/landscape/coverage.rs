@@ -22,7 +22,7 @@ pub(crate) struct Coverage {
 
 impl Coverage {
     /// Describes a revision of the landscape of `sources` that has the given number of Shoots.
-    pub fn new(sources: &Sources, shoots: usize) -> Self {
+    pub(crate) fn new(sources: &Sources, shoots: usize) -> Self {
         let exports = sources.deployment().exports.clone();
         let stored_only = exports.iter().map(|export| export.shoots_without_manifest);
         Self {

@@ -116,7 +116,7 @@ pub(crate) struct PoolContext<'p, 't> {
 
 impl PoolContext<'_, '_> {
     /// Explains why a filter excludes a version, as a predicate whose subject is the version.
-    pub fn describe_filter(&self, filter: &ImageFilter<'_>) -> String {
+    pub(crate) fn describe_filter(&self, filter: &ImageFilter<'_>) -> String {
         let (Some(pool), names) = (self.pool, self.names) else {
             return String::new();
         };
@@ -169,7 +169,7 @@ impl PoolContext<'_, '_> {
 
     /// Explains why maintenance skips a version, as a predicate whose subject is the version. Set
     /// `own` for the entry that the pool uses.
-    pub fn describe_exclusion(
+    pub(crate) fn describe_exclusion(
         &self,
         removed: &CandidateExclusion<'_>,
         own: bool,

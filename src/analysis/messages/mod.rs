@@ -58,7 +58,7 @@ pub(crate) enum QuoteStyle {
 
 impl QuoteStyle {
     /// A name; an empty one as `""`.
-    pub fn format_name(self, name: &str) -> String {
+    pub(crate) fn format_name(self, name: &str) -> String {
         match self {
             Self::Quoted => quoted(name),
             Self::Plain if name.is_empty() => "\"\"".to_owned(),
@@ -66,7 +66,7 @@ impl QuoteStyle {
         }
     }
 
-    pub fn format_list(self, names: &[&str]) -> String {
+    pub(crate) fn format_list(self, names: &[&str]) -> String {
         join_with_and(
             &names
                 .iter()

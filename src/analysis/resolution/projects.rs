@@ -13,7 +13,7 @@ pub(crate) struct ProjectNames<'a>(BTreeMap<&'a str, &'a str>);
 
 impl<'a> ProjectNames<'a> {
     /// If several Projects claim a namespace, the shortest name is kept: it rejects the fewest Shoots.
-    pub fn new(landscapes: &[&'a Landscape<'a>]) -> Self {
+    pub(crate) fn new(landscapes: &[&'a Landscape<'a>]) -> Self {
         let mut names = BTreeMap::new();
         let documents = landscapes.iter().flat_map(|landscape| &landscape.others);
         let projects = documents.filter_map(find_projects).flatten();
@@ -26,7 +26,7 @@ impl<'a> ProjectNames<'a> {
         Self(names)
     }
 
-    pub fn find(&self, namespace: &str) -> Option<&'a str> {
+    pub(crate) fn find(&self, namespace: &str) -> Option<&'a str> {
         self.0.get(namespace).copied()
     }
 }

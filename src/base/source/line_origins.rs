@@ -13,7 +13,7 @@ pub(crate) struct FilePosition {
 }
 
 impl FilePosition {
-    pub const START: Self = Self {
+    pub(crate) const START: Self = Self {
         line: 1,
         column: 1,
         byte: 0,
@@ -39,7 +39,7 @@ struct Run {
 
 impl LineOrigins {
     /// Records that the text from `offset` on was at `start`.
-    pub fn start_run(&mut self, offset: usize, start: FilePosition) {
+    pub(crate) fn start_run(&mut self, offset: usize, start: FilePosition) {
         self.runs.push(Run {
             offset: Span::at(offset).start,
             start,
@@ -48,7 +48,7 @@ impl LineOrigins {
     }
 
     /// Like [`Self::start_run`], for reformatted text. All of it maps to `start`.
-    pub fn start_reformatted_run(&mut self, offset: usize, start: FilePosition) {
+    pub(crate) fn start_reformatted_run(&mut self, offset: usize, start: FilePosition) {
         self.runs.push(Run {
             offset: Span::at(offset).start,
             start,
@@ -57,12 +57,18 @@ impl LineOrigins {
     }
 
     /// Records the indentation that was removed from the next line of the current run.
-    pub fn push_indent(&mut self, spaces: usize) {
+    pub(crate) fn push_indent(&mut self, spaces: usize) {
         self.indents.push(u8::try_from(spaces).unwrap_or(u8::MAX));
     }
 
     /// Records that `range` of `text`, whose origins are `other`, was copied to `offset`.
-    pub fn copy_run(&mut self, offset: usize, other: &Self, text: &str, range: Range<usize>) {
+    pub(crate) fn copy_run(
+        &mut self,
+        offset: usize,
+        other: &Self,
+        text: &str,
+        range: Range<usize>,
+    ) {
         let (start, first) = other.locate(text, range.start);
         self.start_run(offset, start);
         let lines = memchr::memchr_iter(b'\n', &text.as_bytes()[range]).count();
@@ -71,7 +77,7 @@ impl LineOrigins {
     }
 
     /// The original position of a byte of `text`.
-    pub fn position(&self, text: &str, offset: usize) -> FilePosition {
+    pub(crate) fn position(&self, text: &str, offset: usize) -> FilePosition {
         self.locate(text, offset).0
     }
 

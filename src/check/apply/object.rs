@@ -68,7 +68,7 @@ pub(super) struct StoredObject<'a> {
 }
 
 impl<'a> StoredObject<'a> {
-    pub fn from_manifest(manifest: &'a DecodedObject<'a>) -> Self {
+    pub(crate) fn from_manifest(manifest: &'a DecodedObject<'a>) -> Self {
         Self {
             base: manifest,
             overlay: None,
@@ -79,22 +79,22 @@ impl<'a> StoredObject<'a> {
         }
     }
 
-    pub fn kind(&self) -> ObjectKind {
+    pub(crate) fn kind(&self) -> ObjectKind {
         self.base.object.kind
     }
 
-    pub fn overlay_copy(&self) -> FieldOverlay {
+    pub(crate) fn overlay_copy(&self) -> FieldOverlay {
         self.overlay.as_deref().cloned().unwrap_or_default()
     }
 
     /// Whether the API server chose or changed one of the object's versions.
-    pub fn has_resolved_versions(&self) -> bool {
+    pub(crate) fn has_resolved_versions(&self) -> bool {
         let mut paths = self.overlay.iter().flat_map(|overlay| overlay.paths());
         paths.any(|path| path.last_name() == "version")
     }
 
     /// The object without the versions that are only assumed.
-    pub fn without_assumed_versions(&self) -> Self {
+    pub(crate) fn without_assumed_versions(&self) -> Self {
         let mut overlay = self.overlay_copy();
         for field in &ShootVersions::read(self.base.cursor()).fields {
             if field.version.is_empty() && self.assumed_versions.contains(&field.managed_path()) {
@@ -108,7 +108,7 @@ impl<'a> StoredObject<'a> {
     }
 
     /// Builds the complete content of the object.
-    pub fn content(&self) -> ObjectContent<'a> {
+    pub(crate) fn content(&self) -> ObjectContent<'a> {
         let (base, document) = (self.base, self.base.document);
         let overlay = self
             .overlay
@@ -122,7 +122,7 @@ impl<'a> StoredObject<'a> {
     }
 
     /// The content without the overlay, which costs nothing to build.
-    pub fn base_content(&self) -> ObjectContent<'a> {
+    pub(crate) fn base_content(&self) -> ObjectContent<'a> {
         ObjectContent {
             base: self.base,
             home: self.home,
@@ -140,13 +140,13 @@ pub(crate) struct ObjectContent<'a> {
 }
 
 impl ObjectContent<'_> {
-    pub fn cursor(&self) -> Cursor<'_> {
+    pub(crate) fn cursor(&self) -> Cursor<'_> {
         let tree = self.edited.as_ref().map(|document| &document.tree);
         let edited = tree.and_then(|tree| Some(Cursor::new(tree, self.base.text, tree.root()?)));
         edited.unwrap_or_else(|| self.base.cursor())
     }
 
-    pub fn item(&self) -> DecodedObject<'_> {
+    pub(crate) fn item(&self) -> DecodedObject<'_> {
         let mut item = self.base.with_content(self.edited.as_deref());
         item.home = self.home;
         item
@@ -159,7 +159,7 @@ pub(crate) struct MaterializedObjects<'a>(pub(super) Vec<ObjectContent<'a>>);
 
 impl MaterializedObjects<'_> {
     /// Decodes the objects, in order.
-    pub fn landscape(&self) -> Landscape<'_> {
+    pub(crate) fn landscape(&self) -> Landscape<'_> {
         Landscape::from_objects(self.0.iter().map(|content| content.item()))
     }
 }
@@ -177,7 +177,11 @@ pub(super) struct MergedRequest<'a> {
 }
 
 impl<'a> MergedRequest<'a> {
-    pub fn new(id: usize, object: StoredObject<'a>, previous: Option<ObjectContent<'a>>) -> Self {
+    pub(crate) fn new(
+        id: usize,
+        object: StoredObject<'a>,
+        previous: Option<ObjectContent<'a>>,
+    ) -> Self {
         Self {
             id,
             content: object.content(),

@@ -30,7 +30,7 @@ pub(crate) struct ObjectChange<'a> {
 
 impl<'a> ObjectChange<'a> {
     /// An object that exists, and is the same in both revisions.
-    pub fn context(item: &'a DecodedObject<'a>) -> Self {
+    pub(crate) fn context(item: &'a DecodedObject<'a>) -> Self {
         Self {
             old: Some(item),
             new: Some(item),
@@ -60,12 +60,12 @@ pub(crate) struct Simulation<'a> {
 
 impl<'a> Simulation<'a> {
     /// The export that supplied the stored state of an object.
-    pub fn export(&self, id: usize) -> Option<&'a DecodedObject<'a>> {
+    pub(crate) fn export(&self, id: usize) -> Option<&'a DecodedObject<'a>> {
         self.before.export(id)
     }
 
     /// The given objects as they were stored before the change.
-    pub fn stored(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
+    pub(crate) fn stored(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
         let stored = requests
             .iter()
             .filter_map(|request| self.before.get(request.id));
@@ -86,7 +86,7 @@ impl<'a> Simulation<'a> {
     }
 
     /// The given manifests, merged into their stored objects.
-    pub fn merged(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
+    pub(crate) fn merged(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
         let merge = |request: &ApplyRequest<'a>| {
             merge_request(*request, self.before.get(request.id), self.before.mode)
                 .0

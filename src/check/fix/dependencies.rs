@@ -31,11 +31,11 @@ pub(super) struct JobScope {
 
 impl JobScope {
     /// Whether it covers the whole job.
-    pub fn is_whole(&self, job: FixJob<'_>) -> bool {
+    pub(crate) fn is_whole(&self, job: FixJob<'_>) -> bool {
         self.judged == job.judged && self.context == job.context && self.old == job.old
     }
 
-    pub fn job<'a>(&'a self, job: FixJob<'a>, files: &'a BTreeSet<FileId>) -> FixJob<'a> {
+    pub(crate) fn job<'a>(&'a self, job: FixJob<'a>, files: &'a BTreeSet<FileId>) -> FixJob<'a> {
         FixJob {
             judged: &self.judged,
             context: &self.context,
@@ -47,7 +47,7 @@ impl JobScope {
 }
 
 impl FileDependencies {
-    pub fn new(sources: &Sources, job: FixJob<'_>) -> Self {
+    pub(crate) fn new(sources: &Sources, job: FixJob<'_>) -> Self {
         let texts = [job.judged, job.context, job.old].map(|inputs| parse_files(sources, inputs));
         let (preview, rules) = (job.settings.preview, &job.settings.provider_rules);
         let current = Manifests::with_preview(&texts[0], &texts[1], preview);
@@ -97,17 +97,17 @@ impl FileDependencies {
     }
 
     /// Returns `files` and their transitive dependents.
-    pub fn dependents(&self, files: &BTreeSet<FileId>) -> BTreeSet<FileId> {
+    pub(crate) fn dependents(&self, files: &BTreeSet<FileId>) -> BTreeSet<FileId> {
         transitive_closure(files, &self.needed_by)
     }
 
     /// Returns `files` and their transitive dependencies.
-    pub fn dependencies(&self, files: &BTreeSet<FileId>) -> BTreeSet<FileId> {
+    pub(crate) fn dependencies(&self, files: &BTreeSet<FileId>) -> BTreeSet<FileId> {
         transitive_closure(files, &self.needs)
     }
 
     /// Returns the files to lint after `files` change, with their context.
-    pub fn scope_for(&self, files: &BTreeSet<FileId>, job: FixJob<'_>) -> JobScope {
+    pub(crate) fn scope_for(&self, files: &BTreeSet<FileId>, job: FixJob<'_>) -> JobScope {
         if self.whole {
             return JobScope {
                 judged: job.judged.to_vec(),

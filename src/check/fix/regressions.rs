@@ -15,7 +15,7 @@ pub(super) struct RegressionIndex<'a> {
 }
 
 impl<'a> RegressionIndex<'a> {
-    pub fn new(findings: &[&'a Finding]) -> Self {
+    pub(crate) fn new(findings: &[&'a Finding]) -> Self {
         let mut findings = findings.to_vec();
         findings.sort_unstable_by_key(|finding| finding.place.span);
         let mut index = Self::default();
@@ -36,7 +36,7 @@ impl<'a> RegressionIndex<'a> {
     }
 
     /// Whether a new finding overlaps a range or is adjacent to it.
-    pub fn touches(&self, file: FileId, (start, end): (u32, u32)) -> bool {
+    pub(crate) fn touches(&self, file: FileId, (start, end): (u32, u32)) -> bool {
         let spans = self.spans.get(&file).map_or(&[][..], Vec::as_slice);
         spans[..spans.partition_point(|span| span.start <= end)]
             .last()
@@ -44,7 +44,7 @@ impl<'a> RegressionIndex<'a> {
     }
 
     /// Whether there is a new finding at or below the field of `fixed`.
-    pub fn is_below(&self, fixed: &Finding) -> bool {
+    pub(crate) fn is_below(&self, fixed: &Finding) -> bool {
         self.fields.contains(&(
             fixed.place.file,
             fixed.subject.document,

@@ -11,7 +11,7 @@ use crate::base::model::path::{FieldPath, Path};
 pub(super) struct ShootPatches<'a>(HashMap<&'a str, Vec<&'a DecodedObject<'a>>>);
 
 impl<'a> ShootPatches<'a> {
-    pub fn new(patches: &'a [DecodedObject<'a>]) -> Self {
+    pub(crate) fn new(patches: &'a [DecodedObject<'a>]) -> Self {
         let mut by_name: HashMap<_, Vec<_>> = HashMap::new();
         for patch in patches
             .iter()
@@ -26,7 +26,7 @@ impl<'a> ShootPatches<'a> {
     }
 
     /// The fields that `base` omits and one of its patches sets.
-    pub fn added_fields(&self, base: &DecodedObject<'a>) -> Vec<FieldPath> {
+    pub(crate) fn added_fields(&self, base: &DecodedObject<'a>) -> Vec<FieldPath> {
         let meta = &base.object.meta;
         let patches = self
             .0

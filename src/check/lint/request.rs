@@ -37,7 +37,7 @@ pub(crate) struct LintedUpdate<'a> {
 
 impl<'a> LintRequest<'a> {
     /// Returns a request without old objects.
-    pub fn new(
+    pub(crate) fn new(
         sources: &'a Sources,
         input: &'a [&'a ParsedFile<'a>],
         context: &'a [&'a ParsedFile<'a>],
@@ -54,17 +54,17 @@ impl<'a> LintRequest<'a> {
     }
 
     /// Validates the objects that also appear in `old` as updates.
-    pub fn updating(self, old: &'a [&'a ParsedFile<'a>]) -> Self {
+    pub(crate) fn updating(self, old: &'a [&'a ParsedFile<'a>]) -> Self {
         Self { old, ..self }
     }
 
-    pub fn run(self) -> LintOutcome {
+    pub(crate) fn run(self) -> LintOutcome {
         self.run_with(&mut |_, _| {}, &|_, _| {})
     }
 
     /// Periodically calls `watch(done, total)`, and lets `revise` change the findings before they
     /// are filtered and counted.
-    pub fn run_with(
+    pub(crate) fn run_with(
         self,
         watch: &mut dyn FnMut(usize, usize),
         revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),

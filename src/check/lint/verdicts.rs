@@ -78,7 +78,7 @@ pub(super) struct FindingTracker {
 
 impl FindingTracker {
     /// Starts tracking. Pass `None` to disable the tracker.
-    pub fn new(items: Option<&[&DecodedObject<'_>]>, findings: &[Finding]) -> Self {
+    pub(crate) fn new(items: Option<&[&DecodedObject<'_>]>, findings: &[Finding]) -> Self {
         let mut new = Self {
             is_on: items.is_some(),
             answers: LintVerdicts::default(),
@@ -144,7 +144,7 @@ impl FindingTracker {
     }
 
     /// Records the findings that a filter removed.
-    pub fn record_filter(&mut self, findings: &[Finding], step: FilterReason) {
+    pub(crate) fn record_filter(&mut self, findings: &[Finding], step: FilterReason) {
         if !self.is_on {
             return;
         }
@@ -165,14 +165,14 @@ impl FindingTracker {
     }
 
     /// Recounts after an internal step, without recording anything as filtered out.
-    pub fn recount(&mut self, findings: &[Finding]) {
+    pub(crate) fn recount(&mut self, findings: &[Finding]) {
         if self.is_on {
             self.left = self.count(findings);
         }
     }
 
     /// Links the remaining findings to their objects and returns the verdicts.
-    pub fn finish(mut self, findings: &[Finding]) -> LintVerdicts {
+    pub(crate) fn finish(mut self, findings: &[Finding]) -> LintVerdicts {
         for (position, finding) in findings.iter().enumerate() {
             if let Some(at) = self.object_of(finding) {
                 self.answers.of_objects[at].findings.push(position);

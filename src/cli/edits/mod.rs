@@ -79,7 +79,7 @@ pub(super) struct PendingEdits {
 }
 
 impl PendingEdits {
-    pub fn new(original: &Sources) -> Self {
+    pub(crate) fn new(original: &Sources) -> Self {
         Self {
             sources: original.clone(),
             descriptions: BTreeMap::new(),
@@ -89,7 +89,7 @@ impl PendingEdits {
         }
     }
 
-    pub fn record(&mut self, file: FileId, text: &str, descriptions: Vec<String>) {
+    pub(crate) fn record(&mut self, file: FileId, text: &str, descriptions: Vec<String>) {
         if self.sources.get(file).text() != text {
             self.sources.replace(file, text);
             self.descriptions
@@ -100,7 +100,7 @@ impl PendingEdits {
     }
 
     /// Blocks all edits because one of them introduces `errors` in `object`.
-    pub fn reject(&mut self, object: &str, errors: &[String]) {
+    pub(crate) fn reject(&mut self, object: &str, errors: &[String]) {
         if !errors.is_empty() {
             self.is_blocked = true;
             self.warnings
@@ -111,7 +111,7 @@ impl PendingEdits {
     }
 
     /// Combines the reports, which must be JSON, into one array.
-    pub fn combine_json_reports(&mut self) {
+    pub(crate) fn combine_json_reports(&mut self) {
         let items: Vec<&str> = self
             .reports
             .iter()
@@ -138,7 +138,7 @@ pub(super) struct EditCommand {
 
 impl EditCommand {
     /// Calls `plan` for each landscape, then prints the reports, prints the diff, or writes the files.
-    pub fn run(
+    pub(crate) fn run(
         self,
         request: &InputRequest<'_>,
         io: &mut Io<'_>,

@@ -116,7 +116,7 @@ impl From<CliError> for SourceEditError {
 impl FileEdits {
     /// Without `edit_all`, only the first landscape's edits are made, so they must also produce
     /// those of the others.
-    pub fn resolve(
+    pub(crate) fn resolve(
         plans: &[LandscapeEdits<'_>],
         edit_all: bool,
         io: &Io<'_>,

@@ -9,7 +9,7 @@ use crate::cli::repository::{FileTree, is_within, split_path};
 
 impl ManifestLoader<'_> {
     /// `skips_flux` is set if a landscape that was not loaded may have followed Flux.
-    pub fn find_deployer_gaps(&mut self, search: GapSearch<'_>, skips_flux: bool) {
+    pub(crate) fn find_deployer_gaps(&mut self, search: GapSearch<'_>, skips_flux: bool) {
         let trees = self.trees();
         let inventories: Vec<_> = trees.iter().map(|tree| self.inventory(tree, "")).collect();
         for (side, (tree, inventory)) in trees.iter().zip(&inventories).enumerate() {

@@ -22,7 +22,7 @@ pub(super) enum DeployerKind {
 }
 
 impl DeployerKind {
-    pub fn from_object(object: &Value) -> Option<Self> {
+    pub(crate) fn from_object(object: &Value) -> Option<Self> {
         let group = string_at(object, "/apiVersion").split('/').next()?;
         match (group, string_at(object, "/kind")) {
             ("kustomize.toolkit.fluxcd.io", "Kustomization") => Some(Self::FluxKustomization),
@@ -32,11 +32,11 @@ impl DeployerKind {
         }
     }
 
-    pub fn is_flux(self) -> bool {
+    pub(crate) fn is_flux(self) -> bool {
         matches!(self, Self::FluxKustomization | Self::FluxHelmRelease)
     }
 
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Self::FluxKustomization => "Flux Kustomization",
             Self::FluxHelmRelease => "HelmRelease",
@@ -86,7 +86,7 @@ impl Deployer {
     }
 
     /// Returns the deployers in any document of a file.
-    pub fn find_all(file: &str, text: &str, documents: &[Value]) -> Vec<Self> {
+    pub(crate) fn find_all(file: &str, text: &str, documents: &[Value]) -> Vec<Self> {
         let mut deployers = Vec::new();
         for document in documents {
             deployers.extend(Self::from_object(file, document));
@@ -117,7 +117,7 @@ impl Deployer {
         deployers
     }
 
-    pub fn from_object(file: &str, object: &Value) -> Option<Self> {
+    pub(crate) fn from_object(file: &str, object: &Value) -> Option<Self> {
         let kind = DeployerKind::from_object(object)?;
         let mut deployer = Self::new(kind, file, string_at(object, "/metadata/name"));
         match kind {
@@ -342,17 +342,17 @@ impl Deployer {
     }
 
     /// Returns whether the definition only patches another one of the same name.
-    pub fn is_partial(&self) -> bool {
+    pub(crate) fn is_partial(&self) -> bool {
         self.targets.is_empty() && self.remotes.is_empty()
     }
 
     /// Returns whether the overrides contain a Gardener object, or a patch for one.
-    pub fn names_gardener_kind(&self) -> bool {
+    pub(crate) fn names_gardener_kind(&self) -> bool {
         names_gardener_kind(&self.overrides.to_string())
     }
 
     /// Returns whether names or values suggest that something remote has Gardener objects.
-    pub fn suggests_gardener_objects(&self) -> bool {
+    pub(crate) fn suggests_gardener_objects(&self) -> bool {
         let mut names = self.remotes.iter().chain(&self.targets);
         names.any(|name| has_gardener_name(name))
             || has_gardener_values(&self.overrides.to_string())

@@ -80,7 +80,7 @@ impl ManifestLoader<'_> {
     /// Follows Flux, builds each kustomization that no other includes, and reads the other files.
     ///
     /// The result is one landscape, unless several Flux roots define the same object.
-    pub fn discover(
+    pub(crate) fn discover(
         &mut self,
         directories: &[String],
     ) -> Result<Vec<LandscapeManifests>, SourceError> {
@@ -221,7 +221,7 @@ impl ManifestLoader<'_> {
             .collect()
     }
 
-    pub fn identities(&self, manifests: &[InputFile]) -> BTreeSet<ObjectIdentity> {
+    pub(crate) fn identities(&self, manifests: &[InputFile]) -> BTreeSet<ObjectIdentity> {
         let texts = manifests
             .iter()
             .map(|input| self.sources.get(input.file).text());

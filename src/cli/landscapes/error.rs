@@ -29,7 +29,7 @@ pub(in crate::cli) enum RenderError {
 impl RenderError {
     /// Returns whether the source itself is invalid, so that it cannot have been deployed. The other
     /// errors depend on where and how cpcap runs.
-    pub fn is_defect(&self) -> bool {
+    pub(crate) fn is_defect(&self) -> bool {
         matches!(
             self,
             Self::Missing(_)
@@ -40,7 +40,7 @@ impl RenderError {
         )
     }
 
-    pub fn is_not_installed(&self) -> bool {
+    pub(crate) fn is_not_installed(&self) -> bool {
         matches!(self, Self::Renderer(_, ProcessError::NotInstalled))
     }
 }

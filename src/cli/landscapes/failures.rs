@@ -8,7 +8,7 @@ use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
 impl ManifestLoader<'_> {
     /// Turns the recorded failures into gaps. Fails if the change breaks or touches a failing source.
     /// `is_new` is whether the base lacks the definition of `landscape`.
-    pub fn resolve_failures(
+    pub(crate) fn resolve_failures(
         &mut self,
         landscape: Option<&str>,
         is_new: bool,

@@ -30,14 +30,14 @@ pub(super) struct LoadedSources {
 }
 
 impl LoadedSources {
-    pub fn extend(&mut self, other: &Self) {
+    pub(crate) fn extend(&mut self, other: &Self) {
         self.manifests.extend_from_slice(&other.manifests);
         self.flux_paths.extend(other.flux_paths.iter().cloned());
         self.units.extend(&other.units);
     }
 
     /// Flux rejects a Kustomization as a whole. Separate ones retry until their order fits.
-    pub fn apply_mode(&self) -> Option<ApplyMode> {
+    pub(crate) fn apply_mode(&self) -> Option<ApplyMode> {
         let has = |kinds| self.units.contains(&kinds);
         let is_split = has([true, false]) && has([false, true]) && !has([true, true]);
         (!self.flux_paths.is_empty()).then_some(match is_split {
@@ -67,7 +67,7 @@ pub(super) struct FluxWalk<'w, 'a> {
 
 impl<'w, 'a> FluxWalk<'w, 'a> {
     /// Loads everything that Flux deploys from `entries`, which are directories or files.
-    pub fn load(
+    pub(crate) fn load(
         loader: &mut ManifestLoader<'a>,
         tree: &FileTree,
         entries: &[String],

@@ -15,19 +15,19 @@ pub(super) struct ValueObject {
 }
 
 impl ValueObject {
-    pub fn keys(&self) -> impl Iterator<Item = &String> {
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &String> {
         let fields = ["data", "stringData"].into_iter();
         fields
             .filter_map(|field| self.object[field].as_object())
             .flat_map(|data| data.keys())
     }
 
-    pub fn is_secret(&self) -> bool {
+    pub(crate) fn is_secret(&self) -> bool {
         self.object["kind"] == "Secret"
     }
 
     /// Returns `None` if the key is missing or encrypted.
-    pub fn value(&self, key: &str) -> Option<String> {
+    pub(crate) fn value(&self, key: &str) -> Option<String> {
         let data = self.object["data"][key].as_str();
         match self.object["stringData"][key].as_str() {
             _ if self.object["sops"].is_object() => None,
@@ -46,7 +46,7 @@ impl ValueObject {
 pub(super) struct ValueObjects(HashMap<(String, String), Vec<ValueObject>>);
 
 impl ValueObjects {
-    pub fn insert(&mut self, object: Value, files: Vec<String>) {
+    pub(crate) fn insert(&mut self, object: Value, files: Vec<String>) {
         let [kind, name] =
             ["/kind", "/metadata/name"].map(|key| string_at(&object, key).to_owned());
         self.0
@@ -56,7 +56,7 @@ impl ValueObjects {
     }
 
     /// Looks up one of the [`references`] of a Flux object.
-    pub fn find(&self, object: &Value, reference: &Value) -> Option<&ValueObject> {
+    pub(crate) fn find(&self, object: &Value, reference: &Value) -> Option<&ValueObject> {
         let [kind, name] = ["/kind", "/name"].map(|key| string_at(reference, key).to_owned());
         self.0.get(&(kind, name))?.iter().rfind(|values| {
             let [own, other] =
@@ -66,7 +66,7 @@ impl ValueObjects {
     }
 
     /// Returns the names that a Flux object refers to and that were not found.
-    pub fn missing<'v>(&self, object: &'v Value) -> Vec<&'v str> {
+    pub(crate) fn missing<'v>(&self, object: &'v Value) -> Vec<&'v str> {
         let missing = references(object).filter(|reference| self.find(object, reference).is_none());
         missing
             .map(|reference| string_at(reference, "/name"))
@@ -74,7 +74,7 @@ impl ValueObjects {
     }
 
     /// Returns the variables of `postBuild`, unless Flux substitutes nothing, and their files.
-    pub fn variables(
+    pub(crate) fn variables(
         &self,
         object: &Value,
         configured: Option<&[(String, String)]>,

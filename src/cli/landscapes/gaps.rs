@@ -43,7 +43,7 @@ pub(super) struct GapSearch<'a> {
 }
 
 impl GapSearch<'_> {
-    pub fn selects(&self, path: &str) -> bool {
+    pub(crate) fn selects(&self, path: &str) -> bool {
         self.selected.is_empty()
             || self
                 .selected
@@ -52,7 +52,7 @@ impl GapSearch<'_> {
     }
 
     /// Spells `path` as the configuration file would.
-    pub fn config_path(&self, tree: &FileTree, path: &str) -> String {
+    pub(crate) fn config_path(&self, tree: &FileTree, path: &str) -> String {
         inputs::name(&relative_path(
             &tree.root.join(self.config_directory),
             &tree.root.join(path),
@@ -61,7 +61,7 @@ impl GapSearch<'_> {
 }
 
 impl ManifestLoader<'_> {
-    pub fn find_gaps(&mut self, tree: &FileTree, search: GapSearch<'_>) {
+    pub(crate) fn find_gaps(&mut self, tree: &FileTree, search: GapSearch<'_>) {
         let inventory = self.inventory(tree, search.directory);
         for kustomization in inventory.root_kustomizations() {
             if inventory.builds_gardener_objects(tree, kustomization) {
@@ -122,7 +122,7 @@ impl ManifestLoader<'_> {
     }
 
     /// Like `is_changed`, but ignores the comments and formatting of a YAML file.
-    pub fn has_changed_data(&self, path: &str) -> bool {
+    pub(crate) fn has_changed_data(&self, path: &str) -> bool {
         let parse = |tree: &FileTree| {
             let text = String::from_utf8(tree.read(path).ok()?).ok()?;
             let is_valid = crate::base::yaml::read(&text)

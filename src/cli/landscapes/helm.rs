@@ -29,7 +29,7 @@ pub(super) struct RenderInput {
 }
 
 impl RenderInput {
-    pub fn in_place(path: &str) -> Self {
+    pub(crate) fn in_place(path: &str) -> Self {
         Self {
             path: path.to_owned(),
             destination: path.to_owned(),
@@ -51,7 +51,7 @@ pub(super) struct ChartFiles {
 impl ChartFiles {
     /// A `file://` dependency comes from the same revision. Other dependencies are usually ignored
     /// by git, so their archives come from the work tree if it has a suitable version.
-    pub fn collect(tree: &FileTree, chart: &str) -> Self {
+    pub(crate) fn collect(tree: &FileTree, chart: &str) -> Self {
         let mut files = Self::default();
         let mut pending = vec![RenderInput::in_place(chart)];
         for _ in 0..MAX_LOCAL_DEPENDENCIES {
@@ -219,7 +219,7 @@ pub(super) struct GardenerChart {
 }
 
 impl GardenerChart {
-    pub fn scan(tree: &FileTree, file: &str) -> Option<Self> {
+    pub(crate) fn scan(tree: &FileTree, file: &str) -> Option<Self> {
         let files = ChartFiles::collect(tree, split_path(file).0);
         let mut chart = Self {
             file: file.to_owned(),
@@ -263,12 +263,12 @@ impl GardenerChart {
         (has_kind && has_group || is_suggestive).then_some(chart)
     }
 
-    pub fn directory(&self) -> &str {
+    pub(crate) fn directory(&self) -> &str {
         split_path(&self.file).0
     }
 
     /// Returns whether a file that nothing refers to looks like values for this chart.
-    pub fn reads_values(&self, path: &str, text: &str) -> bool {
+    pub(crate) fn reads_values(&self, path: &str, text: &str) -> bool {
         if top_level_value(text, "apiVersion").is_some() {
             return false;
         }

@@ -71,7 +71,7 @@ pub(super) struct SourceInventory {
 }
 
 impl SourceInventory {
-    pub fn scan(
+    pub(crate) fn scan(
         tree: &FileTree,
         directory: &str,
         is_excluded: &dyn Fn(&str) -> bool,
@@ -288,7 +288,7 @@ impl SourceInventory {
     }
 
     /// Moves the targets that are not in this repository to `remotes`.
-    pub fn separate_remotes(&self, tree: &FileTree, deployer: &mut Deployer) {
+    pub(crate) fn separate_remotes(&self, tree: &FileTree, deployer: &mut Deployer) {
         let source = deployer.flux_source.as_ref();
         let repository = source.and_then(|(_, name)| self.repositories.get(name));
         let own_repository = self.repositories.get(FLUX_OWN_SOURCE);
@@ -305,7 +305,7 @@ impl SourceInventory {
         deployer.remotes.extend(remotes);
     }
 
-    pub fn is_relevant_deployer(&self, tree: &FileTree, deployer: &Deployer) -> bool {
+    pub(crate) fn is_relevant_deployer(&self, tree: &FileTree, deployer: &Deployer) -> bool {
         deployer
             .targets
             .iter()
@@ -364,24 +364,28 @@ impl SourceInventory {
     }
 
     /// Returns whether deploying a file or directory may produce Gardener objects.
-    pub fn is_relevant(&self, path: &str) -> bool {
+    pub(crate) fn is_relevant(&self, path: &str) -> bool {
         self.leads_to(&self.relevant, path)
     }
 
     /// Returns whether a file or directory has to be rendered in order to follow Flux.
-    pub fn is_needed(&self, path: &str) -> bool {
+    pub(crate) fn is_needed(&self, path: &str) -> bool {
         self.leads_to(&self.needed, path)
     }
 
     /// Returns the kustomizations that no other includes.
-    pub fn root_kustomizations(&self) -> impl Iterator<Item = &Kustomization> {
+    pub(crate) fn root_kustomizations(&self) -> impl Iterator<Item = &Kustomization> {
         self.roots
             .iter()
             .filter_map(|root| self.kustomizations.get(root))
     }
 
     /// Returns whether a kustomization has Gardener objects or patches, and not only deployers.
-    pub fn builds_gardener_objects(&self, tree: &FileTree, kustomization: &Kustomization) -> bool {
+    pub(crate) fn builds_gardener_objects(
+        &self,
+        tree: &FileTree,
+        kustomization: &Kustomization,
+    ) -> bool {
         let has_objects = |path: &String| contains_gardener_objects(&tree.read_lossy(path));
         self.relevant.contains(&kustomization.file)
             && (kustomization
@@ -393,7 +397,7 @@ impl SourceInventory {
     }
 
     /// Returns the files that deploying a directory reads.
-    pub fn inputs_of<'t>(&'t self, tree: &'t FileTree, directory: &str) -> Vec<&'t str> {
+    pub(crate) fn inputs_of<'t>(&'t self, tree: &'t FileTree, directory: &str) -> Vec<&'t str> {
         let inputs =
             |kustomization: &'t Kustomization| kustomization.inputs.iter().map(String::as_str);
         if let Some(kustomization) = self.kustomizations.get(directory) {
@@ -408,7 +412,7 @@ impl SourceInventory {
     }
 
     /// Returns the files and kustomizations that Flux applies for a directory without a kustomization.
-    pub fn generated_resources<'t>(
+    pub(crate) fn generated_resources<'t>(
         &self,
         tree: &'t FileTree,
         directory: &str,
@@ -429,7 +433,7 @@ impl SourceInventory {
     }
 
     /// Returns the files that supply the ConfigMaps and Secrets of a deployer.
-    pub fn value_object_files<'i>(
+    pub(crate) fn value_object_files<'i>(
         &'i self,
         deployer: &'i Deployer,
     ) -> impl Iterator<Item = &'i String> {
@@ -440,19 +444,19 @@ impl SourceInventory {
     }
 
     /// Returns the files that supply a ConfigMap or Secret.
-    pub fn files_defining(&self, name: &str) -> &[String] {
+    pub(crate) fn files_defining(&self, name: &str) -> &[String] {
         self.value_objects.get(name).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the directory of the innermost chart that contains `path`.
-    pub fn chart_of<'p>(&self, path: &'p str) -> Option<&'p str> {
+    pub(crate) fn chart_of<'p>(&self, path: &'p str) -> Option<&'p str> {
         parents(path)
             .filter(|parent| self.chart_directories.contains(*parent))
             .last()
     }
 
     /// Returns the relevant deployers of a kind and name.
-    pub fn deployers_named(
+    pub(crate) fn deployers_named(
         &self,
         kind: DeployerKind,
         name: &str,
@@ -466,7 +470,7 @@ impl SourceInventory {
 
     /// Returns whether `path` could be passed to `chart` as values. The files of other charts,
     /// kustomizations and releases cannot, and neither can a file that is named after another chart.
-    pub fn may_be_values(&self, chart: &GardenerChart, path: &str) -> bool {
+    pub(crate) fn may_be_values(&self, chart: &GardenerChart, path: &str) -> bool {
         let Some(owner) = self.chart_of(path) else {
             let mut words = path.split(['/', '.']).map(|word| {
                 word.trim_end_matches("-values")
@@ -486,7 +490,7 @@ impl SourceInventory {
             && (relative.contains("values") || !chart.reads_files)
     }
 
-    pub fn is_in_gardener_chart(&self, path: &str) -> bool {
+    pub(crate) fn is_in_gardener_chart(&self, path: &str) -> bool {
         self.chart_of(path)
             .is_some_and(|chart| self.is_relevant(chart))
     }

@@ -70,7 +70,7 @@ pub(super) struct Kustomization {
 
 impl Kustomization {
     /// Returns the kustomization file in `directory`.
-    pub fn find(tree: &FileTree, directory: &str) -> Option<String> {
+    pub(crate) fn find(tree: &FileTree, directory: &str) -> Option<String> {
         KUSTOMIZATION_FILE_NAMES
             .iter()
             .filter_map(|name| join_path(directory, name))
@@ -78,14 +78,14 @@ impl Kustomization {
     }
 
     /// Returns the kustomization file in `directory`, or the name that a new one would have.
-    pub fn entry_file(tree: &FileTree, directory: &str) -> String {
+    pub(crate) fn entry_file(tree: &FileTree, directory: &str) -> String {
         Self::find(tree, directory)
             .or_else(|| join_path(directory, "kustomization.yaml"))
             .unwrap_or_default()
     }
 
     /// `generated` has the contents of files that replace or add to those of the tree.
-    pub fn scan(tree: &FileTree, file: &str, generated: &BTreeMap<String, String>) -> Self {
+    pub(crate) fn scan(tree: &FileTree, file: &str, generated: &BTreeMap<String, String>) -> Self {
         let mut scanner = ReferenceScanner {
             tree,
             generated,
@@ -105,16 +105,16 @@ impl Kustomization {
 
     /// Returns whether the build needs Kustomize's load restrictions lifted, and every file that it
     /// could then read is known to be in the repository.
-    pub fn may_lift_restrictions(&self) -> bool {
+    pub(crate) fn may_lift_restrictions(&self) -> bool {
         self.reads_outer_files && !self.has_ambiguous_reference && self.problems.is_empty()
     }
 
     /// Returns the inputs that are not manifests on their own.
-    pub fn fragments(&self) -> impl Iterator<Item = &String> {
+    pub(crate) fn fragments(&self) -> impl Iterator<Item = &String> {
         self.inputs.difference(&self.resources)
     }
 
-    pub fn directory(&self) -> &str {
+    pub(crate) fn directory(&self) -> &str {
         split_path(&self.file).0
     }
 }

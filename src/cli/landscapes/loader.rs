@@ -44,12 +44,16 @@ pub(in crate::cli) struct LandscapeManifests {
 }
 
 impl LandscapeManifests {
-    pub fn name(&self) -> Option<&str> {
+    pub(crate) fn name(&self) -> Option<&str> {
         self.config.as_ref().map(|config| config.name.as_str())
     }
 
     /// Returns the files of `context` that are neither part of the landscape nor rendered into it.
-    pub fn additional_context(&self, context: &[InputFile], sources: &Sources) -> Vec<InputFile> {
+    pub(crate) fn additional_context(
+        &self,
+        context: &[InputFile],
+        sources: &Sources,
+    ) -> Vec<InputFile> {
         if context.is_empty() {
             return Vec::new();
         }
@@ -75,7 +79,7 @@ impl LandscapeManifests {
     }
 
     /// Returns the manifests that are located in the absolute `path` or rendered from a file in it.
-    pub fn files_in(&self, path: &Path, sources: &Sources) -> Vec<FileId> {
+    pub(crate) fn files_in(&self, path: &Path, sources: &Sources) -> Vec<FileId> {
         let path = inputs::absolute_name(path);
         let is_inside =
             |file: &FileId| is_within(sources.get(*file).path(), path.trim_end_matches('/'));
@@ -143,28 +147,28 @@ pub(super) struct ManifestLoader<'a> {
 }
 
 impl<'a> ManifestLoader<'a> {
-    pub fn trees(&self) -> Vec<&'a FileTree> {
+    pub(crate) fn trees(&self) -> Vec<&'a FileTree> {
         std::iter::once(self.head).chain(self.base).collect()
     }
 
-    pub fn is_head(&self, tree: &FileTree) -> bool {
+    pub(crate) fn is_head(&self, tree: &FileTree) -> bool {
         std::ptr::eq(tree, self.head)
     }
 
     /// Without a base revision, every file counts as changed.
-    pub fn is_changed(&self, path: &str) -> bool {
+    pub(crate) fn is_changed(&self, path: &str) -> bool {
         self.base
             .is_none_or(|base| !base.is_unchanged(self.head, path))
     }
 
-    pub fn is_excluded(&self, path: &str) -> bool {
+    pub(crate) fn is_excluded(&self, path: &str) -> bool {
         split_path(path).1 == NAME
             || self.ignored.iter().any(|ignored| is_within(path, ignored))
             || !self.exclude.is_empty()
                 && matches_patterns(self.exclude, &self.head.root.join(path))
     }
 
-    pub fn inventory(&mut self, tree: &FileTree, directory: &str) -> Rc<SourceInventory> {
+    pub(crate) fn inventory(&mut self, tree: &FileTree, directory: &str) -> Rc<SourceInventory> {
         let key = (self.is_head(tree), directory.to_owned());
         if let Some(inventory) = self.cache.inventories.get(&key) {
             return Rc::clone(inventory);
@@ -182,7 +186,7 @@ impl<'a> ManifestLoader<'a> {
         inventory
     }
 
-    pub fn display_name(&self, tree: &FileTree, path: &str) -> String {
+    pub(crate) fn display_name(&self, tree: &FileTree, path: &str) -> String {
         let name = inputs::name(&relative_path(self.display_root, &tree.root.join(path)));
         match tree.label.as_ref().filter(|_| !self.is_head(tree)) {
             Some(revision) => format!("{revision}:{name}"),
@@ -199,7 +203,7 @@ impl<'a> ManifestLoader<'a> {
             .found(true)
     }
 
-    pub fn read(
+    pub(crate) fn read(
         &mut self,
         tree: &FileTree,
         path: &str,
@@ -222,7 +226,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     /// Reads a manifest, or records why it was skipped.
-    pub fn read_or_skip(&mut self, tree: &FileTree, path: &str) -> Option<InputFile> {
+    pub(crate) fn read_or_skip(&mut self, tree: &FileTree, path: &str) -> Option<InputFile> {
         self.cache
             .loaded_paths
             .extend([path, tree.real_path(path)].map(str::to_owned));
@@ -243,7 +247,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     /// Records a gap. Each path has at most one, and a blocking one replaces any other.
-    pub fn add_gap(
+    pub(crate) fn add_gap(
         &mut self,
         path: &str,
         code: &'static str,
@@ -280,7 +284,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     /// Records a remark about `path` that does not affect the verdict.
-    pub fn add_note(&mut self, path: &str, code: &'static str, message: String, help: &str) {
+    pub(crate) fn add_note(&mut self, path: &str, code: &'static str, message: String, help: &str) {
         let source = self.empty_source(self.display_name(self.head, path), path);
         self.cache.gaps.push(InputGap {
             file: self.sources.add(source),
@@ -293,17 +297,17 @@ impl<'a> ManifestLoader<'a> {
         });
     }
 
-    pub fn has_gaps(&self) -> bool {
+    pub(crate) fn has_gaps(&self) -> bool {
         !self.cache.gap_positions.is_empty()
     }
 
-    pub fn take_gaps(&mut self) -> Vec<InputGap> {
+    pub(crate) fn take_gaps(&mut self) -> Vec<InputGap> {
         self.cache.gap_positions.clear();
         std::mem::take(&mut self.cache.gaps)
     }
 
     /// Records that a source which is not a job cannot be loaded.
-    pub fn add_failure(&mut self, tree: &FileTree, path: &str, error: RenderError) {
+    pub(crate) fn add_failure(&mut self, tree: &FileTree, path: &str, error: RenderError) {
         self.cache.failures.push(SourceFailure {
             fingerprint: path.to_owned(),
             file: path.to_owned(),
@@ -313,7 +317,7 @@ impl<'a> ManifestLoader<'a> {
         });
     }
 
-    pub fn substitute(&mut self, input: InputFile, variables: &Variables) -> InputFile {
+    pub(crate) fn substitute(&mut self, input: InputFile, variables: &Variables) -> InputFile {
         let source = self.sources.get(input.file);
         if input.fault.is_some() || !source.text().contains("${") {
             return input;
@@ -326,7 +330,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     /// Appends the manifests that are embedded in other objects.
-    pub fn add_embedded(&mut self, manifests: &mut Vec<InputFile>) {
+    pub(crate) fn add_embedded(&mut self, manifests: &mut Vec<InputFile>) {
         let mut seen = HashSet::new();
         for wrapper in manifests.clone() {
             for source in extract_manifests(wrapper, self.sources) {
@@ -338,7 +342,7 @@ impl<'a> ManifestLoader<'a> {
         }
     }
 
-    pub fn load_plain(
+    pub(crate) fn load_plain(
         &mut self,
         tree: &FileTree,
         directory: &str,
@@ -354,7 +358,7 @@ impl<'a> ManifestLoader<'a> {
 
     /// Runs a renderer, or records why it failed. Each object becomes a source of its own, so that
     /// both revisions share the objects that did not change.
-    pub fn render(&mut self, tree: &FileTree, mut job: RenderJob) -> Vec<InputFile> {
+    pub(crate) fn render(&mut self, tree: &FileTree, mut job: RenderJob) -> Vec<InputFile> {
         let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
         for path in &paths {
             let real_path = tree.real_path(path);

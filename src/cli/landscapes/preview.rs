@@ -21,7 +21,7 @@ pub(in crate::cli) struct RenderedLandscape {
 
 impl RenderedLandscape {
     /// Returns the text of a manifest, which is empty if there is none at `path`.
-    pub fn text(&self, path: &str) -> &str {
+    pub(crate) fn text(&self, path: &str) -> &str {
         self.manifests.get(path).map_or("", Source::text)
     }
 }
@@ -33,7 +33,11 @@ pub(in crate::cli) struct LandscapePreview<'a> {
 
 impl<'a> LandscapePreview<'a> {
     /// Opens the repository that `manifest` was rendered from.
-    pub fn new(reader: &'a InputReader<'a>, manifest: &Source, cwd: &Path) -> CliResult<Self> {
+    pub(crate) fn new(
+        reader: &'a InputReader<'a>,
+        manifest: &Source,
+        cwd: &Path,
+    ) -> CliResult<Self> {
         let config = reader.config().filter(|_| !reader.landscapes().is_empty());
         let elsewhere = Path::new(manifest.path())
             .parent()
@@ -47,7 +51,7 @@ impl<'a> LandscapePreview<'a> {
     }
 
     /// Returns the names of all landscapes, whichever the command line selects.
-    pub fn names(&self, io: &Io<'_>) -> CliResult<Vec<Option<String>>> {
+    pub(crate) fn names(&self, io: &Io<'_>) -> CliResult<Vec<Option<String>>> {
         Ok(match self.reader.landscapes() {
             [] => {
                 let found = self.discover(&self.tree, &mut Sources::default(), io)?;
@@ -74,7 +78,7 @@ impl<'a> LandscapePreview<'a> {
     }
 
     /// Loads a landscape in which the `edited` files have new contents.
-    pub fn render<'s>(
+    pub(crate) fn render<'s>(
         &self,
         name: Option<&str>,
         edited: impl Iterator<Item = (&'s Source, &'s str)>,
@@ -113,7 +117,7 @@ impl<'a> LandscapePreview<'a> {
     }
 
     /// Whether a landscape reads `file`, directly or through a symbolic link.
-    pub fn is_input(&self, landscape: &RenderedLandscape, file: &Source) -> bool {
+    pub(crate) fn is_input(&self, landscape: &RenderedLandscape, file: &Source) -> bool {
         let path = self.tree.relative_path(Path::new(file.path()));
         path.is_some_and(|path| landscape.inputs.contains(self.tree.real_path(&path)))
     }

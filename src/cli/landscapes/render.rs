@@ -33,7 +33,7 @@ pub(in crate::cli) struct RenderOptions {
 
 impl RenderOptions {
     /// `timeout` is in seconds. Remote bases are not allowed.
-    pub fn new(timeout: Option<u32>, max_output: u64, io: &Io<'_>) -> Self {
+    pub(crate) fn new(timeout: Option<u32>, max_output: u64, io: &Io<'_>) -> Self {
         Self {
             allow_remote: false,
             limits: ProcessLimits {
@@ -103,7 +103,7 @@ impl RenderJob {
     }
 
     /// Builds the kustomization in `target`, which may be one of the `generated` files.
-    pub fn kustomize(
+    pub(crate) fn kustomize(
         tree: &FileTree,
         target: &str,
         generated: BTreeMap<String, String>,
@@ -137,7 +137,7 @@ impl RenderJob {
     }
 
     /// Renders `release`, whose paths are relative to `directory`.
-    pub fn helm(tree: &FileTree, directory: &str, release: &HelmRelease) -> Self {
+    pub(crate) fn helm(tree: &FileTree, directory: &str, release: &HelmRelease) -> Self {
         let mut job = Self::new(Renderer::Helm, "");
         if let Err(problem) = job.add_release(tree, directory, release) {
             job.problem.get_or_insert(problem);
@@ -202,18 +202,18 @@ impl RenderJob {
     }
 
     /// Adds Helm values that take precedence over the earlier ones.
-    pub fn add_values(&mut self, text: String) {
+    pub(crate) fn add_values(&mut self, text: String) {
         let path = format!(".cpcap-values-{}.yaml", self.generated.len());
         self.flags.push(format!("--values=./{path}"));
         self.generated.insert(path, text);
     }
 
-    pub fn set_value(&mut self, path: &str, value: &str) {
+    pub(crate) fn set_value(&mut self, path: &str, value: &str) {
         self.flags.push(format!("--set={path}={value}"));
     }
 
     /// Identifies the job by everything but the contents of its inputs.
-    pub fn fingerprint(&self) -> String {
+    pub(crate) fn fingerprint(&self) -> String {
         let Self {
             target,
             inputs,
@@ -226,7 +226,11 @@ impl RenderJob {
     }
 
     /// Returns the rendered manifests.
-    pub fn run(&mut self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
+    pub(crate) fn run(
+        &mut self,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Result<String, RenderError> {
         self.problem.take().map_or(Ok(()), Err)?;
         let mut output = self.invoke(tree, options);
         // The cluster meets the chart's `kubeVersion`, even if the default of this Helm does not.
@@ -325,7 +329,7 @@ impl RenderJob {
     }
 
     /// Returns whether the job may handle secrets. A packaged chart cannot be inspected.
-    pub fn may_hold_secrets(&self, tree: &FileTree) -> bool {
+    pub(crate) fn may_hold_secrets(&self, tree: &FileTree) -> bool {
         self.has_secret_values
             || self.generated.values().any(|text| may_hold_secrets(text))
             || self.inputs.iter().any(|input| {

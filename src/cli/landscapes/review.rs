@@ -13,7 +13,7 @@ use crate::ops::changed_files::{ChangedFile, FileDecision, PolicyChange};
 
 impl ManifestLoader<'_> {
     /// `selected` is the landscape that was loaded, if there are others.
-    pub fn account_for_files(&mut self, selected: Option<&str>) -> Vec<ChangedFile> {
+    pub(crate) fn account_for_files(&mut self, selected: Option<&str>) -> Vec<ChangedFile> {
         let Some(base) = self.base else {
             return Vec::new();
         };
@@ -85,7 +85,7 @@ impl ManifestLoader<'_> {
 
     /// Reports the changed configuration files other than those that were compared, since each one
     /// applies to the commands that run in its directory.
-    pub fn find_nested_configs(&self, compared: [Option<&str>; 2]) -> Vec<PolicyChange> {
+    pub(crate) fn find_nested_configs(&self, compared: [Option<&str>; 2]) -> Vec<PolicyChange> {
         let Some(base) = self.base else {
             return Vec::new();
         };

@@ -45,7 +45,7 @@ pub(super) fn may_hold_secrets(text: &str) -> bool {
 pub(super) struct SecretWords(BTreeSet<String>);
 
 impl SecretWords {
-    pub fn add_file(&mut self, text: &str) {
+    pub(crate) fn add_file(&mut self, text: &str) {
         let text = text.replace("\\n", " ");
         for line in text.lines().filter(|line| !line.trim().starts_with('#')) {
             let mut previous = "";
@@ -62,11 +62,11 @@ impl SecretWords {
     }
 
     /// Exempts a word, such as a file name.
-    pub fn allow(&mut self, word: &str) {
+    pub(crate) fn allow(&mut self, word: &str) {
         self.0.remove(word);
     }
 
-    pub fn mask(&self, message: &str) -> String {
+    pub(crate) fn mask(&self, message: &str) -> String {
         // Go quotes a multi-line string with escapes.
         let message = message.replace("\\n", " ");
         let mut masked = String::new();

@@ -14,7 +14,7 @@ use crate::cli::repository::{FileTree, join_path};
 impl ManifestLoader<'_> {
     /// Loads one revision of a configured landscape, and records the sources that fail. `directory`
     /// contains the configuration file. `is_adoption` is set for a base without landscapes.
-    pub fn load_landscape(
+    pub(crate) fn load_landscape(
         &mut self,
         tree: &FileTree,
         directory: &str,
@@ -112,7 +112,7 @@ impl ManifestLoader<'_> {
     }
 
     /// Combines the newer and the older revision of a landscape.
-    pub fn assemble(
+    pub(crate) fn assemble(
         &mut self,
         config: Option<LandscapeConfig>,
         sides: [LoadedSources; 2],

@@ -28,7 +28,7 @@ pub(super) struct FileSummary {
 pub(super) type SummaryCache = HashMap<(String, String), Rc<FileSummary>>;
 
 impl FileSummary {
-    pub fn read(tree: &FileTree, path: &str) -> Self {
+    pub(crate) fn read(tree: &FileTree, path: &str) -> Self {
         let text = tree.read_lossy(path);
         let mut summary = Self {
             has_objects: match is_manifest_name(path) {

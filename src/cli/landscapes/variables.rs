@@ -35,14 +35,14 @@ pub(super) struct Variables {
 
 impl Variables {
     /// Adds variables, replacing those of the same name.
-    pub fn extend(&mut self, variables: &[(String, String)]) {
+    pub(crate) fn extend(&mut self, variables: &[(String, String)]) {
         let values = variables.iter().cloned();
         self.values
             .extend(values.map(|(name, value)| (name, Some(value))));
     }
 
     /// Replaces the variables in a manifest. `$${NAME}` escapes a literal `${NAME}`.
-    pub fn substitute(&self, text: &str) -> String {
+    pub(crate) fn substitute(&self, text: &str) -> String {
         let mut replacements = Vec::new();
         for document in yaml::read(text) {
             let tree = &document.tree;

@@ -55,7 +55,7 @@ pub(in crate::cli) struct Workspace<'a> {
 
 impl<'a> Workspace<'a> {
     /// File names are shown relative to `display_root`.
-    pub fn new(
+    pub(crate) fn new(
         (base, head): (Option<&'a FileTree>, &'a FileTree),
         display_root: &'a Path,
         reader: &'a InputReader<'a>,
@@ -105,7 +105,10 @@ impl<'a> Workspace<'a> {
     }
 
     /// Loads the configured landscapes or, without any, what it finds in `directories`.
-    pub fn load_rendered(&mut self, directories: &[String]) -> CliResult<Vec<LandscapeManifests>> {
+    pub(crate) fn load_rendered(
+        &mut self,
+        directories: &[String],
+    ) -> CliResult<Vec<LandscapeManifests>> {
         let selected = self.args.landscapes.landscape.as_ref();
         let directory = self.config_directory.clone();
         let mut loaded = Vec::new();
@@ -154,7 +157,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Accounts for the changed files, after `landscapes` have been loaded.
-    pub fn review_change(&mut self, landscapes: &[LandscapeManifests]) -> ChangeReview {
+    pub(crate) fn review_change(&mut self, landscapes: &[LandscapeManifests]) -> ChangeReview {
         let [old, new] = &self.config_files;
         let mut policy_changes = self
             .loader
@@ -194,7 +197,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Loads one configured landscape.
-    pub fn load_named(&mut self, name: &str) -> CliResult<LandscapeManifests> {
+    pub(crate) fn load_named(&mut self, name: &str) -> CliResult<LandscapeManifests> {
         let landscape = self.find_landscape(name)?;
         self.load_landscape(landscape)
     }
@@ -324,7 +327,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Reads all manifests without rendering. Hidden directories are read only if they are `selected`.
-    pub fn load_plain(&mut self, selected: &[String]) -> CliResult<LandscapeManifests> {
+    pub(crate) fn load_plain(&mut self, selected: &[String]) -> CliResult<LandscapeManifests> {
         let is_hidden = |path: &str| path.split('/').any(|part| part.starts_with('.'));
         let is_visible = |path: &str| {
             self.args.no_ignore
@@ -379,7 +382,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Finds the patches, kustomizations, charts and values files that a plain comparison misses.
-    pub fn unrendered_files(&mut self, selected: &[String]) -> Vec<InputGap> {
+    pub(crate) fn unrendered_files(&mut self, selected: &[String]) -> Vec<InputGap> {
         self.find_gaps(LoadMode::Plain, "", selected);
         self.loader.take_gaps()
     }
@@ -407,7 +410,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Notes that the target branch has moved. Call it before the landscapes are loaded.
-    pub fn note_newer_commits(&mut self, newer_commits: Option<(String, usize)>) {
+    pub(crate) fn note_newer_commits(&mut self, newer_commits: Option<(String, usize)>) {
         if let Some((branch, count)) = newer_commits {
             let message = format!(
                 "{branch} has moved: this branch is {} behind, so the result of the merge was not checked",
@@ -420,7 +423,11 @@ impl<'a> Workspace<'a> {
     }
 
     /// Keeps untracked inputs and outputs that the command line names out of the landscapes.
-    pub fn ignore_files<'p>(&mut self, paths: impl Iterator<Item = &'p PathBuf>, cwd: &Path) {
+    pub(crate) fn ignore_files<'p>(
+        &mut self,
+        paths: impl Iterator<Item = &'p PathBuf>,
+        cwd: &Path,
+    ) {
         let (head, base) = (self.loader.head, self.loader.base);
         let paths = paths.filter_map(|path| head.relative_path(&normalize_path(&cwd.join(path))));
         self.loader
@@ -429,7 +436,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Reads those `paths` that exist in the newer revision from both, and removes them from the list.
-    pub fn take_context(
+    pub(crate) fn take_context(
         &mut self,
         paths: &mut Vec<PathBuf>,
         cwd: &Path,

@@ -48,7 +48,7 @@ pub(super) struct ClientSupport {
 impl ClientSupport {
     /// `raw` is the same data as JSON, for a field that `lsp-types` names differently from the
     /// protocol.
-    pub fn new(client: &ClientCapabilities, raw: &Json) -> Self {
+    pub(crate) fn new(client: &ClientCapabilities, raw: &Json) -> Self {
         let available = client.general.as_ref();
         let available = available.and_then(|general| general.position_encodings.as_deref());
         let text = client.text_document.as_ref();
@@ -107,7 +107,7 @@ impl ClientSupport {
     }
 
     /// The capabilities to announce to this client.
-    pub fn server_capabilities(self) -> ServerCapabilities {
+    pub(crate) fn server_capabilities(self) -> ServerCapabilities {
         ServerCapabilities {
             position_encoding: Some(self.encoding.kind()),
             text_document_sync: Some(TextDocumentSyncCapability::Kind(

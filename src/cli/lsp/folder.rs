@@ -58,7 +58,11 @@ pub(super) struct LoadedFolder {
 impl LoadedFolder {
     /// Loads a folder's configuration and, if `searched`, its files. Also returns warnings for the
     /// user. An invalid configuration file is ignored.
-    pub fn read(root: &Path, searched: bool, environment: ServerEnvironment<'_>) -> (Self, String) {
+    pub(crate) fn read(
+        root: &Path,
+        searched: bool,
+        environment: ServerEnvironment<'_>,
+    ) -> (Self, String) {
         let mut warnings = Vec::new();
         let mut io = Io {
             stdin: &mut std::io::empty(),
@@ -150,42 +154,42 @@ impl LoadedFolder {
     }
 
     /// Whether a path is inside the folder.
-    pub fn contains(&self, path: &Path) -> bool {
+    pub(crate) fn contains(&self, path: &Path) -> bool {
         path.starts_with(&self.root)
     }
 
     /// The folder's files and the context files.
-    pub fn inputs(&self) -> [&[InputFile]; 2] {
+    pub(crate) fn inputs(&self) -> [&[InputFile]; 2] {
         [&self.inputs, &self.context_inputs]
     }
 
     /// The configuration file, if there is one.
-    pub fn config_file(&self) -> Option<&LoadedConfig> {
+    pub(crate) fn config_file(&self) -> Option<&LoadedConfig> {
         self.found.as_ref()
     }
 
     /// Whether the configuration file is invalid and ignored.
-    pub fn is_config_faulty(&self) -> bool {
+    pub(crate) fn is_config_faulty(&self) -> bool {
         self.faulty
     }
 
     /// The provider rules to apply.
-    pub fn provider_rules(&self) -> &ProviderRules {
+    pub(crate) fn provider_rules(&self) -> &ProviderRules {
         &self.settings.provider_rules
     }
 
     /// The context paths outside the folder.
-    pub fn external_paths(&self) -> impl Iterator<Item = PathBuf> + '_ {
+    pub(crate) fn external_paths(&self) -> impl Iterator<Item = PathBuf> + '_ {
         self.with.iter().cloned()
     }
 
     /// The depth of the root, used to pick the innermost folder for a file.
-    pub fn depth(&self) -> usize {
+    pub(crate) fn depth(&self) -> usize {
         self.root.components().count()
     }
 
     /// Looks up a loaded file, including context files.
-    pub fn find_file(&self, path: &Path) -> Option<FileId> {
+    pub(crate) fn find_file(&self, path: &Path) -> Option<FileId> {
         let full = absolute_name(path);
         let mut all = self.inputs.iter().chain(&self.context_inputs);
         all.find(|input| self.sources.get(input.file).path() == full)
@@ -193,20 +197,20 @@ impl LoadedFolder {
     }
 
     /// Whether a file existed on disk when the folder was loaded.
-    pub fn is_saved(&self, file: FileId) -> bool {
+    pub(crate) fn is_saved(&self, file: FileId) -> bool {
         let mut context_inputs = self.context_inputs.iter();
         self.on_disk.contains(&file) || context_inputs.any(|input| input.file == file)
     }
 
     /// Whether manifests were extracted from other files. Only a reload updates them.
-    pub fn has_embedded_manifests(&self) -> bool {
+    pub(crate) fn has_embedded_manifests(&self) -> bool {
         self.sources
             .iter()
             .any(|(_, source)| source.embedding.is_some())
     }
 
     /// Whether the loaded contents match the file on disk.
-    pub fn matches_disk(
+    pub(crate) fn matches_disk(
         &self,
         file: FileId,
         path: &Path,
@@ -219,7 +223,7 @@ impl LoadedFolder {
     }
 
     /// Looks up a file, adding it as an empty one if needed.
-    pub fn file(&mut self, path: &Path, environment: ServerEnvironment<'_>) -> FileId {
+    pub(crate) fn file(&mut self, path: &Path, environment: ServerEnvironment<'_>) -> FileId {
         if let Some(file) = self.find_file(path) {
             return file;
         }
@@ -240,7 +244,7 @@ impl LoadedFolder {
     }
 
     /// Replaces a file's contents with those of a buffer.
-    pub fn set_contents(&mut self, file: FileId, text: &str) {
+    pub(crate) fn set_contents(&mut self, file: FileId, text: &str) {
         self.sources.replace(file, text);
         let all = self.inputs.iter_mut().chain(&mut self.context_inputs);
         for input in all.filter(|input| input.file == file) {
@@ -249,7 +253,12 @@ impl LoadedFolder {
     }
 
     /// Reloads a closed file from disk, or drops it if it was loaded only because it was open.
-    pub fn restore(&mut self, file: FileId, path: &Path, environment: ServerEnvironment<'_>) {
+    pub(crate) fn restore(
+        &mut self,
+        file: FileId,
+        path: &Path,
+        environment: ServerEnvironment<'_>,
+    ) {
         let is_context = self.context_inputs.iter().any(|input| input.file == file);
         let bytes = inputs::read_path(path, environment.args.input.max_file_size);
         match bytes.map(decode_text) {
@@ -269,7 +278,7 @@ impl LoadedFolder {
 
     /// The number of files, bytes, file IDs and saved files, for leak tests.
     #[cfg(test)]
-    pub fn kept(&self) -> [usize; 4] {
+    pub(crate) fn kept(&self) -> [usize; 4] {
         let texts = self.inputs.len() + self.context_inputs.len();
         let bytes = self.sources.iter().map(|(_, source)| source.text().len());
         let places = self.sources.len();
@@ -277,14 +286,14 @@ impl LoadedFolder {
     }
 
     /// Lints the open files, with the rest of the folder as context.
-    pub fn lint_open_files(&self, open: &[FileId], now: Time) -> LintOutcome {
+    pub(crate) fn lint_open_files(&self, open: &[FileId], now: Time) -> LintOutcome {
         let (admitted, context) = self.split_inputs(open);
         let settings = self.settings_at(now);
         lint_with_context(&self.sources, &admitted, &context, &[], &settings)
     }
 
     /// Lints all files.
-    pub fn lint_all_files(&self, now: Time) -> LintOutcome {
+    pub(crate) fn lint_all_files(&self, now: Time) -> LintOutcome {
         let settings = self.settings_at(now);
         lint_with_context(
             &self.sources,
@@ -296,12 +305,12 @@ impl LoadedFolder {
     }
 
     /// The folder's files.
-    pub fn files(&self) -> impl Iterator<Item = FileId> + '_ {
+    pub(crate) fn files(&self) -> impl Iterator<Item = FileId> + '_ {
         self.inputs.iter().map(|input| input.file)
     }
 
     /// A file with all safe fixes applied, or `None` if there are none.
-    pub fn fixed(&self, file: FileId, outcome: LintOutcome, now: Time) -> Option<String> {
+    pub(crate) fn fixed(&self, file: FileId, outcome: LintOutcome, now: Time) -> Option<String> {
         let (admitted, context) = self.split_inputs(&[file]);
         let files = [file].into();
         let job = FixJob {
@@ -318,7 +327,7 @@ impl LoadedFolder {
 
     /// A file as `cpcap migrate --write` would write it, or `None` if migration or verification
     /// fails.
-    pub fn migrated(&self, file: FileId, now: Time) -> Option<String> {
+    pub(crate) fn migrated(&self, file: FileId, now: Time) -> Option<String> {
         let (inputs, context) = self.split_inputs(&[file]);
         let texts = MigrationInputs {
             sources: &self.sources,
@@ -333,7 +342,7 @@ impl LoadedFolder {
     }
 
     /// Analyses one file, together with the rest of the folder if `whole` is set.
-    pub fn view<T>(
+    pub(crate) fn view<T>(
         &self,
         file: FileId,
         whole: bool,

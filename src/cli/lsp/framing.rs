@@ -47,7 +47,7 @@ impl fmt::Display for HeaderError {
 
 impl IncomingFrame {
     /// Whether this message cancels the given request.
-    pub fn cancels(&self, id: &RequestId) -> bool {
+    pub(crate) fn cancels(&self, id: &RequestId) -> bool {
         let Self::Message(Message::Notification(Notification { method, params })) = self else {
             return false;
         };

@@ -16,7 +16,7 @@ pub(super) struct RuleDocFiles {
 impl RuleDocFiles {
     /// The URI of a rule's documentation. `None` if the rule is unknown or the file cannot be
     /// written.
-    pub fn uri(&mut self, rule: &str) -> Option<Uri> {
+    pub(crate) fn uri(&mut self, rule: &str) -> Option<Uri> {
         if let Some(url) = crate::docs_url(rule) {
             return url.parse().ok();
         }

@@ -132,7 +132,7 @@ impl DocumentUris for ClientDocuments<'_> {
 }
 
 impl<'a> LanguageServer<'a> {
-    pub fn new(environment: ServerEnvironment<'a>) -> Self {
+    pub(crate) fn new(environment: ServerEnvironment<'a>) -> Self {
         Self {
             environment,
             phase: ServerPhase::Uninitialized,
@@ -156,17 +156,17 @@ impl<'a> LanguageServer<'a> {
     }
 
     /// Whether diagnostics are waiting to be published.
-    pub fn has_pending_diagnostics(&self) -> bool {
+    pub(crate) fn has_pending_diagnostics(&self) -> bool {
         self.stale || self.needs_refresh || !self.dirty_folders.is_empty()
     }
 
     /// Takes the queued messages for the client.
-    pub fn outgoing(&mut self) -> Vec<Message> {
+    pub(crate) fn outgoing(&mut self) -> Vec<Message> {
         std::mem::take(&mut self.outgoing)
     }
 
     /// Handles one message. A panic fails that request but not the server.
-    pub fn handle_message(
+    pub(crate) fn handle_message(
         &mut self,
         message: Message,
         is_cancelled: impl Fn(&RequestId) -> bool,

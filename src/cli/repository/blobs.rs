@@ -14,7 +14,7 @@ pub(super) struct BlobReader {
 }
 
 impl BlobReader {
-    pub fn new(repository: Repository) -> Self {
+    pub(crate) fn new(repository: Repository) -> Self {
         Self {
             repository,
             processes: RefCell::new(None),
@@ -22,7 +22,7 @@ impl BlobReader {
     }
 
     /// Returns the contents of a blob, or `None` if it is larger than `limit`.
-    pub fn read(&self, id: &str, limit: u64) -> io::Result<Option<Vec<u8>>> {
+    pub(crate) fn read(&self, id: &str, limit: u64) -> io::Result<Option<Vec<u8>>> {
         let start = |mode| BatchProcess::start(&self.repository, mode);
         // After an error the processes are not put back, because a response may be half read.
         let (mut sizes, mut contents) = match self.processes.take() {

@@ -36,12 +36,12 @@ pub(in crate::cli) struct Confinement {
 }
 
 impl Confinement {
-    pub fn new(cwd: &Path) -> Self {
+    pub(crate) fn new(cwd: &Path) -> Self {
         let root = cwd.ancestors().find(|path| path.join(".git").exists());
         root.map_or(Self { roots: None }, Self::at)
     }
 
-    pub fn at(root: &Path) -> Self {
+    pub(crate) fn at(root: &Path) -> Self {
         Self {
             roots: Some([normalize_path(root), resolve_links(root, &mut |_| {})]),
         }
@@ -49,7 +49,7 @@ impl Confinement {
 
     /// Fails if a symbolic link in the checkout takes the absolute `path` out of it. A path that the
     /// user spelled out can be anywhere. The file need not exist.
-    pub fn check(&self, path: &Path) -> Result<(), ConfinementError> {
+    pub(crate) fn check(&self, path: &Path) -> Result<(), ConfinementError> {
         let Some([_, root]) = &self.roots else {
             return Ok(());
         };
@@ -62,7 +62,7 @@ impl Confinement {
     }
 
     /// Like `check`, for a path from a file in the checkout, which must not name the outside either.
-    pub fn require_inside(&self, path: &Path) -> Result<(), ConfinementError> {
+    pub(crate) fn require_inside(&self, path: &Path) -> Result<(), ConfinementError> {
         match &self.roots {
             Some([root, _]) if !is_in_work_tree(&normalize_path(path), root) => {
                 Err(ConfinementError::Outside)

@@ -73,7 +73,7 @@ impl Repository {
     }
 
     /// Finds the repository that contains `directory`.
-    pub fn discover(directory: &Path) -> Result<Self, GitError> {
+    pub(crate) fn discover(directory: &Path) -> Result<Self, GitError> {
         let to_root = Self::at(directory).text(&["rev-parse", "--show-cdup"])?;
         let root = directory.ancestors().nth(to_root.matches("..").count());
         Ok(Self::at(root.unwrap_or(directory)))
@@ -88,13 +88,13 @@ impl Repository {
         })
     }
 
-    pub fn has_work_tree(&self) -> Result<bool, GitError> {
+    pub(crate) fn has_work_tree(&self) -> Result<bool, GitError> {
         Ok(self.text(&["rev-parse", "--is-inside-work-tree"])? == "true")
     }
 
     /// Unlike git, prefers the remote branch `origin/main` to a tag or local branch of that name,
     /// which a contributor could have pushed.
-    pub fn resolve(&self, name: &str) -> Result<Commit, GitError> {
+    pub(crate) fn resolve(&self, name: &str) -> Result<Commit, GitError> {
         match name
             .contains('/')
             .then(|| self.resolve_in("refs/remotes/", name))
@@ -119,7 +119,7 @@ impl Repository {
         })
     }
 
-    pub fn merge_base(&self, base: &Commit, head: &Commit) -> Result<Commit, GitError> {
+    pub(crate) fn merge_base(&self, base: &Commit, head: &Commit) -> Result<Commit, GitError> {
         let id = self.query(&["merge-base", &base.id, &head.id])?;
         let id = id.ok_or_else(|| GitError::NoMergeBase(base.label.clone(), head.label.clone()))?;
         Ok(Commit {
@@ -129,7 +129,7 @@ impl Repository {
     }
 
     /// Resolves a branch on `origin`, or else the local branch of that name.
-    pub fn branch(&self, name: &str) -> Result<Commit, GitError> {
+    pub(crate) fn branch(&self, name: &str) -> Result<Commit, GitError> {
         self.resolve_in("refs/remotes/", &format!("origin/{name}"))
             .or_else(|error| self.resolve_in("refs/heads/", name).or(Err(error)))
     }
@@ -140,7 +140,7 @@ impl Repository {
         Ok(count.parse().unwrap_or_default())
     }
 
-    pub fn default_branch(&self) -> Result<Commit, GitError> {
+    pub(crate) fn default_branch(&self) -> Result<Commit, GitError> {
         if let Some(name) = self.query(&["symbolic-ref", "--quiet", "refs/remotes/origin/HEAD"])? {
             return self.resolve(name.trim_start_matches("refs/remotes/"));
         }

@@ -19,7 +19,7 @@ const MAX_LINK_DEPTH: usize = 16;
 const MAX_LINKED_FILES: usize = 200_000;
 
 impl FileTree {
-    pub fn from_commit(
+    pub(crate) fn from_commit(
         repository: &Repository,
         commit: &Commit,
         max_file_size: u64,
@@ -32,14 +32,17 @@ impl FileTree {
 
     /// Lists tracked files, and untracked files that git does not ignore. Files outside a sparse
     /// checkout come from the index.
-    pub fn from_work_tree(repository: &Repository, max_file_size: u64) -> Result<Self, GitError> {
+    pub(crate) fn from_work_tree(
+        repository: &Repository,
+        max_file_size: u64,
+    ) -> Result<Self, GitError> {
         let mut builder = TreeBuilder::new(&repository.root, max_file_size);
         builder.add_work_tree(repository, "")?;
         Ok(builder.finish())
     }
 
     /// Lists a directory without running git.
-    pub fn from_directory(root: &Path, max_file_size: u64) -> Self {
+    pub(crate) fn from_directory(root: &Path, max_file_size: u64) -> Self {
         let mut builder = TreeBuilder::new(root, max_file_size);
         let walk = WalkBuilder::new(root)
             .hidden(false)

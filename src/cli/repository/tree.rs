@@ -25,7 +25,7 @@ pub(in crate::cli) enum SkipReason {
 
 impl SkipReason {
     /// Describes how to make the contents available.
-    pub fn help(&self) -> &'static str {
+    pub(crate) fn help(&self) -> &'static str {
         match self {
             Self::TooLarge(_) => "raise the limit with --max-file-size",
             Self::MissingSubmodule => {
@@ -82,7 +82,7 @@ pub(super) struct TreeEntry {
 }
 
 impl TreeEntry {
-    pub fn new(storage: FileStorage, id: Option<&str>) -> Self {
+    pub(crate) fn new(storage: FileStorage, id: Option<&str>) -> Self {
         Self {
             storage,
             id: id.map(str::to_owned),
@@ -106,7 +106,7 @@ pub(in crate::cli) struct FileTree {
 
 impl FileTree {
     /// Returns a copy in which `path`, and every link to it, has other contents. Nothing is written.
-    pub fn with_contents(&self, path: &str, bytes: Vec<u8>) -> Self {
+    pub(crate) fn with_contents(&self, path: &str, bytes: Vec<u8>) -> Self {
         let entry = TreeEntry::new(FileStorage::Memory(bytes.into()), None);
         let (mut tree, path) = (self.clone(), self.real_path(path));
         for link in tree.entries.values_mut() {
@@ -119,7 +119,7 @@ impl FileTree {
     }
 
     /// Lists `path` itself if it is a file, or the files inside it, in order.
-    pub fn files_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
+    pub(crate) fn files_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
         let from = self
             .entries
             .range::<str, _>((Bound::Included(path), Bound::Unbounded));
@@ -131,7 +131,7 @@ impl FileTree {
 
     /// Lists the YAML and JSON files in `path`, and unavailable directories that may contain some.
     /// A link to a manifest in the same directory is omitted, because it would be a duplicate.
-    pub fn manifests_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
+    pub(crate) fn manifests_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
         let mut files = self.files_in(path);
         files.retain(|file| {
             let target = self.real_path(file);
@@ -155,7 +155,7 @@ impl FileTree {
     }
 
     /// Returns whether `path` is a file, or a directory with files.
-    pub fn has_files_in(&self, path: &str) -> bool {
+    pub(crate) fn has_files_in(&self, path: &str) -> bool {
         let prefix = format!("{path}/");
         let mut following = self.entries.range(prefix.clone()..);
         path.is_empty() && !self.entries.is_empty()
@@ -166,12 +166,12 @@ impl FileTree {
     }
 
     /// Returns the git object ID of a file, unless it is untracked or modified.
-    pub fn object_id(&self, path: &str) -> Option<&str> {
+    pub(crate) fn object_id(&self, path: &str) -> Option<&str> {
         self.entries.get(path)?.id.as_deref()
     }
 
     /// Lists the files that were added, modified or deleted since `base`, in order.
-    pub fn changed_files<'t>(&'t self, base: &'t Self) -> Vec<&'t str> {
+    pub(crate) fn changed_files<'t>(&'t self, base: &'t Self) -> Vec<&'t str> {
         let deleted = base.entries.keys().filter(|path| !self.contains(path));
         let mut paths: Vec<&str> = self
             .entries
@@ -184,12 +184,12 @@ impl FileTree {
         paths
     }
 
-    pub fn contains(&self, path: &str) -> bool {
+    pub(crate) fn contains(&self, path: &str) -> bool {
         self.entries.contains_key(path)
     }
 
     /// Resolves symbolic links in the path of a file.
-    pub fn real_path<'t>(&'t self, path: &'t str) -> &'t str {
+    pub(crate) fn real_path<'t>(&'t self, path: &'t str) -> &'t str {
         self.entries
             .get(path)
             .and_then(|entry| entry.link_target.as_deref())
@@ -197,13 +197,13 @@ impl FileTree {
     }
 
     /// Converts a normalized absolute path. Returns `None` if it is outside the tree.
-    pub fn relative_path(&self, path: &Path) -> Option<String> {
+    pub(crate) fn relative_path(&self, path: &Path) -> Option<String> {
         let path = path.strip_prefix(&self.root).ok()?.to_string_lossy();
         Some(path.replace(std::path::MAIN_SEPARATOR, "/"))
     }
 
     /// Returns whether `path` has the same contents in both trees, or exists in neither.
-    pub fn is_unchanged(&self, other: &Self, path: &str) -> bool {
+    pub(crate) fn is_unchanged(&self, other: &Self, path: &str) -> bool {
         match (self.entries.get(path), other.entries.get(path)) {
             (Some(left), Some(right)) => match (&left.id, &right.id) {
                 (Some(left), Some(right)) => left == right,
@@ -216,7 +216,7 @@ impl FileTree {
     }
 
     /// Reads a file as it would be checked out.
-    pub fn read(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
+    pub(crate) fn read(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
         let entry = self
             .entries
             .get(path)
@@ -256,13 +256,13 @@ impl FileTree {
     }
 
     /// Reads a file as text. An unavailable file is empty.
-    pub fn read_lossy(&self, path: &str) -> String {
+    pub(crate) fn read_lossy(&self, path: &str) -> String {
         crate::base::yaml::decode_text(self.read(path).unwrap_or_default())
             .unwrap_or_else(|(_, text)| text)
     }
 
     /// Reads a regular file from disk even if git ignores it, unless it resolves outside the root.
-    pub fn read_ignored(&self, path: &str) -> Option<Vec<u8>> {
+    pub(crate) fn read_ignored(&self, path: &str) -> Option<Vec<u8>> {
         let absolute = self.root.join(path);
         Confinement::at(&self.root).check(&absolute).ok()?;
         absolute.is_file().then(|| self.read_from_disk(path).ok())?

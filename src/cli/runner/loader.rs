@@ -41,7 +41,7 @@ pub(in crate::cli) struct Loader<'a> {
 
 impl<'a> Loader<'a> {
     /// Reads the configuration file.
-    pub fn new(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Self> {
+    pub(crate) fn new(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Self> {
         let mut reader = InputReader::new(request.options, io)?;
         let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
         let exports = reader.exports_mut();
@@ -96,7 +96,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Loads a folder for the language server, which reports each error and carries on.
-    pub fn load_folder(&self, io: &mut Io<'_>) -> LoadedInputs<'a> {
+    pub(crate) fn load_folder(&self, io: &mut Io<'_>) -> LoadedInputs<'a> {
         let paths = (&self.paths[..], &self.with[..]);
         let mut loaded = self.read_files(
             paths,
@@ -118,7 +118,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Loads two revisions. The newer one is primary.
-    pub fn load_revisions(
+    pub(crate) fn load_revisions(
         &self,
         revisions: RevisionManifests,
         io: &mut Io<'_>,
@@ -158,7 +158,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Fails if the largest manifest of a work tree cannot be read into memory.
-    pub fn ensure_memory_for(&self, tree: &FileTree) -> CliResult<()> {
+    pub(crate) fn ensure_memory_for(&self, tree: &FileTree) -> CliResult<()> {
         let paths = tree.manifests_in("").into_iter();
         let sizes = paths.map(|path| tree.root.join(path)).filter_map(|path| {
             let size = path.metadata().ok()?.len();

@@ -57,7 +57,7 @@ pub(super) struct InputRequest<'a> {
 }
 
 impl<'a> InputRequest<'a> {
-    pub fn new(options: &'a InputArgs, paths: &'a [PathBuf]) -> Self {
+    pub(crate) fn new(options: &'a InputArgs, paths: &'a [PathBuf]) -> Self {
         Self {
             options,
             paths,
@@ -81,7 +81,7 @@ impl<'a> InputRequest<'a> {
     }
 
     /// Adds the settings of a command that reports findings.
-    pub fn with_rules(self, rules: &'a SettingsArgs) -> Self {
+    pub(crate) fn with_rules(self, rules: &'a SettingsArgs) -> Self {
         Self {
             with: &rules.context.with,
             gates: Some(&rules.gates),
@@ -118,7 +118,7 @@ pub(super) struct LoadedInputs<'a> {
 
 impl LoadedInputs<'_> {
     /// The name of the landscape that the files belong to, if one is configured.
-    pub fn landscape(&self) -> Option<&str> {
+    pub(crate) fn landscape(&self) -> Option<&str> {
         self.landscape.as_deref()
     }
 
@@ -196,7 +196,7 @@ impl LoadedInputs<'_> {
     }
 
     /// Returns the primary, context and old files, in that order.
-    pub fn all(&self) -> Vec<InputFile> {
+    pub(crate) fn all(&self) -> Vec<InputFile> {
         [&self.primary[..], &self.context[..], &self.old[..]].concat()
     }
 

@@ -38,12 +38,12 @@ pub(super) struct LoadedConfig {
 }
 
 impl LoadedConfig {
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         self.sources.get(self.id).name()
     }
 
     /// Returns the line and column at which `span` starts.
-    pub fn position(&self, span: crate::base::source::Span) -> LineColumn {
+    pub(crate) fn position(&self, span: crate::base::source::Span) -> LineColumn {
         self.sources.get(self.id).position(span.start)
     }
 }

@@ -52,7 +52,7 @@ pub(crate) struct Transfer<'a> {
 impl Transfer<'_> {
     /// Extends `texts` until the object is rendered as intended. `rendered` is the result of the
     /// initial `texts`, and `render` returns the result of others unless they fail to render.
-    pub fn run(
+    pub(crate) fn run(
         self,
         texts: &mut FileTexts,
         mut rendered: String,

@@ -26,7 +26,7 @@ pub(super) struct SourceDocument<'t> {
 
 impl<'t> SourceDocument<'t> {
     /// `masked` is the result of [`mask_expressions`] for `text`.
-    pub fn parse_all(file: FileId, text: &'t str, masked: &'t str) -> Vec<Self> {
+    pub(crate) fn parse_all(file: FileId, text: &'t str, masked: &'t str) -> Vec<Self> {
         let parse = |text: &'t str, masked: &'t str, offset: u32| {
             let documents = yaml::read(masked)
                 .into_iter()
@@ -62,11 +62,11 @@ impl<'t> SourceDocument<'t> {
         documents
     }
 
-    pub fn layout(&self) -> SourceLayout<'_> {
+    pub(crate) fn layout(&self) -> SourceLayout<'_> {
         SourceLayout::for_document(self.text, &self.document)
     }
 
-    pub fn tree(&self) -> &Tree<'_> {
+    pub(crate) fn tree(&self) -> &Tree<'_> {
         &self.document.tree
     }
 }
@@ -161,7 +161,7 @@ pub(super) struct OriginIndex<'t> {
 }
 
 impl<'t> OriginIndex<'t> {
-    pub fn new(documents: &'t [SourceDocument<'t>]) -> Self {
+    pub(crate) fn new(documents: &'t [SourceDocument<'t>]) -> Self {
         let (mut containers, mut items) = (Occurrences::new(), Occurrences::new());
         for (number, document) in documents.iter().enumerate() {
             let tree = document.tree();
@@ -190,12 +190,12 @@ impl<'t> OriginIndex<'t> {
     }
 
     /// Returns the origins of the changed collection, most likely first.
-    pub fn origins(&mut self, change: &Change<'_>) -> Vec<Origin> {
+    pub(crate) fn origins(&mut self, change: &Change<'_>) -> Vec<Origin> {
         self.rank(change.current, &change.ancestors)
     }
 
     /// Returns the most likely position of the changed item, or of the nearest collection around it.
-    pub fn best_location(&mut self, change: &Change<'_>) -> Option<(FileId, u32)> {
+    pub(crate) fn best_location(&mut self, change: &Change<'_>) -> Option<(FileId, u32)> {
         let mut ancestors = change.ancestors.clone();
         if let (Operation::Delete(name), Some((_, list))) = (&change.operation, ancestors.last()) {
             let (_, item) = *members(change.current, *list).get(name)?;

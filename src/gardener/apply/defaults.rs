@@ -16,7 +16,7 @@ use crate::gardener::shoot::{DefaultedValue, ProfileCatalog, list_defaulted_fiel
 ///
 /// Its other defaults are constants, so it makes no difference whether they are retained.
 /// `had_capabilities` says whether the previously stored profile had `machineCapabilities`.
-pub fn add_profile_defaults(
+pub(crate) fn add_profile_defaults(
     overlay: &mut FieldOverlay,
     request: &CloudProfile<'_>,
     had_capabilities: bool,
@@ -84,7 +84,7 @@ fn capabilities_to_json(capabilities: &[Capability<'_>]) -> Json {
 }
 
 /// Records the inactive versions and empty images that the API server does not store.
-pub fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &DroppedVersions) {
+pub(crate) fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &DroppedVersions) {
     for (image, index) in dropped.positions() {
         overlay.remove(version_list(image).index(index));
     }
@@ -94,7 +94,7 @@ pub fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &DroppedVers
 }
 
 /// Records the differences between a Shoot as it was sent and as it is stored.
-pub fn add_shoot_defaults<'a>(
+pub(crate) fn add_shoot_defaults<'a>(
     overlay: &mut FieldOverlay,
     request: &Shoot<'a>,
     stored: &Shoot<'a>,

@@ -13,12 +13,12 @@ use crate::base::yaml::NodeValue;
 use crate::gardener::apply::overlay::FieldOverlay;
 
 /// The annotation in which client-side apply records the manifest.
-pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// The field that identifies an entry of the list named `list`. Other lists are replaced whole, and
 /// so are the zones of a worker pool, which are strings.
 #[must_use]
-pub fn merge_key(list: &str) -> Option<&'static str> {
+pub(crate) fn merge_key(list: &str) -> Option<&'static str> {
     match list {
         "machineImages" | "machineTypes" | "volumeTypes" | "regions" | "zones" | "workers" => {
             Some("name")
@@ -38,7 +38,7 @@ pub(super) fn is_opaque(field: &str) -> bool {
 
 /// Returns the fields of the stored `spec` and the annotations that survive when `manifest` is applied.
 #[must_use]
-pub fn retained_fields<'t>(
+pub(crate) fn retained_fields<'t>(
     stored: Cursor<'t>,
     last_applied: Option<Cursor<'t>>,
     manifest: Cursor<'t>,
@@ -224,7 +224,7 @@ fn entries_by_key<'t>(
 
 /// A list entry with the same merge key as an earlier one.
 #[derive(Debug)]
-pub struct RepeatedKey<'t> {
+pub(crate) struct RepeatedKey<'t> {
     /// The path of the later entry.
     pub entry: FieldPath,
     /// The repeated name or version.
@@ -235,7 +235,7 @@ pub struct RepeatedKey<'t> {
 
 /// Finds the repeated keys in the merged lists of a manifest.
 #[must_use]
-pub fn repeated_keys(manifest: Cursor<'_>) -> Vec<RepeatedKey<'_>> {
+pub(crate) fn repeated_keys(manifest: Cursor<'_>) -> Vec<RepeatedKey<'_>> {
     let mut repeated = Vec::new();
     find_repeated_keys(manifest.field("spec"), &Path::new("spec"), &mut repeated);
     repeated

@@ -7,12 +7,12 @@ mod populated;
 mod size;
 mod versions;
 
-pub use defaults::{add_profile_defaults, add_shoot_defaults, remove_dropped_versions};
-pub use merge::{LAST_APPLIED, RepeatedKey, merge_key, repeated_keys, retained_fields};
-pub use overlay::FieldOverlay;
+pub(crate) use defaults::{add_profile_defaults, add_shoot_defaults, remove_dropped_versions};
+pub(crate) use merge::{LAST_APPLIED, RepeatedKey, merge_key, repeated_keys, retained_fields};
+pub(crate) use overlay::FieldOverlay;
 pub(crate) use populated::{
     POPULATED_FIELDS, PopulatedField, Populator, StoredDependency, assume_stored_values, field_at,
     is_exported,
 };
-pub use size::{defaults_size, managed_fields_size};
-pub use versions::{ShootVersions, VersionField, has_unresolved_versions};
+pub(crate) use size::{defaults_size, managed_fields_size};
+pub(crate) use versions::{ShootVersions, VersionField, has_unresolved_versions};

@@ -10,7 +10,7 @@ use crate::base::yaml::{EditStep, NodeId, YamlDocument};
 /// Values that are added to, replaced in or removed from a manifest. List indexes refer to the
 /// manifest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct FieldOverlay(BTreeMap<FieldPath, Option<Json>>);
+pub(crate) struct FieldOverlay(BTreeMap<FieldPath, Option<Json>>);
 
 impl EditStep for PathStep {
     fn key(&self) -> Option<&str> {
@@ -36,7 +36,7 @@ impl Extend<(FieldPath, Option<Json>)> for FieldOverlay {
 
 impl FieldOverlay {
     /// Sets a scalar, or adds a collection that the manifest does not have.
-    pub fn set(&mut self, path: FieldPath, value: Json) {
+    pub(crate) fn set(&mut self, path: FieldPath, value: Json) {
         match value {
             Json::Object(fields) if !fields.is_empty() => {
                 for (name, value) in fields {
@@ -55,7 +55,7 @@ impl FieldOverlay {
     }
 
     /// Removes a field or a list entry.
-    pub fn remove(&mut self, path: FieldPath) {
+    pub(crate) fn remove(&mut self, path: FieldPath) {
         self.0.insert(path, None);
     }
 
@@ -66,18 +66,18 @@ impl FieldOverlay {
 
     /// Whether the object equals its manifest.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// The paths of all changed values, in sorted order.
-    pub fn paths(&self) -> impl Iterator<Item = &FieldPath> {
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &FieldPath> {
         self.0.keys()
     }
 
     /// Builds a document whose root is the manifest at `object` with these changes.
     #[must_use]
-    pub fn apply_to<'s>(
+    pub(crate) fn apply_to<'s>(
         &self,
         document: &YamlDocument<'_>,
         text: &'s str,

@@ -54,12 +54,12 @@ pub(crate) static POPULATED_FIELDS: [PopulatedField; 5] = [
 ];
 
 impl PopulatedField {
-    pub fn value_in<'t>(&self, shoot: Cursor<'t>) -> Cursor<'t> {
+    pub(crate) fn value_in<'t>(&self, shoot: Cursor<'t>) -> Cursor<'t> {
         field_at(shoot, self.path)
     }
 
     /// Whether `shoot` would get `value` without the field. Only the node mask is certain.
-    pub fn is_default(&self, shoot: Cursor<'_>, value: Cursor<'_>) -> bool {
+    pub(crate) fn is_default(&self, shoot: Cursor<'_>, value: Cursor<'_>) -> bool {
         match self.populator {
             Populator::Scheduler => false,
             Populator::SeedRange(range) => *value.string() == range,
@@ -75,7 +75,7 @@ impl PopulatedField {
 
     /// Whether the value that `new` sets differs from any that `old` can have been given. Without
     /// DNS settings, a scheduled Shoot has a default domain, which starts with its name.
-    pub fn contradicts_default(&self, [old, new]: [Cursor<'_>; 2]) -> bool {
+    pub(crate) fn contradicts_default(&self, [old, new]: [Cursor<'_>; 2]) -> bool {
         let name = *field_at(new, "metadata.name").string();
         self.populator == Populator::DefaultDomain
             && !field_at(old, "spec.dns").is_set()
@@ -83,7 +83,7 @@ impl PopulatedField {
     }
 
     /// Whether a field manager has written this field by other means than an apply.
-    pub fn has_foreign_owner(&self, export: Cursor<'_>) -> bool {
+    pub(crate) fn has_foreign_owner(&self, export: Cursor<'_>) -> bool {
         let owners = field_at(export, "metadata.managedFields").list(|entry| {
             let steps = self.path.split('.');
             let owned = steps.fold(entry.field("fieldsV1"), |fields, name| {
@@ -96,7 +96,7 @@ impl PopulatedField {
         owners.contains(&true)
     }
 
-    pub fn describe_default(&self) -> &'static str {
+    pub(crate) fn describe_default(&self) -> &'static str {
         match self.populator {
             Populator::Scheduler => "the Seed that the scheduler chose",
             Populator::SeedRange(_) => "the default range of the Seed",

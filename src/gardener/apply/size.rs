@@ -6,7 +6,7 @@ use crate::gardener::apply::merge::{is_opaque, merge_key};
 
 /// The JSON size of a profile's defaults. A NamespacedCloudProfile only gets `usable`.
 #[must_use]
-pub fn defaults_size(profile: &CloudProfile<'_>, is_namespaced: bool) -> u64 {
+pub(crate) fn defaults_size(profile: &CloudProfile<'_>, is_namespaced: bool) -> u64 {
     const USABLE: &str = r#","usable":true"#;
     let mut size = 0;
     let mut add =
@@ -39,7 +39,7 @@ pub fn defaults_size(profile: &CloudProfile<'_>, is_namespaced: bool) -> u64 {
 
 /// The JSON size of the `managedFields` that server-side apply records for the fields of `object`.
 #[must_use]
-pub fn managed_fields_size(object: Cursor<'_>) -> u64 {
+pub(crate) fn managed_fields_size(object: Cursor<'_>) -> u64 {
     const FIELD: &str = r#""f:":{},"#;
     const ENTRY: &str = r#""k:{\"\":\"\"}":{".":{}},"#;
     let fields = object.map(|name, value| {

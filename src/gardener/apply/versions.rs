@@ -8,7 +8,7 @@ use crate::gardener::maintenance::Cluster;
 
 /// The Kubernetes version of the control plane, or a version of a worker pool.
 #[derive(Clone, Copy, Debug)]
-pub struct VersionField<'t> {
+pub(crate) struct VersionField<'t> {
     /// The index and name of the worker pool.
     pub pool: Option<(usize, &'t str)>,
     /// The image name, for an image version.
@@ -20,13 +20,13 @@ pub struct VersionField<'t> {
 impl<'t> VersionField<'t> {
     /// Whether the version has three parts, so that the API server does not resolve it.
     #[must_use]
-    pub fn is_complete(&self) -> bool {
+    pub(crate) fn is_complete(&self) -> bool {
         self.version.split('.').count() == 3
     }
 
     /// Whether the version is a prefix such as `1.33`.
     #[must_use]
-    pub fn is_partial(&self) -> bool {
+    pub(crate) fn is_partial(&self) -> bool {
         !self.version.is_empty() && !self.is_complete()
     }
 
@@ -39,7 +39,7 @@ impl<'t> VersionField<'t> {
 
     /// The path used in validation errors.
     #[must_use]
-    pub fn path(&self) -> FieldPath {
+    pub(crate) fn path(&self) -> FieldPath {
         let owner = match self.pool {
             Some((index, _)) => FieldPath::from("spec.provider.workers").index(index),
             None => FieldPath::from("spec"),
@@ -49,7 +49,7 @@ impl<'t> VersionField<'t> {
 
     /// The path used in server-side apply conflicts, which identifies worker pools by name.
     #[must_use]
-    pub fn managed_path(&self) -> String {
+    pub(crate) fn managed_path(&self) -> String {
         let field = self.relative_path();
         match self.pool {
             Some((_, name)) => format!(".spec.provider.workers[name={name:?}].{field}"),
@@ -59,7 +59,7 @@ impl<'t> VersionField<'t> {
 
     /// Whether the `fieldsV1` of a `managedFields` entry includes this field.
     #[must_use]
-    pub fn is_listed_in(&self, fields: Cursor<'_>) -> bool {
+    pub(crate) fn is_listed_in(&self, fields: Cursor<'_>) -> bool {
         let mut owner = fields.field("f:spec");
         if let Some((_, name)) = self.pool {
             owner = owner
@@ -75,7 +75,7 @@ impl<'t> VersionField<'t> {
 
     /// The value of this field in `cluster`, which describes the same Shoot.
     #[must_use]
-    pub fn value_in<'c>(&self, cluster: &Cluster<'c>) -> Option<&'c str> {
+    pub(crate) fn value_in<'c>(&self, cluster: &Cluster<'c>) -> Option<&'c str> {
         let Some((index, _)) = self.pool else {
             return Some(cluster.kubernetes);
         };
@@ -93,7 +93,7 @@ impl<'t> VersionField<'t> {
 
 /// All version fields of a Shoot.
 #[derive(Debug, Default)]
-pub struct ShootVersions<'t> {
+pub(crate) struct ShootVersions<'t> {
     /// The control plane's version, followed by those of each worker pool.
     pub fields: Vec<VersionField<'t>>,
     index: HashMap<(Option<&'t str>, bool), usize>,
@@ -102,7 +102,7 @@ pub struct ShootVersions<'t> {
 impl<'t> ShootVersions<'t> {
     /// Reads the version fields, including omitted ones that the API server defaults.
     #[must_use]
-    pub fn read(shoot: Cursor<'t>) -> Self {
+    pub(crate) fn read(shoot: Cursor<'t>) -> Self {
         let fields = read_fields(shoot);
         let index = fields.iter().map(VersionField::key).zip(0..).collect();
         Self { fields, index }
@@ -110,7 +110,7 @@ impl<'t> ShootVersions<'t> {
 
     /// Finds the counterpart of a field from another revision of the Shoot, unless it is omitted.
     #[must_use]
-    pub fn get(&self, field: &VersionField<'t>) -> Option<&VersionField<'t>> {
+    pub(crate) fn get(&self, field: &VersionField<'t>) -> Option<&VersionField<'t>> {
         let field = self.fields.get(*self.index.get(&field.key())?)?;
         (!field.version.is_empty()).then_some(field)
     }
@@ -118,7 +118,7 @@ impl<'t> ShootVersions<'t> {
 
 /// Whether a Shoot manifest omits or abbreviates a version.
 #[must_use]
-pub fn has_unresolved_versions(shoot: Cursor<'_>) -> bool {
+pub(crate) fn has_unresolved_versions(shoot: Cursor<'_>) -> bool {
     !read_fields(shoot).iter().all(VersionField::is_complete)
 }
 

@@ -28,7 +28,7 @@ pub(super) struct InUse<'t> {
 
 impl<'t> InUse<'t> {
     /// Parses the current version. Returns `None` if it is invalid.
-    pub fn parse(text: &'t str) -> Option<Self> {
+    pub(crate) fn parse(text: &'t str) -> Option<Self> {
         Version::parse(text).map(|number| Self {
             number,
             same_minor: NormalisedComparison::new(Operator::Tilde, text),
@@ -36,7 +36,7 @@ impl<'t> InUse<'t> {
     }
 
     /// Whether `number`, which must not be lower than this version, has the same minor.
-    pub fn is_same_minor(&self, number: &Version<'_>) -> bool {
+    pub(crate) fn is_same_minor(&self, number: &Version<'_>) -> bool {
         self.same_minor.admits(number)
     }
 }

@@ -53,7 +53,7 @@ pub(super) struct VersionTimeline<'t> {
 }
 
 impl<'t> VersionTimeline<'t> {
-    pub fn new<'v>(
+    pub(crate) fn new<'v>(
         versions: impl Iterator<Item = (&'v ExpirableVersion<'t>, Option<Version<'t>>)>,
         now: Time,
         until: Time,
@@ -140,7 +140,7 @@ impl UpgradeGroup {
 
 impl<'l, 't> CandidateIndex<'l, 't> {
     /// `compatible` indicates for each entry whether it passes the filters.
-    pub fn new(line: &'l VersionTimeline<'t>, compatible: Vec<bool>) -> Self {
+    pub(crate) fn new(line: &'l VersionTimeline<'t>, compatible: Vec<bool>) -> Self {
         let mut candidates = Self {
             line,
             fits: compatible,
@@ -171,7 +171,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     }
 
     /// Applies the classification changes up to the given time.
-    pub fn advance(&mut self, to: Time) {
+    pub(crate) fn advance(&mut self, to: Time) {
         let line = self.line;
         while let Some((at, entry, state)) = line.changes.get(self.changed)
             && *at <= to
@@ -199,21 +199,21 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         };
     }
 
-    pub fn fits(&self, entry: usize) -> bool {
+    pub(crate) fn fits(&self, entry: usize) -> bool {
         self.fits[entry]
     }
 
-    pub fn is(&self, entry: usize, classification: Classification) -> bool {
+    pub(crate) fn is(&self, entry: usize, classification: Classification) -> bool {
         self.states[entry] == classification
     }
 
-    pub fn is_expired(&self, entry: usize) -> bool {
+    pub(crate) fn is_expired(&self, entry: usize) -> bool {
         self.is(entry, Classification::Expired)
     }
 
     /// Equivalent to `choose::automatic_target`. `takes` tests whether an entry is a valid target
     /// for the current version.
-    pub fn automatic(
+    pub(crate) fn automatic(
         &self,
         in_use: &InUse<'_>,
         reach: UpdateScope,
@@ -235,7 +235,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     }
 
     /// Whether `choose::forced_target` would find a target.
-    pub fn can_force(
+    pub(crate) fn can_force(
         &self,
         in_use: &InUse<'_>,
         next: ForcedUpdateScope,
@@ -263,7 +263,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     }
 
     /// Equivalent to `choose::forced_target`.
-    pub fn forced(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Option<usize> {
+    pub(crate) fn forced(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Option<usize> {
         let places = self.forceable(in_use, next);
         let (group, lowest) = match next {
             ForcedUpdateScope::Minor => (UpgradeGroup::Minor, &self.lowest_of_minor),
@@ -312,7 +312,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     }
 
     /// Equivalent to `choose::next_minor`.
-    pub fn next_minor(&self, in_use: &InUse<'_>) -> Option<usize> {
+    pub(crate) fn next_minor(&self, in_use: &InUse<'_>) -> Option<usize> {
         let next = (in_use.number.major, in_use.number.minor.checked_add(1)?);
         let minor_key = |number: &Version<'t>| (number.major, number.minor);
         let places = self.line.places(

@@ -31,7 +31,7 @@ pub(super) struct CauseCollector<'s, 'a> {
 }
 
 impl<'a> CauseCollector<'_, 'a> {
-    pub fn add(&mut self, effect: NodeEffect, field: &str, at: Cursor<'_>, kind: CauseKind) {
+    pub(crate) fn add(&mut self, effect: NodeEffect, field: &str, at: Cursor<'_>, kind: CauseKind) {
         let cause = NodeCause {
             effect,
             is_in_profile: matches!(kind, CauseKind::Resolved { .. }),
@@ -46,7 +46,7 @@ impl<'a> CauseCollector<'_, 'a> {
         }
     }
 
-    pub fn compare_versions(&mut self) {
+    pub(crate) fn compare_versions(&mut self) {
         let PoolPair { old, new, .. } = self.pair;
         let kubernetes = |pool: PoolView<'_, 'a>| match descend(pool.worker, "kubernetes.version") {
             own if own.is_set() => ("kubernetes.version", own),
@@ -109,7 +109,7 @@ impl<'a> CauseCollector<'_, 'a> {
         self.add(effect, field, written[1], kind);
     }
 
-    pub fn compare_triggers(&mut self) {
+    pub(crate) fn compare_triggers(&mut self) {
         let pair = self.pair;
         let switches_kubelet = pair.old.has_own_kubelet() != pair.new.has_own_kubelet();
         for trigger in TRIGGERS.iter().filter(|trigger| (trigger.applies)(&pair)) {
@@ -198,7 +198,7 @@ impl<'a> CauseCollector<'_, 'a> {
         self.add(trigger.effect, &format!("{prefix}{path}"), fields[1], kind);
     }
 
-    pub fn compare_sizes(&mut self) {
+    pub(crate) fn compare_sizes(&mut self) {
         let PoolPair { old, new, .. } = self.pair;
         let (before, after) = (&old.state.zones, &new.state.zones);
         let mut common = before.iter().zip(after);
@@ -225,7 +225,7 @@ impl<'a> CauseCollector<'_, 'a> {
 
     /// Handles an Azure Shoot that moves to one subnet per zone. Returns the zone that keeps the
     /// old subnet, if that move is the only reason to replace nodes.
-    pub fn compare_subnets(&mut self) -> Option<&'a str> {
+    pub(crate) fn compare_subnets(&mut self) -> Option<&'a str> {
         let PoolPair { old, new, .. } = self.pair;
         if self.pair.provider != "azure" {
             return None;
@@ -252,7 +252,7 @@ impl<'a> CauseCollector<'_, 'a> {
         kept.filter(|_| is_only_cause)
     }
 
-    pub fn compare_profiles(&mut self) {
+    pub(crate) fn compare_profiles(&mut self) {
         let PoolPair { old, new, .. } = self.pair;
         let (Some(before), Some(after)) = (old.shoot.profile, new.shoot.profile) else {
             return;

@@ -101,7 +101,7 @@ pub(crate) struct ZoneChange {
 
 impl ZoneChange {
     /// The nodes that are removed at once, given that the count is anywhere in the old range.
-    pub fn removed_nodes(&self) -> NodeRange {
+    pub(crate) fn removed_nodes(&self) -> NodeRange {
         let before = self.before.unwrap_or_default();
         let limit = self.after.unwrap_or_default().maximum;
         NodeRange {
@@ -131,25 +131,25 @@ pub(crate) struct PoolChange {
 
 impl PoolChange {
     /// Whether nodes are replaced or updated in place.
-    pub fn updates_nodes(&self) -> bool {
+    pub(crate) fn updates_nodes(&self) -> bool {
         matches!(self.action, NodeAction::Roll | NodeAction::InPlace)
     }
 
     /// Whether anything but the pool's size changes.
-    pub fn has_action(&self) -> bool {
+    pub(crate) fn has_action(&self) -> bool {
         self.action != NodeAction::None || self.restarts_kubelet
     }
 
-    pub fn is_resized(&self) -> bool {
+    pub(crate) fn is_resized(&self) -> bool {
         self.size_causes().next().is_some()
     }
 
-    pub fn removed_nodes(&self) -> NodeRange {
+    pub(crate) fn removed_nodes(&self) -> NodeRange {
         self.zones.iter().map(ZoneChange::removed_nodes).sum()
     }
 
     /// The size of the whole pool before and after the change.
-    pub fn sizes(&self) -> [NodeRange; 2] {
+    pub(crate) fn sizes(&self) -> [NodeRange; 2] {
         [
             self.zones.iter().filter_map(|zone| zone.before).sum(),
             self.zones.iter().filter_map(|zone| zone.after).sum(),
@@ -157,7 +157,7 @@ impl PoolChange {
     }
 
     /// The causes of the action.
-    pub fn action_causes(&self) -> impl Iterator<Item = &NodeCause> {
+    pub(crate) fn action_causes(&self) -> impl Iterator<Item = &NodeCause> {
         self.causes.iter().filter(|cause| match cause.effect {
             NodeEffect::Existence | NodeEffect::Replace | NodeEffect::Update => true,
             NodeEffect::Unknown => self.action == NodeAction::Unknown,
@@ -167,7 +167,7 @@ impl PoolChange {
     }
 
     /// The causes of the changed sizes.
-    pub fn size_causes(&self) -> impl Iterator<Item = &NodeCause> {
+    pub(crate) fn size_causes(&self) -> impl Iterator<Item = &NodeCause> {
         let causes = self.causes.iter();
         causes.filter(|cause| cause.effect == NodeEffect::Resize)
     }

@@ -30,12 +30,12 @@ impl NodeAction {
     }
 
     /// The action for a pool whose image version changes.
-    pub fn for_image_update(is_in_place: bool) -> Self {
+    pub(crate) fn for_image_update(is_in_place: bool) -> Self {
         Self::for_effect(NodeEffect::Update, is_in_place)
     }
 
     /// The action for a pool whose Kubernetes version changes.
-    pub fn for_kubernetes_update(before: &str, after: &str, is_in_place: bool) -> Self {
+    pub(crate) fn for_kubernetes_update(before: &str, after: &str, is_in_place: bool) -> Self {
         Self::for_effect(kubernetes_effect(before, after), is_in_place)
     }
 }

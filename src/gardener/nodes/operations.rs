@@ -22,7 +22,7 @@ pub(super) struct RequestedOperations<'a> {
 }
 
 impl<'a> RequestedOperations<'a> {
-    pub fn new(old: &ShootState<'a>, new: &ShootState<'a>) -> Self {
+    pub(crate) fn new(old: &ShootState<'a>, new: &ShootState<'a>) -> Self {
         let (mut rollouts, mut reconciles) = (Vec::new(), false);
         for (key, timing) in ANNOTATIONS {
             let split = |shoot: &ShootState<'a>| {
@@ -59,7 +59,7 @@ impl<'a> RequestedOperations<'a> {
         }
     }
 
-    pub fn causes_for(&self, pool: &PoolState<'_>) -> Vec<NodeCause> {
+    pub(crate) fn causes_for(&self, pool: &PoolState<'_>) -> Vec<NodeCause> {
         let applicable = self.rollouts.iter().filter(|(cause, pools)| {
             pools.as_ref().is_none_or(|pools| pools.contains(pool.name))
                 && !(cause.effect == NodeEffect::Replace && pool.is_in_place())

@@ -23,7 +23,7 @@ pub(crate) struct NodeRange {
 }
 
 impl NodeRange {
-    pub fn exactly(count: u64) -> Self {
+    pub(crate) fn exactly(count: u64) -> Self {
         Self {
             minimum: count,
             maximum: count,
@@ -31,7 +31,7 @@ impl NodeRange {
     }
 
     /// `3–9 nodes`, `up to 5 nodes` or `1 node`.
-    pub fn describe(self) -> String {
+    pub(crate) fn describe(self) -> String {
         let noun = if self.maximum == 1 { "node" } else { "nodes" };
         match (self.minimum, self.maximum) {
             (_, 0) => "no nodes".to_owned(),
@@ -102,7 +102,7 @@ pub(crate) struct PoolState<'a> {
 
 impl<'a> PoolState<'a> {
     /// Reads the pools of a defaulted Shoot, in order.
-    pub fn read_all(shoot: &Shoot<'a>) -> Vec<Self> {
+    pub(crate) fn read_all(shoot: &Shoot<'a>) -> Vec<Self> {
         let workers = shoot.workers.iter();
         workers.map(|worker| Self::read(shoot, worker)).collect()
     }
@@ -130,7 +130,7 @@ impl<'a> PoolState<'a> {
         }
     }
 
-    pub fn is_in_place(&self) -> bool {
+    pub(crate) fn is_in_place(&self) -> bool {
         self.strategy != UpdateStrategy::AutoRolling
     }
 
@@ -171,7 +171,7 @@ impl<'a> ShootState<'a> {
     }
 
     /// Without a profile nothing is defaulted, but a pool still keeps an image that it omits.
-    pub fn keep_omitted_images(&mut self, stored: &Self) {
+    pub(crate) fn keep_omitted_images(&mut self, stored: &Self) {
         let stored: HashMap<_, _> = stored.pools.iter().map(|pool| (pool.name, pool)).collect();
         for pool in self
             .pools
@@ -186,12 +186,12 @@ impl<'a> ShootState<'a> {
         }
     }
 
-    pub fn is_hibernated(&self) -> bool {
+    pub(crate) fn is_hibernated(&self) -> bool {
         is_hibernated(self.object)
     }
 
     /// Whether the API server would allow this Shoot to be deleted.
-    pub fn confirms_deletion(&self) -> bool {
+    pub(crate) fn confirms_deletion(&self) -> bool {
         let value = self.annotation("confirmation.gardener.cloud/deletion");
         matches!(*value.string(), "true" | "True" | "TRUE" | "t" | "T" | "1")
     }
@@ -233,7 +233,7 @@ impl<'a> ProfileNodeSettings<'a> {
     }
 
     /// Whether a Shoot can be affected even though none of its versions changes.
-    pub fn differs_from(&self, other: &Self) -> bool {
+    pub(crate) fn differs_from(&self, other: &Self) -> bool {
         let [own_domains, other_domains] =
             [self, other].map(|profile| descend(profile.cloud_profile.1, FAULT_DOMAINS));
         let mut bundles = self.ca_bundles().into_iter().zip(other.ca_bundles());
@@ -261,12 +261,12 @@ pub(super) struct PoolView<'s, 'a> {
 }
 
 impl<'a> PoolView<'_, 'a> {
-    pub fn has_own_kubelet(&self) -> bool {
+    pub(crate) fn has_own_kubelet(&self) -> bool {
         descend(self.worker, "kubernetes.kubelet").is_set()
     }
 
     /// The effective kubelet settings. The pool's section replaces the cluster's as a whole.
-    pub fn kubelet(&self) -> Cursor<'a> {
+    pub(crate) fn kubelet(&self) -> Cursor<'a> {
         if self.has_own_kubelet() {
             descend(self.worker, "kubernetes.kubelet")
         } else {

@@ -14,7 +14,7 @@ use crate::gardener::provider::regional::{self, RegionalProvider};
 use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{CORE_IMAGES, IMAGES, Provider, schema, worker_status};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "alicloud",
     title: "Alibaba Cloud",
     api_version: "alicloud.provider.extensions.gardener.cloud/v1alpha1",

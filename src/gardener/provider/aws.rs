@@ -17,7 +17,7 @@ use crate::gardener::provider::regional::{self, RegionalProvider};
 use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{CORE_IMAGES, IMAGES, Provider, schema, worker_status};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "aws",
     title: "AWS",
     api_version: "aws.provider.extensions.gardener.cloud/v1alpha1",

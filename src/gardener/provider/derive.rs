@@ -11,11 +11,11 @@ use crate::gardener::provider::config::{ProviderFlavor, ProviderImages, Provider
 
 /// Derives a version's flavors from its entries in source order. `None` leaves the version
 /// unchanged.
-pub type DeriveFlavors = for<'t> fn(&[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>>;
+pub(crate) type DeriveFlavors = for<'t> fn(&[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>>;
 
 /// Overwrites the flavors of every version listed in `providerConfig`. For duplicate images or
 /// versions, only the first is updated. The profile must define capabilities.
-pub fn overwrite_flavors<'t>(
+pub(crate) fn overwrite_flavors<'t>(
     core: &mut CloudProfile<'t>,
     config: &ProviderImages<'t>,
     derive: DeriveFlavors,
@@ -52,7 +52,7 @@ pub fn overwrite_flavors<'t>(
 
 /// Copies provider flavors unchanged.
 #[must_use]
-pub fn verbatim<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
+pub(crate) fn verbatim<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
     let core = |flavor: &ProviderFlavor<'t>| CoreFlavor {
         at: flavor.at,
         span: Span::default(),
@@ -63,7 +63,7 @@ pub fn verbatim<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
 
 /// Builds one flavor per architecture, sorted, each with the span of its first occurrence.
 #[must_use]
-pub fn one_an_architecture<'t>(
+pub(crate) fn one_an_architecture<'t>(
     architectures: impl Iterator<Item = Spanned<&'t str>>,
 ) -> Vec<CoreFlavor<'t>> {
     let mut first: BTreeMap<&'t str, Span> = BTreeMap::new();

@@ -16,7 +16,7 @@ use crate::gardener::provider::{CORE_IMAGES, IMAGES};
 
 /// All `providerConfig` entries for one version.
 #[derive(Debug)]
-pub struct VersionEntries<'a, 't> {
+pub(crate) struct VersionEntries<'a, 't> {
     /// The entries in source order.
     pub entries: Vec<&'a ProviderVersion<'t>>,
     architectures: BTreeSet<&'t str>,
@@ -24,7 +24,7 @@ pub struct VersionEntries<'a, 't> {
 
 impl<'a, 't> VersionEntries<'a, 't> {
     #[must_use]
-    pub fn new(mapped: MappedImage<'a, 't>, version: &str) -> Self {
+    pub(crate) fn new(mapped: MappedImage<'a, 't>, version: &str) -> Self {
         let entries: Vec<&'a ProviderVersion<'t>> = mapped.entries(version).collect();
         let architectures = entries.iter().map(|entry| entry.architecture()).collect();
         Self {
@@ -36,20 +36,20 @@ impl<'a, 't> VersionEntries<'a, 't> {
     /// Returns the first entry with flavors, which takes precedence, or `None` if all are legacy
     /// entries.
     #[must_use]
-    pub fn decisive(&self) -> Option<&'a ProviderVersion<'t>> {
+    pub(crate) fn decisive(&self) -> Option<&'a ProviderVersion<'t>> {
         first_with_flavors(&self.entries)
     }
 
     /// Whether any entry has this legacy architecture.
     #[must_use]
-    pub fn has(&self, architecture: &str) -> bool {
+    pub(crate) fn has(&self, architecture: &str) -> bool {
         self.architectures.contains(architecture)
     }
 }
 
 /// The first entry with flavors.
 #[must_use]
-pub fn first_with_flavors<'a, 't>(
+pub(crate) fn first_with_flavors<'a, 't>(
     entries: &[&'a ProviderVersion<'t>],
 ) -> Option<&'a ProviderVersion<'t>> {
     entries
@@ -59,7 +59,7 @@ pub fn first_with_flavors<'a, 't>(
 }
 
 /// Checks that the legacy entry at `path` has a supported architecture.
-pub fn known_architecture<'t>(
+pub(crate) fn known_architecture<'t>(
     entry: &ProviderVersion<'t>,
     path: &crate::base::model::path::Path<'_>,
     faults: &mut WebhookErrors<'t>,
@@ -68,7 +68,7 @@ pub fn known_architecture<'t>(
 }
 
 /// Checks that the profile's images are mapped in `providerConfig`.
-pub fn compare<'t>(
+pub(crate) fn compare<'t>(
     mapping: &ImageMapping<'_, 't>,
     empty_images: EmptyImages,
     faults: &mut WebhookErrors<'t>,
@@ -108,12 +108,12 @@ pub fn compare<'t>(
 
 /// Returns the `providerConfig` entries for a profile version.
 #[must_use]
-pub fn group<'a, 't>(version: &CoreVersion<'a, 't>) -> VersionEntries<'a, 't> {
+pub(crate) fn group<'a, 't>(version: &CoreVersion<'a, 't>) -> VersionEntries<'a, 't> {
     VersionEntries::new(version.mapped, *version.version.version())
 }
 
 /// Checks that each architecture of a child's version has an entry (legacy parent).
-pub fn missing_listed<'t>(
+pub(crate) fn missing_listed<'t>(
     version: &ChildVersion<'_, 't>,
     group: &VersionEntries<'_, 't>,
     faults: &mut WebhookErrors<'t>,
@@ -125,7 +125,7 @@ pub fn missing_listed<'t>(
 
 /// Checks that each flavor of a child's version has an equal provider flavor, or an entry for each
 /// of its architectures (parent with capabilities).
-pub fn missing<'t>(
+pub(crate) fn missing<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     version: &ChildVersion<'_, 't>,
     group: &VersionEntries<'_, 't>,
@@ -183,13 +183,13 @@ fn unmapped_architecture<'t>(
 /// The architectures of each child version, taken from its flavors if the parent defines
 /// capabilities and from the legacy list otherwise.
 #[derive(Debug)]
-pub struct Architectures<'t> {
+pub(crate) struct Architectures<'t> {
     by_version: BTreeMap<(&'t str, &'t str), BTreeSet<&'t str>>,
 }
 
 impl<'t> Architectures<'t> {
     #[must_use]
-    pub fn new(child: &NamespacedProfileConfig<'_, 't>) -> Self {
+    pub(crate) fn new(child: &NamespacedProfileConfig<'_, 't>) -> Self {
         let mapping = &child.mapping;
         let by_version = child.own_versions().map(|(version_id, version)| {
             let listed = || {
@@ -221,7 +221,7 @@ impl<'t> Architectures<'t> {
     }
 
     /// Reports an entry whose architecture the child's version does not support.
-    pub fn excess(
+    pub(crate) fn excess(
         &self,
         child: &NamespacedProfileConfig<'_, 't>,
         version_id: ImageVersionName<'t>,
@@ -241,7 +241,9 @@ impl<'t> Architectures<'t> {
 
 /// The versions of a child whose entries have flavors.
 #[must_use]
-pub fn in_flavors<'t>(child: &NamespacedProfileConfig<'_, 't>) -> BTreeSet<(&'t str, &'t str)> {
+pub(crate) fn in_flavors<'t>(
+    child: &NamespacedProfileConfig<'_, 't>,
+) -> BTreeSet<(&'t str, &'t str)> {
     let versions = child
         .own_versions()
         .map(|(version_id, _)| version_id)
@@ -260,12 +262,12 @@ pub fn in_flavors<'t>(child: &NamespacedProfileConfig<'_, 't>) -> BTreeSet<(&'t 
 
 /// Returns an entry's (image, version) key.
 #[must_use]
-pub fn key<'t>(entry: &MappedVersion<'_, 't>) -> (&'t str, &'t str) {
+pub(crate) fn key<'t>(entry: &MappedVersion<'_, 't>) -> (&'t str, &'t str) {
     (entry.of().image, entry.of().version)
 }
 
 /// Returns the legacy architecture with its span.
 #[must_use]
-pub fn architecture<'t>(entry: &ProviderVersion<'t>) -> Spanned<&'t str> {
+pub(crate) fn architecture<'t>(entry: &ProviderVersion<'t>) -> Spanned<&'t str> {
     Spanned::new(entry.architecture(), entry.architecture.span)
 }

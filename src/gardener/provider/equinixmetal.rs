@@ -10,7 +10,7 @@ use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
 use crate::gardener::provider::mapping::{self, ImageMapping};
 use crate::gardener::provider::{Provider, legacy_only, schema};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "equinixmetal",
     title: "Equinix Metal",
     api_version: "equinixmetal.provider.extensions.gardener.cloud/v1alpha1",

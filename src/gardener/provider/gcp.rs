@@ -24,7 +24,7 @@ use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{IMAGES, Provider, derive, schema, worker_status};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "gcp",
     title: "GCP",
     api_version: "gcp.provider.extensions.gardener.cloud/v1alpha1",

@@ -11,7 +11,7 @@ use crate::gardener::provider::lookup::{
 use crate::gardener::provider::mapping::ImageMapping;
 use crate::gardener::provider::{Provider, SPEC, legacy_only};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "hcloud",
     title: "Hetzner Cloud",
     api_version: "hcloud.provider.extensions.gardener.cloud/v1alpha1",

@@ -4,7 +4,7 @@
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::{Provider, legacy_only, schema};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "ionos",
     title: "IONOS",
     api_version: "ionos.provider.extensions.gardener.cloud/v1alpha1",

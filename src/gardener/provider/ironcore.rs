@@ -22,7 +22,7 @@ use crate::gardener::provider::{
     CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, legacy_only, schema,
 };
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "ironcore",
     title: "IronCore",
     api_version: "ironcore.provider.extensions.gardener.cloud/v1alpha1",

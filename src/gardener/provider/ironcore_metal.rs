@@ -10,7 +10,7 @@ use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{Provider, derive, gcp, schema};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "ironcore-metal",
     title: "IronCore Metal",
     api_version: "ironcore-metal.provider.extensions.gardener.cloud/v1alpha1",

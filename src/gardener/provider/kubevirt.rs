@@ -10,7 +10,7 @@ use crate::gardener::provider::legacy_only::{self, KnownVersions};
 use crate::gardener::provider::mapping::{self, ImageMapping};
 use crate::gardener::provider::schema;
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "kubevirt",
     title: "KubeVirt",
     api_version: "kubevirt.provider.extensions.gardener.cloud/v1alpha1",

@@ -17,7 +17,7 @@ use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::settings::ProviderSettings;
 
 /// A base provider with no validation, NamespacedCloudProfile support or image lookup.
-pub const BASE: Provider = Provider {
+pub(crate) const BASE: Provider = Provider {
     name: "",
     title: "",
     api_version: "",
@@ -47,12 +47,12 @@ pub const BASE: Provider = Provider {
 
 /// The versions of each image of a profile.
 #[derive(Debug)]
-pub struct KnownVersions<'t>(BTreeMap<&'t str, BTreeSet<&'t str>>);
+pub(crate) struct KnownVersions<'t>(BTreeMap<&'t str, BTreeSet<&'t str>>);
 
 impl<'t> KnownVersions<'t> {
     /// Collects the versions from `spec.machineImages`.
     #[must_use]
-    pub fn new(core: &CloudProfile<'t>) -> Self {
+    pub(crate) fn new(core: &CloudProfile<'t>) -> Self {
         let mut known: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         for image in core.machine_images.iter() {
             known
@@ -65,7 +65,7 @@ impl<'t> KnownVersions<'t> {
 
     /// Checks that each provider image exists in the profile and lists exactly the same versions,
     /// each once and with an image reference. Profile images missing from the list are not checked.
-    pub fn compare(
+    pub(crate) fn compare(
         &self,
         images: &[ProviderImage<'t>],
         reference: &'static str,

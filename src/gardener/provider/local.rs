@@ -20,7 +20,7 @@ use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{IMAGES, Provider, schema, worker_status};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "local",
     title: "local",
     api_version: "local.provider.extensions.gardener.cloud/v1alpha1",

@@ -22,7 +22,7 @@ use crate::gardener::provider::{IMAGES, derive};
 
 /// Provider-specific options for regional image validation.
 #[derive(Debug)]
-pub struct RegionalProvider {
+pub(crate) struct RegionalProvider {
     /// The image reference field of a region mapping.
     pub reference: &'static str,
     /// Whether a version or flavor must have regions.
@@ -37,7 +37,7 @@ pub struct RegionalProvider {
 
 impl RegionalProvider {
     /// Validates the structure of a `providerConfig` version entry.
-    pub fn structure<'t>(
+    pub(crate) fn structure<'t>(
         &self,
         mapping: &ImageMapping<'_, 't>,
         entry: MappedVersion<'_, 't>,
@@ -118,7 +118,7 @@ impl RegionalProvider {
     }
 
     /// Checks that a version of a profile with capabilities is mapped in `providerConfig`.
-    pub fn compare<'t>(
+    pub(crate) fn compare<'t>(
         &self,
         mapping: &ImageMapping<'_, 't>,
         core: &CoreVersion<'_, 't>,
@@ -142,7 +142,7 @@ impl RegionalProvider {
     }
 
     /// Checks the images of a NamespacedCloudProfile.
-    pub fn validate_child<'t>(
+    pub(crate) fn validate_child<'t>(
         &self,
         child: &NamespacedProfileConfig<'_, 't>,
         faults: &mut WebhookErrors<'t>,
@@ -218,7 +218,7 @@ impl RegionalProvider {
 
 /// Whether any legacy region mapping has the given architecture.
 #[must_use]
-pub fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &str) -> bool {
+pub(crate) fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &str) -> bool {
     entry
         .regions
         .iter()
@@ -227,7 +227,7 @@ pub fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &str) -> b
 
 /// Derives flavors for `spec.machineImages`, or returns `None` if the entry uses neither format.
 #[must_use]
-pub fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<CoreFlavor<'t>>> {
+pub(crate) fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<CoreFlavor<'t>>> {
     if !entry.flavors.is_empty() {
         return Some(derive::verbatim(&entry.flavors));
     }
@@ -238,12 +238,12 @@ pub fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<CoreFlavor<
 
 /// Derives flavors from the last entry that uses either format.
 #[must_use]
-pub fn last_derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+pub(crate) fn last_derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     entries.iter().rev().find_map(|entry| derive_flavors(entry))
 }
 
 /// The candidates of an entry for a region.
-pub fn candidates<'a, 't>(
+pub(crate) fn candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,
     out: &mut Vec<FlavorCandidate<'a, 't>>,

@@ -3,7 +3,7 @@
 
 use crate::base::model::schema::{Field, Omit, Shape, Type};
 
-pub static ALICLOUD_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static ALICLOUD_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -54,7 +54,7 @@ static AWS_CAPACITYRESERVATION: Type = Type {
     ],
 };
 
-pub static AWS_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static AWS_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -186,7 +186,7 @@ static AWS_VOLUME: Type = Type {
     ],
 };
 
-pub static AWS_WORKERCONFIG: Type = Type {
+pub(crate) static AWS_WORKERCONFIG: Type = Type {
     name: "v1alpha1.WorkerConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -218,7 +218,7 @@ static AZURE_CLOUDCONFIGURATION: Type = Type {
     ],
 };
 
-pub static AZURE_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static AZURE_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -323,7 +323,7 @@ static AZURE_VOLUME: Type = Type {
     ],
 };
 
-pub static AZURE_WORKERCONFIG: Type = Type {
+pub(crate) static AZURE_WORKERCONFIG: Type = Type {
     name: "v1alpha1.WorkerConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -336,7 +336,7 @@ pub static AZURE_WORKERCONFIG: Type = Type {
     ],
 };
 
-pub static EQUINIXMETAL_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static EQUINIXMETAL_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -371,7 +371,7 @@ static GCP_BOOTVOLUME: Type = Type {
     ],
 };
 
-pub static GCP_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static GCP_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -457,7 +457,7 @@ static GCP_VOLUME: Type = Type {
     ],
 };
 
-pub static GCP_WORKERCONFIG: Type = Type {
+pub(crate) static GCP_WORKERCONFIG: Type = Type {
     name: "v1alpha1.WorkerConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -472,7 +472,7 @@ pub static GCP_WORKERCONFIG: Type = Type {
     ],
 };
 
-pub static IONOS_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static IONOS_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -509,7 +509,7 @@ static IONOS_REGIONSPEC: Type = Type {
     ],
 };
 
-pub static IRONCORE_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static IRONCORE_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -562,7 +562,7 @@ static IRONCORE_STORAGECLASSES: Type = Type {
     ],
 };
 
-pub static IRONCORE_METAL_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static IRONCORE_METAL_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -642,7 +642,7 @@ static IRONCORE_METAL_REGIONCONFIG: Type = Type {
     ],
 };
 
-pub static IRONCORE_METAL_WORKERCONFIG: Type = Type {
+pub(crate) static IRONCORE_METAL_WORKERCONFIG: Type = Type {
     name: "v1alpha1.WorkerConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -654,7 +654,7 @@ pub static IRONCORE_METAL_WORKERCONFIG: Type = Type {
     ],
 };
 
-pub static KUBEVIRT_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static KUBEVIRT_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -688,7 +688,7 @@ static KUBEVIRT_MACHINETYPE: Type = Type {
     ],
 };
 
-pub static LOCAL_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static LOCAL_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -738,7 +738,7 @@ static METAL_ALLOWEDNETWORKS: Type = Type {
     ],
 };
 
-pub static METAL_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static METAL_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -804,7 +804,7 @@ static METAL_REGISTRYMIRROR: Type = Type {
     ],
 };
 
-pub static OPENSTACK_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static OPENSTACK_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -952,7 +952,7 @@ static OPENSTACK_STORAGECLASSDEFINITION: Type = Type {
     ],
 };
 
-pub static OPENSTACK_WORKERCONFIG: Type = Type {
+pub(crate) static OPENSTACK_WORKERCONFIG: Type = Type {
     name: "v1alpha1.WorkerConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -983,7 +983,7 @@ static STACKIT_BASTION: Type = Type {
     ],
 };
 
-pub static STACKIT_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static STACKIT_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
@@ -1074,7 +1074,7 @@ static STACKIT_REGIONIDMAPPING: Type = Type {
     ],
 };
 
-pub static VSPHERE_CLOUDPROFILECONFIG: Type = Type {
+pub(crate) static VSPHERE_CLOUDPROFILECONFIG: Type = Type {
     name: "v1alpha1.CloudProfileConfig",
     fields: &[
         Field { name: "kind", shape: Shape::String, omit: Omit::Empty },

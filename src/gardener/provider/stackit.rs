@@ -16,7 +16,7 @@ use crate::gardener::provider::openstack;
 use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
 use crate::gardener::provider::schema;
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "stackit",
     title: "STACKIT",
     api_version: "stackit.provider.extensions.gardener.cloud/v1alpha1",

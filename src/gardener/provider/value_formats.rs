@@ -5,7 +5,7 @@ use std::net::IpAddr;
 
 /// The result of parsing a string as a URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ParsedUrl {
+pub(crate) enum ParsedUrl {
     Broken,
     /// An HTTP or HTTPS URL.
     Http,
@@ -15,7 +15,7 @@ pub enum ParsedUrl {
 
 /// Compares `text` with an ASCII name using Unicode case folding, in which `ſ` matches `s` and the
 /// Kelvin sign matches `k`.
-pub fn same_in_any_case(text: &str, name: &str) -> bool {
+pub(crate) fn same_in_any_case(text: &str, name: &str) -> bool {
     let folded = text.chars().map(|letter| match letter {
         'ſ' => 's',
         '\u{212a}' => 'k',
@@ -25,7 +25,7 @@ pub fn same_in_any_case(text: &str, name: &str) -> bool {
 }
 
 /// Whether `text` is an IP address. IPv6 addresses may include a zone.
-pub fn is_ip(text: &str) -> bool {
+pub(crate) fn is_ip(text: &str) -> bool {
     let (address, zone) = text.split_once('%').unwrap_or((text, "zone"));
     match address.parse() {
         Ok(IpAddr::V4(_)) => address == text,
@@ -35,7 +35,7 @@ pub fn is_ip(text: &str) -> bool {
 }
 
 /// Whether `text` is a network in CIDR notation.
-pub fn is_cidr(text: &str) -> bool {
+pub(crate) fn is_cidr(text: &str) -> bool {
     let Some((address, bits)) = text.split_once('/') else {
         return false;
     };
@@ -49,7 +49,7 @@ pub fn is_cidr(text: &str) -> bool {
 }
 
 /// Parses a string as a URL.
-pub fn parse_url(text: &str) -> ParsedUrl {
+pub(crate) fn parse_url(text: &str) -> ParsedUrl {
     if text.bytes().any(|byte| byte.is_ascii_control()) || !escapes(text) {
         return ParsedUrl::Broken;
     }
@@ -82,7 +82,7 @@ pub fn parse_url(text: &str) -> ParsedUrl {
 }
 
 /// Whether `text` consists only of a host and an optional port.
-pub fn is_host(text: &str) -> bool {
+pub(crate) fn is_host(text: &str) -> bool {
     !text.is_empty()
         && !text.contains(['/', '?', '#', '@'])
         && !text.bytes().any(|byte| byte.is_ascii_control())
@@ -90,7 +90,7 @@ pub fn is_host(text: &str) -> bool {
 }
 
 /// Whether `text` matches `[a-z0-9]([-a-z0-9]*[a-z0-9])?`.
-pub fn is_name_prefix(text: &str) -> bool {
+pub(crate) fn is_name_prefix(text: &str) -> bool {
     let inner = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
     let bytes = text.as_bytes();
     bytes.first().is_some_and(|byte| inner(*byte))

@@ -23,7 +23,7 @@ use crate::gardener::provider::mapping::{self, ImageMapping};
 use crate::gardener::provider::schema;
 use crate::gardener::provider::value_formats::is_name_prefix;
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "vsphere",
     title: "vSphere",
     api_version: "vsphere.provider.extensions.gardener.cloud/v1alpha1",

@@ -34,7 +34,7 @@ const fn images(element: &'static Shape) -> Field {
     }
 }
 
-pub static LOCAL: Type = Type {
+pub(crate) static LOCAL: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
         text("kind"),
@@ -48,7 +48,7 @@ static LOCAL_IMAGE: Type = Type {
     fields: &[text("name"), text("version"), text("image"), CAPABILITIES],
 };
 
-pub static AWS: Type = Type {
+pub(crate) static AWS: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
         text("kind"),
@@ -68,7 +68,7 @@ static AWS_IMAGE: Type = Type {
     ],
 };
 
-pub static AZURE: Type = Type {
+pub(crate) static AZURE: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
         text("kind"),
@@ -98,7 +98,7 @@ static AZURE_IMAGE: Type = Type {
     ],
 };
 
-pub static GCP: Type = Type {
+pub(crate) static GCP: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
         text("kind"),
@@ -118,7 +118,7 @@ static GCP_IMAGE: Type = Type {
     ],
 };
 
-pub static OPENSTACK: Type = Type {
+pub(crate) static OPENSTACK: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
         text("kind"),
@@ -144,7 +144,7 @@ static OPENSTACK_IMAGE: Type = Type {
     ],
 };
 
-pub static ALICLOUD: Type = Type {
+pub(crate) static ALICLOUD: Type = Type {
     name: "v1alpha1.WorkerStatus",
     fields: &[
         text("kind"),

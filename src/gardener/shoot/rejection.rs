@@ -67,7 +67,7 @@ pub(crate) enum RejectionCause<'a> {
 
 impl RejectionCause<'_> {
     /// Whether two revisions have the same problem, although its details may have moved or changed.
-    pub fn is_like(&self, other: &Self) -> bool {
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::NoArtifact(image, _), Self::NoArtifact(other, _)) => image == other,
             (Self::Invalid(path, _), Self::Invalid(other, _)) => path.pattern() == other.pattern(),
@@ -78,7 +78,7 @@ impl RejectionCause<'_> {
 
 impl<'a> AdmissionDecision<'a> {
     /// Lists the reasons for rejecting the request. It is admitted if there are none.
-    pub fn rejections(&self) -> Vec<Rejection<'a>> {
+    pub(crate) fn rejections(&self) -> Vec<Rejection<'a>> {
         let errors = self.admitted.faults().chain(&self.extension_errors);
         let mut rejections = convert_errors(errors, &self.admitted.shoot);
         let violations = self.validation.violations.iter();

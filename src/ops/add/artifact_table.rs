@@ -21,7 +21,7 @@ pub(super) struct ArtifactRow {
 }
 
 impl ArtifactRow {
-    pub fn get(&self, column: &str) -> Option<&str> {
+    pub(crate) fn get(&self, column: &str) -> Option<&str> {
         let cell = self
             .cells
             .iter()
@@ -51,7 +51,7 @@ impl std::error::Error for ArtifactError {}
 
 impl ArtifactTable {
     /// Parses a table. The format is detected from the content, so that pipes work too.
-    pub fn parse(source: &Source) -> Result<Self, ArtifactError> {
+    pub(crate) fn parse(source: &Source) -> Result<Self, ArtifactError> {
         let mut table = Self {
             file: source.name().to_owned(),
             rows: Vec::new(),
@@ -74,7 +74,7 @@ impl ArtifactTable {
     }
 
     /// Fails if a row's `profile` is not one of `names`.
-    pub fn require_known_profiles(&self, names: &[&str]) -> Result<(), ArtifactError> {
+    pub(crate) fn require_known_profiles(&self, names: &[&str]) -> Result<(), ArtifactError> {
         for row in &self.rows {
             if let Some(profile) = row.get("profile")
                 && !names.iter().any(|name| name.eq_ignore_ascii_case(profile))

@@ -39,7 +39,7 @@ pub(super) struct VersionCopier<'a> {
 }
 
 impl<'a> VersionCopier<'a> {
-    pub fn new(
+    pub(crate) fn new(
         item: &'a DecodedObject<'a>,
         spec: &'a CloudProfile<'a>,
         extension: Option<&'a ProfileExtension<'a>>,
@@ -68,7 +68,7 @@ impl<'a> VersionCopier<'a> {
     }
 
     /// Also deprecates the superseded versions, if `enabled`. An earlier expiration date is kept.
-    pub fn deprecating(mut self, enabled: bool, expiration: Option<Time>) -> Self {
+    pub(crate) fn deprecating(mut self, enabled: bool, expiration: Option<Time>) -> Self {
         if enabled {
             let entry = self.request.entry;
             for name in superseded_versions(self.spec, entry, self.now) {
@@ -83,7 +83,7 @@ impl<'a> VersionCopier<'a> {
     }
 
     /// Whether `providerConfig` may need an entry, but the provider is unsupported.
-    pub fn is_part_unknown(&self) -> bool {
+    pub(crate) fn is_part_unknown(&self) -> bool {
         let tree = &self.item.document.tree;
         let has_part = tree
             .get(self.item.object.node, "spec")
@@ -136,7 +136,7 @@ impl<'a> VersionCopier<'a> {
     }
 
     /// Returns the edited file. `references` replaces image references in the copy.
-    pub fn text(&self, references: &HashMap<FieldPath, String>) -> Option<String> {
+    pub(crate) fn text(&self, references: &HashMap<FieldPath, String>) -> Option<String> {
         let mut editor = ObjectEditor::new(self.item)?;
         // This must come first, because the insertion shifts list indices.
         for (name, expiration) in &self.deprecated {

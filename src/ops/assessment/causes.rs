@@ -17,14 +17,14 @@ pub(crate) enum RiskEffect<'a> {
 }
 
 impl<'a> RiskEffect<'a> {
-    pub fn risk(self) -> Risk {
+    pub(crate) fn risk(self) -> Risk {
         match self {
             Self::Change(_, risk) => risk,
             Self::Shoots(&ShootRisk { kind, date, .. }) => Risk { kind, date },
         }
     }
 
-    pub fn pools(self) -> &'a [AffectedPool<'a>] {
+    pub(crate) fn pools(self) -> &'a [AffectedPool<'a>] {
         match self {
             Self::Change(change, _) => &change.pools,
             Self::Shoots(risk) => &risk.pools,
@@ -67,7 +67,7 @@ enum UnlistedEdit<'a> {
 }
 
 impl<'a> CauseFinder<'a> {
-    pub fn new(index: usize, object: ComparedObject<'a>) -> Self {
+    pub(crate) fn new(index: usize, object: ComparedObject<'a>) -> Self {
         let (mut edits, mut capabilities) = (BTreeMap::new(), None);
         for (position, change) in object.details.changes.iter().enumerate() {
             if matches!(change.kind(), ImpactKind::Format | ImpactKind::Vocabulary) {
@@ -85,7 +85,7 @@ impl<'a> CauseFinder<'a> {
         }
     }
 
-    pub fn find(&mut self, effect: RiskEffect<'a>) -> CauseId {
+    pub(crate) fn find(&mut self, effect: RiskEffect<'a>) -> CauseId {
         let (entries, kind) = (involved_entries(effect), effect.risk().kind);
         let cause = match effect {
             RiskEffect::Change(change, _) => change.causes.first().copied(),

@@ -101,7 +101,7 @@ pub(crate) enum ItemContent<'a> {
 }
 
 impl<'a> Assessment<'a> {
-    pub fn new(
+    pub(crate) fn new(
         comparison: &'a Comparison<'a>,
         policy: LandscapePolicy<'a>,
         exit: ExitPolicy<'a>,
@@ -137,14 +137,18 @@ impl<'a> Assessment<'a> {
         assessment
     }
 
-    pub fn add_findings(&mut self, category: Category, all: impl IntoIterator<Item = Finding>) {
+    pub(crate) fn add_findings(
+        &mut self,
+        category: Category,
+        all: impl IntoIterator<Item = Finding>,
+    ) {
         for finding in all {
             self.add(category, ItemContent::Finding(Box::new(finding)));
         }
     }
 
     /// Whether the API server accepts the change and the later updates of its Shoots.
-    pub fn server_verdict(&self) -> ChangeVerdict {
+    pub(crate) fn server_verdict(&self) -> ChangeVerdict {
         match self.summary.blocked_shoots {
             0 => self.comparison.diff.verdict(),
             _ => ChangeVerdict::Refused,
@@ -152,7 +156,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Returns the removal of an entry in use that an error rejects.
-    pub fn rejected_removal(&self, error: &Finding) -> Option<&'a Change<'a>> {
+    pub(crate) fn rejected_removal(&self, error: &Finding) -> Option<&'a Change<'a>> {
         self.rejected_removals
             .get(&error.related.first()?.place)
             .copied()
@@ -271,7 +275,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Returns, for each object, the risk of each change. A rejected change has none.
-    pub fn change_risks(&self) -> Vec<Vec<Option<Risk>>> {
+    pub(crate) fn change_risks(&self) -> Vec<Vec<Option<Risk>>> {
         let finder = risks::RiskFinder::new(self.comparison, self.policy, self.exit);
         let objects = self.comparison.objects();
         objects.map(|object| finder.change_risks(object)).collect()

@@ -61,7 +61,11 @@ pub(crate) enum DeniedKind {
 
 impl<'p> LandscapePolicy<'p> {
     /// Returns the configured policy, or the default one.
-    pub fn new(policy: Option<&'p CheckPolicy>, landscape: Option<&'p str>, now: Time) -> Self {
+    pub(crate) fn new(
+        policy: Option<&'p CheckPolicy>,
+        landscape: Option<&'p str>,
+        now: Time,
+    ) -> Self {
         static DEFAULT: LazyLock<CheckPolicy> = LazyLock::new(CheckPolicy::default);
         Self {
             policy: policy.unwrap_or(&DEFAULT),
@@ -71,7 +75,7 @@ impl<'p> LandscapePolicy<'p> {
     }
 
     /// Returns a policy that accepts nothing, because every forced upgrade is due.
-    pub fn strict() -> Self {
+    pub(crate) fn strict() -> Self {
         Self::new(None, None, Time::MAX)
     }
 
@@ -195,14 +199,14 @@ impl<'p> ExitPolicy<'p> {
 
 impl DeniedKind {
     /// Returns every value, in the order of the help text.
-    pub fn all() -> impl Iterator<Item = Self> {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
         let risks = RiskKind::ALL.iter().copied();
         let risks = risks.filter(|kind| *kind != RiskKind::NoArtifact);
         let impacts = ImpactKind::ALL.into_iter().map(Self::Impact);
         impacts.chain(risks.map(Self::Risk)).chain([Self::Any])
     }
 
-    pub fn code(self) -> &'static str {
+    pub(crate) fn code(self) -> &'static str {
         match self {
             Self::Any => "any",
             Self::Impact(kind) => kind.code(),

@@ -50,7 +50,7 @@ pub(super) struct RiskFinder<'a> {
 }
 
 impl<'a> RiskFinder<'a> {
-    pub fn new(
+    pub(crate) fn new(
         comparison: &Comparison<'_>,
         policy: LandscapePolicy<'a>,
         exit: ExitPolicy<'a>,
@@ -80,7 +80,7 @@ impl<'a> RiskFinder<'a> {
         }
     }
 
-    pub fn change_risks(&self, object: ComparedObject<'a>) -> Vec<Option<Risk>> {
+    pub(crate) fn change_risks(&self, object: ComparedObject<'a>) -> Vec<Option<Risk>> {
         let kept = self.kept_versions(object);
         let changes = object.details.changes.iter();
         changes
@@ -89,7 +89,7 @@ impl<'a> RiskFinder<'a> {
     }
 
     /// `index` is the position of the object in the comparison.
-    pub fn assess(&self, index: usize, object: ComparedObject<'a>) -> AssessedObject<'a> {
+    pub(crate) fn assess(&self, index: usize, object: ComparedObject<'a>) -> AssessedObject<'a> {
         let name = object.item.object.qualified();
         let lacks_shoots = !object.is_shoot() && self.without_shoots.contains(&name);
         let is_rejected = object.is_shoot()

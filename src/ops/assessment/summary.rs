@@ -96,7 +96,7 @@ impl Summary {
     }
 
     /// Counts an item. One that belongs to no landscape is added here directly.
-    pub fn record(&mut self, category: Category, fails: bool) {
+    pub(crate) fn record(&mut self, category: Category, fails: bool) {
         *self.counts.entry((category, fails)).or_default() += 1;
     }
 
@@ -118,7 +118,7 @@ impl Summary {
     }
 
     /// Adds the summary of another landscape.
-    pub fn merge(&mut self, other: &Self) {
+    pub(crate) fn merge(&mut self, other: &Self) {
         for (key, count) in &other.counts {
             *self.counts.entry(*key).or_default() += count;
         }
@@ -138,16 +138,16 @@ impl Summary {
         self.unlisted_findings += other.unlisted_findings;
     }
 
-    pub fn count(&self, category: Category) -> usize {
+    pub(crate) fn count(&self, category: Category) -> usize {
         self.failing(category) + self.counts.get(&(category, false)).unwrap_or(&0)
     }
 
     /// The number of items in a category that fail the command.
-    pub fn failing(&self, category: Category) -> usize {
+    pub(crate) fn failing(&self, category: Category) -> usize {
         self.counts.get(&(category, true)).copied().unwrap_or(0)
     }
 
-    pub fn verdict(&self) -> Verdict {
+    pub(crate) fn verdict(&self) -> Verdict {
         let caveats = [Category::Risk, Category::Accepted, Category::Policy];
         if self.failing(Category::Error) > 0 || self.rejects_blocked && self.blocked_shoots > 0 {
             Verdict::Rejected
@@ -168,7 +168,7 @@ impl Summary {
         }
     }
 
-    pub fn exit_code(&self) -> u8 {
+    pub(crate) fn exit_code(&self) -> u8 {
         match self.verdict() {
             _ if self.is_unusable => 2,
             Verdict::Passed | Verdict::Risky | Verdict::Unknown => 0,

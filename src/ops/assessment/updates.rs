@@ -45,7 +45,7 @@ impl<'a> RiskyUpdates<'a> {
     }
 
     /// Whether a change that is no risk in itself happens to `pool` as described.
-    pub fn is_routine(&self, change: &'a Change<'a>, pool: &AffectedPool<'a>) -> bool {
+    pub(crate) fn is_routine(&self, change: &'a Change<'a>, pool: &AffectedPool<'a>) -> bool {
         let is_update = change.kind() == ImpactKind::Maintenance && change.after.is_some();
         let Some(entry) = change.entry.as_ref().filter(|_| is_update) else {
             return true;

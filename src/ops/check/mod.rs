@@ -2,7 +2,7 @@
 
 mod new_findings;
 mod operations;
-pub mod policy;
+pub(crate) mod policy;
 
 use std::collections::HashSet;
 
@@ -14,11 +14,11 @@ use crate::check::lint::stored::{add_stored_findings, find_stored_release_findin
 use crate::check::lint::{LintRequest, lint_with_context, take_upgrade_findings};
 use crate::ops::diff::{Comparison, Revisions, compare};
 
-pub use new_findings::LintComparison;
+pub(crate) use new_findings::LintComparison;
 
 /// Two revisions of one landscape. A file that did not change has the same ID in both.
 #[derive(Clone, Copy)]
-pub struct CheckRequest<'a> {
+pub(crate) struct CheckRequest<'a> {
     pub sources: &'a Sources,
     pub old: &'a [InputFile],
     pub new: &'a [InputFile],
@@ -33,7 +33,7 @@ pub struct CheckRequest<'a> {
 /// Lints and compares the revisions, and passes the results to `report`.
 ///
 /// Unchanged files are parsed once. They are linted against the base only if they have an error.
-pub fn check_change<T>(
+pub(crate) fn check_change<T>(
     request: CheckRequest<'_>,
     report: impl FnOnce(&Comparison<'_>, LintComparison) -> T,
 ) -> T {

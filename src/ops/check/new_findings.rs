@@ -13,7 +13,7 @@ use crate::ops::diff::{ChangeState, Comparison};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]
-pub struct LintComparison {
+pub(crate) struct LintComparison {
     /// New findings that fail the check.
     pub errors: Vec<Finding>,
     /// New findings of a lower severity in changed files.
@@ -95,7 +95,7 @@ impl LintComparison {
     }
 
     /// Assesses the change together with these findings.
-    pub fn assess<'a>(
+    pub(crate) fn assess<'a>(
         self,
         comparison: &'a Comparison<'a>,
         policy: LandscapePolicy<'a>,

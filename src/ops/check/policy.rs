@@ -5,7 +5,7 @@ use serde_json::{Map, Value};
 use crate::base::yaml;
 
 /// Describes how two revisions of the configuration file differ. Every setting can weaken the check.
-pub fn describe_config_changes(old: &str, new: &str) -> Vec<String> {
+pub(crate) fn describe_config_changes(old: &str, new: &str) -> Vec<String> {
     let parse = |text| {
         let documents = yaml::read(text);
         documents

@@ -43,19 +43,19 @@ pub(crate) struct ComparedObject<'a> {
 }
 
 impl<'a> Comparison<'a> {
-    pub fn objects(&'a self) -> impl Iterator<Item = ComparedObject<'a>> {
+    pub(crate) fn objects(&'a self) -> impl Iterator<Item = ComparedObject<'a>> {
         let objects = self.diff.objects.iter().zip(&self.details);
         objects.map(|(object, details)| ComparedObject { object, details })
     }
 
     /// The qualified names of the changed profiles whose Shoots are not in the input.
-    pub fn profiles_without_shoots(&self) -> HashSet<String> {
+    pub(crate) fn profiles_without_shoots(&self) -> HashSet<String> {
         let notes = self.diff.notes.iter().filter(|note| note.rule == NO_SHOOTS);
         notes.map(|note| note.subject.qualified()).collect()
     }
 
     /// Rebuilds a comparison from the part that a caller of the library passes in.
-    pub fn from_released(diff: Diff<'a>) -> Self {
+    pub(crate) fn from_released(diff: Diff<'a>) -> Self {
         let details = diff.objects.iter().map(ObjectDetails::from_released);
         Self {
             details: details.collect(),
@@ -82,7 +82,7 @@ impl<'a> Comparison<'a> {
 
 impl<'a> ObjectDetails<'a> {
     /// Rebuilds the details of an object that a caller of the library passes in.
-    pub fn from_released(object: &ChangedObject<'a>) -> Self {
+    pub(crate) fn from_released(object: &ChangedObject<'a>) -> Self {
         let mut changes: Vec<_> = object.impacts.iter().cloned().map(Change::from).collect();
         classify_changes(&mut changes, object.item.object.kind == ObjectKind::Shoot);
         let unanalyzed = object.not_judged.iter().map(|path| UnanalyzedField {
@@ -101,7 +101,7 @@ impl<'a> ObjectDetails<'a> {
 }
 
 impl ComparedObject<'_> {
-    pub fn is_shoot(self) -> bool {
+    pub(crate) fn is_shoot(self) -> bool {
         self.item.object.kind == ObjectKind::Shoot
     }
 }

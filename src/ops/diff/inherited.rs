@@ -69,7 +69,7 @@ pub(super) struct ChildEntries<'a> {
 
 impl ChildEntries<'_> {
     /// Whether it defines no machine types or images.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.types.is_empty() && self.images.is_empty()
     }
 

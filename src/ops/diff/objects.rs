@@ -41,7 +41,7 @@ pub(super) struct ObjectPair<'a> {
 
 impl ObjectPair<'_> {
     /// Whether the absent revision may be in an unreadable document.
-    pub fn may_be_hidden(&self, before: &HiddenObjects, after: &HiddenObjects) -> bool {
+    pub(crate) fn may_be_hidden(&self, before: &HiddenObjects, after: &HiddenObjects) -> bool {
         let among = |hidden: &HiddenObjects, item: Option<&DecodedObject<'_>>| {
             item.is_some_and(|item| {
                 let (kind, namespace, name) = item.key();
@@ -147,7 +147,7 @@ pub(super) type MatcherPair<'a> = Option<(Matcher<'a, 'a>, Matcher<'a, 'a>)>;
 
 impl<'a> ComparedRevisions<'a> {
     /// Prepares the comparison of each changed object, and of each child of a changed profile.
-    pub fn prepare_comparisons(&self, all: &[ObjectPair<'a>]) -> Vec<ObjectComparison<'a>> {
+    pub(crate) fn prepare_comparisons(&self, all: &[ObjectPair<'a>]) -> Vec<ObjectComparison<'a>> {
         let [old, new] = self.snapshots.each_ref().map(Snapshot::parents);
         let uses = self.snapshots[1].uses_as_written();
         let by_place: BTreeMap<ObjectId<'a>, &ProfileUses<'a>> = uses
@@ -257,7 +257,7 @@ impl<'a> ComparedRevisions<'a> {
     }
 
     /// The profiles that Shoots reference in each revision, or `None` if no Shoot changes.
-    pub fn shoot_profiles(&self, all: &[ObjectPair<'a>]) -> Option<[&ShootProfiles<'a>; 2]> {
+    pub(crate) fn shoot_profiles(&self, all: &[ObjectPair<'a>]) -> Option<[&ShootProfiles<'a>; 2]> {
         let changes = |pair: &&ObjectPair<'_>| {
             pair.asked && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
         };
@@ -268,7 +268,7 @@ impl<'a> ComparedRevisions<'a> {
         Some(self.snapshots.each_ref().map(Snapshot::referred))
     }
 
-    pub fn compare<'m>(
+    pub(crate) fn compare<'m>(
         &self,
         jobs: &'m [ObjectComparison<'m>],
         matchers: &'m [MatcherPair<'m>],

@@ -19,7 +19,7 @@ pub(super) struct RemovedObjects<'l, 'a> {
 }
 
 impl<'l, 'a> RemovedObjects<'l, 'a> {
-    pub fn new(all: &[ObjectPair<'a>], landscapes: &'l ComparedRevisions<'a>) -> Self {
+    pub(crate) fn new(all: &[ObjectPair<'a>], landscapes: &'l ComparedRevisions<'a>) -> Self {
         let is_removed = |pair: &&ObjectPair<'a>| pair.state == ChangeState::Removed;
         let users: BTreeSet<ObjectId<'a>> = all
             .iter()
@@ -35,7 +35,7 @@ impl<'l, 'a> RemovedObjects<'l, 'a> {
     }
 
     /// The locations of the removed objects that use an entry which this profile loses.
-    pub fn users_of(&self, pair: &ObjectPair<'a>) -> Vec<Place> {
+    pub(crate) fn users_of(&self, pair: &ObjectPair<'a>) -> Vec<Place> {
         self.found(pair).unwrap_or_default()
     }
 

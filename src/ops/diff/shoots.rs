@@ -15,7 +15,7 @@ pub(super) struct OneSide<'m> {
 }
 
 impl<'m> OneSide<'m> {
-    pub fn new(
+    pub(crate) fn new(
         referred: &'m ShootProfiles<'m>,
         matchers: &'m ProfileMatchers<'m, 'm>,
         now: Time,
@@ -46,7 +46,7 @@ pub(super) struct ShootComparer<'s, 'm> {
 }
 
 impl<'s, 'm> ShootComparer<'s, 'm> {
-    pub fn new(sides: &'s [OneSide<'m>; 2], now: Time) -> Self {
+    pub(crate) fn new(sides: &'s [OneSide<'m>; 2], now: Time) -> Self {
         let forecasters = sides.each_ref().map(|side| {
             let profiles = side.sides.iter();
             profiles
@@ -60,7 +60,7 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
         }
     }
 
-    pub fn compare(
+    pub(crate) fn compare(
         &self,
         items: [&'m DecodedObject<'m>; 2],
     ) -> (Vec<Change<'m>>, Vec<ShootRisk<'m>>) {

@@ -25,7 +25,7 @@ pub(super) struct HiddenObjects {
 
 impl HiddenObjects {
     /// Whether the given object may be in an unreadable document.
-    pub fn may_hold(&self, kind: ObjectKind, namespace: &str, name: &str) -> bool {
+    pub(crate) fn may_hold(&self, kind: ObjectKind, namespace: &str, name: &str) -> bool {
         self.anything
             || self.unknown_kind_names.contains(name)
             || self
@@ -34,7 +34,7 @@ impl HiddenObjects {
     }
 
     /// Whether everything could be read.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.documents.is_empty()
     }
 }

@@ -7,11 +7,12 @@ use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::provider::lookup::MissingArtifact;
 
 /// Returns the image reference for a pool index and an index into `Matcher::versions`.
-pub type PoolArtifactLookup<'v> = Box<dyn Fn(usize, usize) -> Result<String, MissingArtifact> + 'v>;
+pub(crate) type PoolArtifactLookup<'v> =
+    Box<dyn Fn(usize, usize) -> Result<String, MissingArtifact> + 'v>;
 
 /// Creates the lookup for a defaulted Shoot, if the provider is supported.
 #[must_use]
-pub fn pool_artifact_lookup<'v>(
+pub(crate) fn pool_artifact_lookup<'v>(
     profile: &'v PreparedProfile<'v>,
     stored: &Shoot<'v>,
 ) -> Option<PoolArtifactLookup<'v>> {

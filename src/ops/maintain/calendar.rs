@@ -53,9 +53,9 @@ pub(crate) enum TimelineChange {
 }
 
 impl TimelineChange {
-    pub const ALL: [Self; 3] = [Self::Added, Self::Removed, Self::Changed];
+    pub(crate) const ALL: [Self; 3] = [Self::Added, Self::Removed, Self::Changed];
 
-    pub const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Added => "added",
             Self::Removed => "removed",
@@ -147,7 +147,7 @@ type TimelineStages<'v> = (
 
 impl<'v> VersionCalendar<'v> {
     /// Returns the versions with their unique keys.
-    pub fn numbered(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
+    pub(crate) fn numbered(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
         let mut known: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
         let number = |timeline: &'_ VersionTimeline<'v>| {
             let before = known.entry((timeline.image, timeline.version)).or_default();
@@ -180,7 +180,7 @@ impl<'v> VersionCalendar<'v> {
     }
 
     /// Keeps only the selected versions.
-    pub fn keep(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
+    pub(crate) fn keep(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
         self.lives.retain(kept);
         let timelines = self.lives.iter();
         let known: BTreeSet<_> = timelines

@@ -31,7 +31,7 @@ pub(crate) struct FleetSimulator<'v> {
 }
 
 impl<'v> FleetSimulator<'v> {
-    pub fn new(options: ForecastOptions, sources: &'v Sources) -> Self {
+    pub(crate) fn new(options: ForecastOptions, sources: &'v Sources) -> Self {
         Self {
             options,
             sources,
@@ -40,7 +40,7 @@ impl<'v> FleetSimulator<'v> {
     }
 
     /// `shoot` is the Shoot of `item` after defaulting.
-    pub fn forecast(
+    pub(crate) fn forecast(
         &mut self,
         item: &'v DecodedObject<'v>,
         shoot: &Shoot<'v>,

@@ -143,7 +143,7 @@ pub(super) struct CapabilityOptions<'r> {
 impl<'r> CapabilityOptions<'r> {
     /// Checks that the names are unique, and that assignments refer to `known` capabilities and
     /// existing `machine_types`.
-    pub fn check(
+    pub(crate) fn check(
         self,
         known: &[CapabilitySpec],
         machine_types: &BTreeSet<&str>,
@@ -215,7 +215,7 @@ impl<'r> CapabilityOptions<'r> {
     }
 
     /// Returns the new capabilities, and the existing ones that have assignments.
-    pub fn merge_with(
+    pub(crate) fn merge_with(
         self,
         definitions: &[CapabilityDefinition<'_>],
     ) -> Result<Vec<CapabilitySpec>, MigrationErrorMessage> {
@@ -258,7 +258,7 @@ impl<'r> CapabilityOptions<'r> {
 
     /// Returns a machine type's values in definition order. Without an assignment, it has all
     /// values.
-    pub fn values(self, axis: &CapabilitySpec, machine_type: &str) -> Vec<String> {
+    pub(crate) fn values(self, axis: &CapabilitySpec, machine_type: &str) -> Vec<String> {
         let assignments: Vec<&CapabilityAssignment> = self
             .given
             .iter()

@@ -34,7 +34,7 @@ struct DocumentOrigin {
 }
 
 impl SplitDocuments {
-    pub fn new(sources: &Sources, inputs: &[InputFile]) -> Self {
+    pub(crate) fn new(sources: &Sources, inputs: &[InputFile]) -> Self {
         let mut units = Self {
             sources: sources.clone(),
             inputs: Vec::new(),
@@ -73,22 +73,22 @@ impl SplitDocuments {
     }
 
     /// Returns the unit that contains an original document.
-    pub fn find(&self, file: FileId, document: usize) -> Option<usize> {
+    pub(crate) fn find(&self, file: FileId, document: usize) -> Option<usize> {
         self.places.get(&(file, document)).copied()
     }
 
     /// The input of a unit.
-    pub fn input(&self, unit: usize) -> usize {
+    pub(crate) fn input(&self, unit: usize) -> usize {
         self.of[unit].input
     }
 
     /// Returns the index of a unit's first document in its file.
-    pub fn document(&self, unit: usize) -> usize {
+    pub(crate) fn document(&self, unit: usize) -> usize {
         self.of[unit].document
     }
 
     /// Reassembles the files from their units.
-    pub fn joined(&self, texts: &[String], inputs: usize) -> Vec<String> {
+    pub(crate) fn joined(&self, texts: &[String], inputs: usize) -> Vec<String> {
         let mut joined = vec![String::new(); inputs];
         for (unit, text) in self.of.iter().zip(texts) {
             joined[unit.input].push_str(text);

@@ -20,7 +20,11 @@ pub(super) struct ChildRequirements {
 
 impl ChildRequirements {
     /// Adds a child's requirements.
-    pub fn add(&mut self, child: &CloudProfile<'_>, extension: Option<&ProfileExtension<'_>>) {
+    pub(crate) fn add(
+        &mut self,
+        child: &CloudProfile<'_>,
+        extension: Option<&ProfileExtension<'_>>,
+    ) {
         let architectures = used_architectures(&effective::stored(child));
         self.architectures.extend(architectures);
         self.accelerates |= accelerates(extension);

@@ -32,7 +32,7 @@ pub(super) struct SelectedCapabilities {
 }
 
 impl SelectedCapabilities {
-    pub fn axes(&self) -> CapabilityOptions<'_> {
+    pub(crate) fn axes(&self) -> CapabilityOptions<'_> {
         CapabilityOptions {
             axes: &self.axes,
             given: &self.given,
@@ -40,7 +40,7 @@ impl SelectedCapabilities {
     }
 
     /// Only the capabilities from the command line.
-    pub fn from_request(request: MigrationRequest<'_>) -> Self {
+    pub(crate) fn from_request(request: MigrationRequest<'_>) -> Self {
         Self {
             axes: request.axes.to_vec(),
             given: request.given.to_vec(),
@@ -49,14 +49,14 @@ impl SelectedCapabilities {
     }
 
     /// The suggestions to apply.
-    pub fn applied(&self) -> impl Iterator<Item = &CapabilitySuggestion> {
+    pub(crate) fn applied(&self) -> impl Iterator<Item = &CapabilitySuggestion> {
         self.suggestions
             .iter()
             .filter(|suggestion| suggestion.is_taken)
     }
 
     /// The versions to merge.
-    pub fn version_merges(&self) -> Vec<VersionMerge> {
+    pub(crate) fn version_merges(&self) -> Vec<VersionMerge> {
         self.applied()
             .flat_map(|suggestion| suggestion.united.iter().cloned())
             .collect()

@@ -55,7 +55,7 @@ pub(super) struct ProfileMigrator<'a> {
 type VersionIndex<'a> = HashMap<(&'a str, &'a str), (usize, usize)>;
 
 impl<'a> ProfileMigrator<'a> {
-    pub fn new(
+    pub(crate) fn new(
         item: &'a DecodedObject<'a>,
         profile_spec: &'a CloudProfile<'a>,
         definitions: &[CapabilityDefinition<'_>],
@@ -160,7 +160,7 @@ impl<'a> ProfileMigrator<'a> {
         self.parent_versions.contains_key(&(image, version))
     }
 
-    pub fn run(&self) -> Option<MigrationChanges> {
+    pub(crate) fn run(&self) -> Option<MigrationChanges> {
         let tree = &self.item.document.tree;
         let spec = tree.get(self.item.object.node, "spec")?.value;
         let mut editor = ObjectEditor::new(self.item)?;

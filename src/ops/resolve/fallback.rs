@@ -25,7 +25,7 @@ pub(crate) struct FlavorFallback {
 impl FlavorFallback {
     /// Returns the fallback if `artifact` belongs to a flavor other than the `selected` one.
     /// `version` is an index into [`Matcher::versions`].
-    pub fn find<'t>(
+    pub(crate) fn find<'t>(
         matcher: &Matcher<'_, 't>,
         version: usize,
         selected: &SelectionOutcome,

@@ -31,7 +31,7 @@ pub(super) struct NextEdit {
 }
 
 impl NextEdit {
-    pub fn new<'a>(
+    pub(crate) fn new<'a>(
         item: &'a DecodedObject<'a>,
         spec: &CloudProfile<'a>,
         usage: &EntryUsage<'a>,
@@ -110,7 +110,7 @@ impl NextEdit {
         }
     }
 
-    pub fn is_possible(&self) -> bool {
+    pub(crate) fn is_possible(&self) -> bool {
         match &self.removal {
             Some(removal) => removal.texts.is_some(),
             None => self.text.is_some() || self.state != RetirementState::Announce,
@@ -118,7 +118,7 @@ impl NextEdit {
     }
 
     /// Applies the edit in memory, and records the errors that it introduces or leaves.
-    pub fn validate(
+    pub(crate) fn validate(
         &mut self,
         profile: &DecodedObject<'_>,
         sources: &Sources,

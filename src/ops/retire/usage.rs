@@ -21,7 +21,11 @@ pub(super) struct EntryUsage<'a> {
 }
 
 impl<'a> EntryUsage<'a> {
-    pub fn new(snapshot: &Snapshot<'a>, profile: &ProfileUses<'a>, entry: EntryKey<'a>) -> Self {
+    pub(crate) fn new(
+        snapshot: &Snapshot<'a>,
+        profile: &ProfileUses<'a>,
+        entry: EntryKey<'a>,
+    ) -> Self {
         let users = snapshot.users_of(profile, entry);
         let indices: HashMap<_, usize> = snapshot
             .input
@@ -63,12 +67,12 @@ impl<'a> EntryUsage<'a> {
         usage
     }
 
-    pub fn is_uncertain(&self) -> bool {
+    pub(crate) fn is_uncertain(&self) -> bool {
         self.may_be_used || self.hides_users || !self.orphaned_shoots.is_empty()
     }
 
     /// Whether the input shows that no Shoot uses the entry. An input without Shoots does not.
-    pub fn is_unused_by_shoots(&self) -> bool {
+    pub(crate) fn is_unused_by_shoots(&self) -> bool {
         self.shoots.is_empty() && self.knows_shoots && !self.is_uncertain()
     }
 }

@@ -42,7 +42,7 @@ pub struct RegionalArtifact<'t> {
 }
 
 /// The field names and values that identify an artifact.
-pub type ArtifactFields<'t> = Vec<(&'static str, &'t str)>;
+pub(crate) type ArtifactFields<'t> = Vec<(&'static str, &'t str)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ArtifactAvailability {

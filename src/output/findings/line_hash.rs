@@ -13,7 +13,7 @@ const END_OF_FILE: u16 = u16::MAX;
 pub(super) struct LineHashes(Vec<(u64, usize)>);
 
 impl LineHashes {
-    pub fn new(text: &str) -> Self {
+    pub(crate) fn new(text: &str) -> Self {
         let text = text
             .replace("\r\n", "\n")
             .replace('\r', "\n")
@@ -36,7 +36,7 @@ impl LineHashes {
     }
 
     /// Returns the fingerprint for a zero-based line index.
-    pub fn fingerprint(&self, line: usize) -> Option<String> {
+    pub(crate) fn fingerprint(&self, line: usize) -> Option<String> {
         self.0
             .get(line)
             .map(|(hash, count)| format!("{hash:x}:{count}"))

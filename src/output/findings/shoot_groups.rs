@@ -23,12 +23,12 @@ pub(super) struct ShootFindingGroup<'a> {
 
 impl ShootFindingGroup<'_> {
     /// Returns the number of affected Shoots, which is zero for other kinds of object.
-    pub fn shoots(&self) -> usize {
+    pub(crate) fn shoots(&self) -> usize {
         self.shoots.len()
     }
 
     /// `12 findings in 7 Shoots`. Shoots in an export are named, since no file name identifies them.
-    pub fn counts(&self, sources: &Sources) -> String {
+    pub(crate) fn counts(&self, sources: &Sources) -> String {
         let counts = format!(
             "{} in {}",
             messages::pluralize(self.count, "finding"),

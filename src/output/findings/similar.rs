@@ -82,7 +82,7 @@ pub(crate) fn group_similar<'a>(
 impl SimilarFindings<'_> {
     /// Returns lines such as `77 more like this, in lines 25, 31, …`. There is one per help text,
     /// because the first finding's help may not apply to the others.
-    pub fn summary_lines(&self, sources: &Sources) -> Vec<String> {
+    pub(crate) fn summary_lines(&self, sources: &Sources) -> Vec<String> {
         let mut helps: Vec<(Option<&str>, Vec<&Finding>)> = Vec::new();
         for other in &self.others {
             let help = other.help.as_deref();

@@ -57,7 +57,7 @@ struct AxisLabels {
 }
 
 impl TableLabels {
-    pub fn new(table: &ProfileTable<'_>) -> Self {
+    pub(crate) fn new(table: &ProfileTable<'_>) -> Self {
         Self {
             rows: table.rows.iter().map(AxisLabels::for_row).collect(),
             columns: table
@@ -178,7 +178,7 @@ pub(super) enum OutcomeElement {
 impl CellExplanations {
     /// Explains every cell of a compatibility table. `unknown` says why artifacts cannot be
     /// determined.
-    pub fn new(
+    pub(crate) fn new(
         table: &ProfileTable<'_>,
         view: &MatchView<'_, '_, '_>,
         unknown: Option<String>,

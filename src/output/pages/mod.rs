@@ -47,7 +47,7 @@ pub(crate) struct PageSection {
 }
 
 impl PageSection {
-    pub fn new(id: impl Into<String>, heading: impl AsRef<str>, body: Markup) -> Self {
+    pub(crate) fn new(id: impl Into<String>, heading: impl AsRef<str>, body: Markup) -> Self {
         Self {
             id: id.into(),
             heading: escape_line(heading.as_ref()).into_owned(),
@@ -57,7 +57,7 @@ impl PageSection {
     }
 
     /// Omits the section from the navigation bar.
-    pub fn unlisted(self) -> Self {
+    pub(crate) fn unlisted(self) -> Self {
         Self {
             listed: false,
             ..self

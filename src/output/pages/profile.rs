@@ -55,7 +55,7 @@ pub(crate) struct PageFrame {
 impl<'t> ProfilePage<'t> {
     /// Builds the remaining tables and the cell explanations. `written` is the profile before
     /// defaulting.
-    pub fn new(
+    pub(crate) fn new(
         profile: &EffectiveProfile<'t>,
         written: &CloudProfile<'t>,
         subject: TableSubject<'t>,
@@ -93,7 +93,7 @@ impl<'t> ProfilePage<'t> {
     }
 
     /// Creates a page that shows a reason instead of tables.
-    pub fn without_tables(subject: TableSubject<'t>, why: String) -> Self {
+    pub(crate) fn without_tables(subject: TableSubject<'t>, why: String) -> Self {
         Self {
             name: subject.name.to_string(),
             place: crate::analysis::messages::format_document(subject.file, subject.document),
@@ -104,17 +104,17 @@ impl<'t> ProfilePage<'t> {
     }
 
     /// Returns the profile's kind and qualified name.
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         &self.name
     }
 
     /// Returns the profile's file, with the document index unless it is the first.
-    pub fn place(&self) -> &str {
+    pub(crate) fn place(&self) -> &str {
         &self.place
     }
 
     /// Returns the number of machine types, image versions and ambiguous combinations.
-    pub fn sizes(&self) -> Option<[usize; 3]> {
+    pub(crate) fn sizes(&self) -> Option<[usize; 3]> {
         let table = self.tables.first()?.1.as_ref().ok()?;
         let ambiguous = table.rows.iter().flat_map(|row| {
             table.columns.iter().map(move |column| {

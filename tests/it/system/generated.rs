@@ -52,7 +52,7 @@ fn provider_schema_tables() {
         for (name, fields) in schema["types"].as_object().unwrap() {
             let kind = name.strip_prefix("v1alpha1.").unwrap_or(name);
             let visibility = if roots.contains(&name.as_str()) {
-                "pub static"
+                "pub(crate) static"
             } else {
                 "static"
             };

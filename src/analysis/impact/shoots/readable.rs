@@ -20,7 +20,7 @@ pub(super) struct ReadableShootParts<'a> {
 
 impl<'a> ReadableShootParts<'a> {
     /// Takes both revisions of the Shoot before defaulting.
-    pub fn new(sides: [(ShootRevision<'_, 'a>, &Shoot<'a>); 2]) -> Self {
+    pub(crate) fn new(sides: [(ShootRevision<'_, 'a>, &Shoot<'a>); 2]) -> Self {
         let list = FieldPath::from("spec.provider.workers");
         let kubernetes = FieldPath::from("spec.kubernetes");
         let mut known = Self {
@@ -44,7 +44,7 @@ impl<'a> ReadableShootParts<'a> {
     }
 
     /// Whether everything needed to resolve a pool is readable.
-    pub fn pool(&self, name: &str) -> bool {
+    pub(crate) fn pool(&self, name: &str) -> bool {
         self.kubernetes && self.pools && !self.unreadable_pools.contains(name)
     }
 }

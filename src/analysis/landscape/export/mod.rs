@@ -64,7 +64,7 @@ pub(crate) struct ExportReader<'a> {
 
 impl ExportReader<'_> {
     /// Reads a whole export in any syntax that kubectl accepts. Replaces what was read before.
-    pub fn read(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
+    pub(crate) fn read(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
         let mut head = Vec::new();
         (&mut *input).take(HEAD_BYTES).read_to_end(&mut head)?;
         if matches!(head[..], [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]) {
@@ -88,7 +88,7 @@ impl ExportReader<'_> {
     }
 
     /// Adds the objects of a stream that has kubectl's layout.
-    pub fn append(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
+    pub(crate) fn append(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
         let (known, mut counts) = (self.export.objects.len(), PartCounts::default());
         let mut input = BufReader::with_capacity(64 << 10, input);
         split_stream(&mut input, &mut |kind, part, is_json| {

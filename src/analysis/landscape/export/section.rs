@@ -42,12 +42,12 @@ pub(crate) struct ExportSection {
 }
 
 impl ExportSection {
-    pub fn size(&self) -> usize {
+    pub(crate) fn size(&self) -> usize {
         self.text.len()
     }
 
     /// Returns the text as a source whose positions refer to the export called `name`.
-    pub fn into_source(mut self, name: &str, has_shoots: bool) -> Source {
+    pub(crate) fn into_source(mut self, name: &str, has_shoots: bool) -> Source {
         self.text.shrink_to_fit();
         Source::new(name, self.text).stored(self.origins, has_shoots)
     }

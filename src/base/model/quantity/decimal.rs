@@ -15,7 +15,7 @@ pub(super) struct Decimal {
 }
 
 impl Decimal {
-    pub fn new(negative: bool, mut digits: String, mut exponent: i64) -> Decimal {
+    pub(crate) fn new(negative: bool, mut digits: String, mut exponent: i64) -> Decimal {
         let kept = digits.trim_end_matches('0').len();
         exponent += (digits.len() - kept) as i64;
         digits.truncate(kept);
@@ -28,12 +28,12 @@ impl Decimal {
         }
     }
 
-    pub fn is_zero(&self) -> bool {
+    pub(crate) fn is_zero(&self) -> bool {
         self.digits.is_empty()
     }
 
     /// Rounded away from zero to a multiple of `10^exponent`.
-    pub fn rounded_to(self, exponent: i64) -> Decimal {
+    pub(crate) fn rounded_to(self, exponent: i64) -> Decimal {
         if self.is_zero() || self.exponent >= exponent {
             return self;
         }
@@ -64,7 +64,7 @@ impl Decimal {
         )
     }
 
-    pub fn cmp_magnitude(&self, other: &Decimal) -> Ordering {
+    pub(crate) fn cmp_magnitude(&self, other: &Decimal) -> Ordering {
         // Without zeros at either end, equally long numbers compare as their digits do.
         let length = |decimal: &Decimal| decimal.digits.len() as i64 + decimal.exponent;
         match (self.is_zero(), other.is_zero()) {
@@ -76,7 +76,7 @@ impl Decimal {
     }
 
     /// The magnitude as a number and a unit: as few digits as possible, but no fraction.
-    pub fn canonical(&self, format: QuantityFormat) -> (String, String) {
+    pub(crate) fn canonical(&self, format: QuantityFormat) -> (String, String) {
         if self.is_zero() {
             return (String::new(), String::new());
         }

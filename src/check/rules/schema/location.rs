@@ -12,14 +12,14 @@ use crate::gardener::provider::part::ProviderConfigSection;
 
 /// An object that encloses a value.
 #[derive(Clone, Debug)]
-pub struct EnclosingObject {
+pub(crate) struct EnclosingObject {
     pub of: &'static Type,
     pub path: FieldPath,
     pub node: NodeId,
 }
 
 /// Returns the objects along a path, outermost first, and the schema of its last step if known.
-pub fn enclosing_objects(
+pub(crate) fn enclosing_objects(
     view: &ObjectView<'_>,
     path: &FieldPath,
 ) -> (Vec<EnclosingObject>, Option<&'static Shape>) {
@@ -65,7 +65,7 @@ pub fn enclosing_objects(
 }
 
 /// The flavor that a path leads through.
-pub fn flavor_of(view: &ObjectView<'_>, path: &FieldPath) -> Option<NodeId> {
+pub(crate) fn flavor_of(view: &ObjectView<'_>, path: &FieldPath) -> Option<NodeId> {
     let tree = &view.item.document.tree;
     let (version, index) = flavor_step(path)?;
     // Extend the path by one step, so that the innermost enclosing object is the version.
@@ -80,7 +80,7 @@ pub fn flavor_of(view: &ObjectView<'_>, path: &FieldPath) -> Option<NodeId> {
 }
 
 /// Returns the path of the version that contains the innermost flavor, and the flavor's index.
-pub fn flavor_step(path: &FieldPath) -> Option<(&[PathStep], usize)> {
+pub(crate) fn flavor_step(path: &FieldPath) -> Option<(&[PathStep], usize)> {
     let steps = path.steps();
     (0..steps.len()).rev().find_map(|at| {
         let (index, _) = element(&steps[at..], "capabilityFlavors")?;
@@ -89,7 +89,7 @@ pub fn flavor_step(path: &FieldPath) -> Option<(&[PathStep], usize)> {
 }
 
 /// The type of an object or of the objects in a list.
-pub fn object_of(shape: &Shape) -> Option<&'static Type> {
+pub(crate) fn object_of(shape: &Shape) -> Option<&'static Type> {
     match shape {
         Shape::Object(object_type) => Some(object_type),
         Shape::List(inner) => object_of(inner),
@@ -98,7 +98,12 @@ pub fn object_of(shape: &Shape) -> Option<&'static Type> {
 }
 
 /// The span of a substring of a scalar, or of the whole scalar if it has escapes or folding.
-pub fn substring_span(tree: &Tree<'_>, text: &str, node: NodeId, range: Range<usize>) -> Span {
+pub(crate) fn substring_span(
+    tree: &Tree<'_>,
+    text: &str,
+    node: NodeId,
+    range: Range<usize>,
+) -> Span {
     match unquoted_span(tree, text, node) {
         Some(content) if range.end <= content.len() && !range.is_empty() => Span::new(
             content.start as usize + range.start,
@@ -109,7 +114,7 @@ pub fn substring_span(tree: &Tree<'_>, text: &str, node: NodeId, range: Range<us
 }
 
 /// The span of a scalar without its quotes, if the source equals the value.
-pub fn unquoted_span(tree: &Tree<'_>, text: &str, node: NodeId) -> Option<Span> {
+pub(crate) fn unquoted_span(tree: &Tree<'_>, text: &str, node: NodeId) -> Option<Span> {
     let NodeKind::Scalar { text: value, style } = tree.node(node).kind else {
         return None;
     };
@@ -127,7 +132,7 @@ pub fn unquoted_span(tree: &Tree<'_>, text: &str, node: NodeId) -> Option<Span> 
 }
 
 /// Whether the node is a plain scalar, and neither an alias nor tagged.
-pub fn is_plain(tree: &Tree<'_>, node: NodeId) -> bool {
+pub(crate) fn is_plain(tree: &Tree<'_>, node: NodeId) -> bool {
     tree.tag(node).is_none()
         && matches!(
             tree.node(node).kind,
@@ -166,7 +171,7 @@ pub(in crate::check::rules) fn is_unwrapped(view: &ObjectView<'_>, problem: &Sha
 }
 
 /// The path of the flavor that a field of `providerConfig` lies in.
-pub fn flavor_path(path: &FieldPath) -> Option<FieldPath> {
+pub(crate) fn flavor_path(path: &FieldPath) -> Option<FieldPath> {
     path.after(["spec", "providerConfig"])?;
     let (version, index) = flavor_step(path)?;
     let is_in = path.steps().len() > version.len() + 2;

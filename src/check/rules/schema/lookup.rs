@@ -14,7 +14,7 @@ use crate::gardener::provider;
 
 /// The place where a misplaced field belongs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CorrectLocation {
+pub(crate) enum CorrectLocation {
     /// Another path of the same object.
     Path(FieldPath),
     /// The parent CloudProfile of a NamespacedCloudProfile.
@@ -25,7 +25,10 @@ pub enum CorrectLocation {
 
 /// Finds the correct location of a field that is one level off or in the wrong kind of profile.
 /// Returns `None` if a typo is more likely.
-pub fn correct_location(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<CorrectLocation> {
+pub(crate) fn correct_location(
+    view: &ObjectView<'_>,
+    problem: &ShapeProblem,
+) -> Option<CorrectLocation> {
     let ShapeKind::UnknownField { name, .. } = &problem.kind else {
         return None;
     };
@@ -109,7 +112,7 @@ fn spec_has(kind: &str, name: &str) -> bool {
 }
 
 /// Returns the path patterns of all spec fields with this name.
-pub fn paths_of_field(kind: &str, name: &str) -> Vec<String> {
+pub(crate) fn paths_of_field(kind: &str, name: &str) -> Vec<String> {
     let mut search = SchemaSearch {
         name,
         seen: BTreeSet::new(),
@@ -160,7 +163,7 @@ impl SchemaSearch<'_> {
 
 /// Whether `name` is a provider setting that belongs in the adjacent `providerConfig`. The
 /// configuration of other extensions, such as networking, is not considered.
-pub fn is_setting(view: &ObjectView<'_>, owner: &EnclosingObject, name: &str) -> bool {
+pub(crate) fn is_setting(view: &ObjectView<'_>, owner: &EnclosingObject, name: &str) -> bool {
     let (spec, kind) = (
         Cursor::new(
             &view.item.document.tree,

@@ -2,7 +2,7 @@
 
 /// A renamed or removed field.
 #[derive(Debug)]
-pub struct RenamedField {
+pub(crate) struct RenamedField {
     /// The types that had it.
     pub owners: &'static [&'static str],
     pub old: &'static str,
@@ -13,7 +13,7 @@ pub struct RenamedField {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FieldMigration {
+pub(crate) enum FieldMigration {
     /// The key was renamed.
     Key(&'static str),
     /// A map of capabilities became the list of definitions `machineCapabilities`.
@@ -237,7 +237,7 @@ static RENAMES: &[RenamedField] = &[
 ];
 
 /// The rename of a field of a type, if there is one.
-pub fn find(owner: &str, name: &str) -> Option<&'static RenamedField> {
+pub(crate) fn find(owner: &str, name: &str) -> Option<&'static RenamedField> {
     RENAMES
         .iter()
         .find(|rename| rename.old == name && rename.owners.contains(&owner))

@@ -14,7 +14,7 @@ use crate::check::rules::{FindingBuilder, ObjectView};
 use crate::edit::{map_to_definitions, names_to_objects};
 
 /// A value of the wrong type.
-pub struct TypeMismatch<'a> {
+pub(crate) struct TypeMismatch<'a> {
     pub view: &'a ObjectView<'a>,
     pub problem: &'a ShapeProblem,
     /// The field's description in messages.
@@ -57,7 +57,7 @@ impl TypeMismatch<'_> {
 }
 
 /// Reports a number or boolean in a string field.
-pub fn report_unquoted(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn report_unquoted(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let (raw, what) = (mismatch.raw(), &mismatch.what);
     let sent = mismatch
         .view
@@ -107,7 +107,7 @@ fn is_listed_version(path: &FieldPath) -> bool {
 }
 
 /// Reports a string in a boolean or numeric field.
-pub fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType) -> FindingBuilder {
+pub(crate) fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType) -> FindingBuilder {
     let tree = &mismatch.view.item.document.tree;
     let text = if let NodeValue::String(text) = tree.value(mismatch.problem.node) {
         text
@@ -161,7 +161,7 @@ fn boolean(text: &str) -> Option<&'static str> {
 }
 
 /// A map where a list belongs.
-pub fn map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let (tree, text) = (&mismatch.view.item.document.tree, mismatch.view.item.text);
     let report = mismatch.report(format!(
         "{} must be a list, not a map: {}",
@@ -196,7 +196,7 @@ pub fn map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
 }
 
 /// A single value where a list belongs.
-pub fn one_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn one_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let raw = mismatch.raw();
     if let Some(report) = report_provider_field(mismatch) {
         return report;
@@ -259,7 +259,7 @@ fn report_provider_field(mismatch: &TypeMismatch<'_>) -> Option<FindingBuilder> 
 }
 
 /// A single value where an object belongs: usually the name of one.
-pub fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let (tree, text) = (&mismatch.view.item.document.tree, mismatch.view.item.text);
     let report = mismatch.report(format!(
         "{} must be an object, not a single value: {}",
@@ -306,7 +306,7 @@ pub fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
 }
 
 /// A list where a map or an object belongs.
-pub fn list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+pub(crate) fn list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     let report = mismatch.report(format!(
         "{} must be a map, not a list: {}",
         mismatch.what,
@@ -322,7 +322,7 @@ pub fn list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     report.help("write `key: value` lines without `- `")
 }
 
-pub fn report_generic(
+pub(crate) fn report_generic(
     mismatch: &TypeMismatch<'_>,
     expected: ExpectedType,
     found: ActualValue,

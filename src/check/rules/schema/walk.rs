@@ -10,7 +10,7 @@ use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// A value and its field.
 #[derive(Clone, Copy, Debug)]
-pub struct VisitedValue<'v> {
+pub(crate) struct VisitedValue<'v> {
     pub node: NodeId,
     /// The key, or `None` for a list entry.
     pub key: Option<NodeId>,
@@ -20,7 +20,7 @@ pub struct VisitedValue<'v> {
 
 /// Restricts a traversal to values of certain shapes.
 #[derive(Debug)]
-pub struct ShapeFilter {
+pub(crate) struct ShapeFilter {
     is: fn(&Shape) -> bool,
     /// The addresses of the object types that can contain such values.
     holders: BTreeSet<usize>,
@@ -29,7 +29,7 @@ pub struct ShapeFilter {
 impl ShapeFilter {
     /// Precomputes which object types can contain matching values.
     #[must_use]
-    pub fn new(is: fn(&Shape) -> bool) -> Self {
+    pub(crate) fn new(is: fn(&Shape) -> bool) -> Self {
         let mut wanted = Self {
             is,
             holders: BTreeSet::new(),
@@ -74,7 +74,7 @@ impl ShapeFilter {
 
 /// Visits values in source order, skipping unknown fields and type mismatches. With `wanted`,
 /// visits only matching values and prunes subtrees that cannot contain any.
-pub fn visit_values(
+pub(crate) fn visit_values(
     tree: &Tree<'_>,
     object: NodeId,
     root: &'static Type,

@@ -93,7 +93,7 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
 
 impl<'a> PendingUpdate<'_, 'a> {
     /// Starts a report at the version field.
-    pub fn report(&self, message: String) -> FindingBuilder {
+    pub(crate) fn report(&self, message: String) -> FindingBuilder {
         let spec = Path::new("spec");
         let shoot = &self.view.judged.shoot;
         let Some(at) = self.pool else {
@@ -125,12 +125,17 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Adds a label in the profile.
-    pub fn in_profile(&self, report: FindingBuilder, span: Span, text: &str) -> FindingBuilder {
+    pub(crate) fn in_profile(
+        &self,
+        report: FindingBuilder,
+        span: Span,
+        text: &str,
+    ) -> FindingBuilder {
         self.view.label_in_profile(report, span, text)
     }
 
     /// Describes the pool or the control plane.
-    pub fn describe_component(&self) -> String {
+    pub(crate) fn describe_component(&self) -> String {
         self.pool().map_or_else(
             || "the control plane".to_owned(),
             |pool| format!("pool {}", messages::quoted(pool.name)),
@@ -138,7 +143,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// `` `1592.1.0` of image `gardenlinux` ``, `` Kubernetes `1.33.1` ``
-    pub fn version(&self) -> String {
+    pub(crate) fn version(&self) -> String {
         match self.image {
             Some(image) => format!(
                 "version {} of image {}",
@@ -154,7 +159,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Looks up a version in the profile by index.
-    pub fn listed(&self, index: Option<usize>) -> Option<&'a ExpirableVersion<'a>> {
+    pub(crate) fn listed(&self, index: Option<usize>) -> Option<&'a ExpirableVersion<'a>> {
         let matcher = self.view.maintenance?.matcher();
         match self.image {
             Some(_) => matcher
@@ -166,7 +171,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Whether automatic updates are enabled for this kind of version.
-    pub fn is_automatic(&self) -> bool {
+    pub(crate) fn is_automatic(&self) -> bool {
         let auto_update = self.planned.cluster.auto_update;
         if self.image.is_some() {
             auto_update.images
@@ -176,7 +181,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Explains why the version is updated, as a clause.
-    pub fn describe_cause(&self, cause: &UpdateCause<'_>) -> String {
+    pub(crate) fn describe_cause(&self, cause: &UpdateCause<'_>) -> String {
         let since = self
             .listed(self.index)
             .and_then(|listed| maintenance::last_transition(listed, self.view.settings.now));
@@ -184,7 +189,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Explains why a filter excludes a version, as a predicate whose subject is the version.
-    pub fn filtered(&self, filter: &ImageFilter<'_>) -> String {
+    pub(crate) fn filtered(&self, filter: &ImageFilter<'_>) -> String {
         self.in_pool().describe_filter(filter)
     }
 
@@ -197,7 +202,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Lists the image's other versions, grouped by the reason for their exclusion.
-    pub fn candidates(&self) -> Vec<String> {
+    pub(crate) fn candidates(&self) -> Vec<String> {
         let (Some(prepared), Some(pool)) = (self.view.maintenance, self.pool()) else {
             return Vec::new();
         };

@@ -4,7 +4,7 @@ use crate::base::source::Span;
 use crate::check::rules::lookalike::LOOKALIKES;
 
 /// A message clause and its help.
-pub type SyntaxExplanation = (String, &'static str);
+pub(crate) type SyntaxExplanation = (String, &'static str);
 
 /// Rows of parser error substring, message and help. The first match is used.
 const YAML: &[(&str, &str, &str)] = &[
@@ -180,7 +180,7 @@ const YAML: &[(&str, &str, &str)] = &[
 
 /// Translates a YAML parser error. `before` is the text before the error, `line` the rest of its
 /// line.
-pub fn explain_yaml_error(reason: &str, before: &str, line: &str) -> SyntaxExplanation {
+pub(crate) fn explain_yaml_error(reason: &str, before: &str, line: &str) -> SyntaxExplanation {
     if is_ellipsis(before, line) {
         return (
             "`...` is not valid YAML here".to_owned(),
@@ -213,7 +213,7 @@ const LINES: usize = 3;
 
 /// Looks for an obvious cause near an error: a C-style comment, a conflict marker or a Unicode
 /// space.
-pub fn find_obvious_cause(text: &str, at: usize) -> Option<(Span, SyntaxExplanation)> {
+pub(crate) fn find_obvious_cause(text: &str, at: usize) -> Option<(Span, SyntaxExplanation)> {
     let first = text.len()
         - text
             .trim_start_matches(['\u{feff}', ' ', '\t', '\n', '\r'])
@@ -307,7 +307,11 @@ fn is_ellipsis(before: &str, line: &str) -> bool {
 
 /// Translates a Go JSON error. `before` is the text before the error, `found` the offending
 /// character.
-pub fn explain_json_error(reason: &str, before: &str, found: Option<char>) -> SyntaxExplanation {
+pub(crate) fn explain_json_error(
+    reason: &str,
+    before: &str,
+    found: Option<char>,
+) -> SyntaxExplanation {
     let last = before.trim_end().chars().next_back();
     match (last, found) {
         (_, None) => (

@@ -132,7 +132,7 @@ fn around(text: &str, at: usize) -> (&str, &str) {
 }
 
 /// Returns where and why parsing stopped, or `None` if the document is complete.
-pub fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(Span, String)> {
+pub(crate) fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(Span, String)> {
     let view = DocumentView {
         document,
         text,

@@ -4,7 +4,7 @@ use crate::base::source::Span;
 use crate::check::rules::yaml::parser_messages::SyntaxExplanation;
 
 /// An unclosed quote or bracket.
-pub struct UnclosedDelimiter {
+pub(crate) struct UnclosedDelimiter {
     pub span: Span,
     /// The message and help.
     pub reason: SyntaxExplanation,
@@ -13,7 +13,7 @@ pub struct UnclosedDelimiter {
 }
 
 /// Finds the bracket or quote on an earlier line that caused a YAML error at `at`.
-pub fn find_in_yaml(reason: &str, text: &str, at: usize) -> Option<UnclosedDelimiter> {
+pub(crate) fn find_in_yaml(reason: &str, text: &str, at: usize) -> Option<UnclosedDelimiter> {
     let open = OpenDelimiters::before(text, at);
     let above = |opened: usize| {
         text.get(opened..at)
@@ -53,7 +53,7 @@ pub fn find_in_yaml(reason: &str, text: &str, at: usize) -> Option<UnclosedDelim
 }
 
 /// Finds the opening bracket for a JSON error about a mismatched closing bracket.
-pub fn find_in_json(reason: &str, text: &str, at: usize) -> Option<Span> {
+pub(crate) fn find_in_json(reason: &str, text: &str, at: usize) -> Option<Span> {
     let found = text.get(at..)?.chars().next()?;
     let wrong = reason.contains("array element") && found == '}'
         || reason.contains("key:value pair") && found == ']';

@@ -45,7 +45,7 @@ pub(in crate::cli) enum Shell {
 }
 
 impl Shell {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Bash => "bash",
             Self::Elvish => "elvish",

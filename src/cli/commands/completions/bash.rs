@@ -20,7 +20,7 @@ pub(super) struct BashRequest {
 }
 
 impl BashRequest {
-    pub fn new(words: Vec<OsString>, cursor: usize) -> Self {
+    pub(crate) fn new(words: Vec<OsString>, cursor: usize) -> Self {
         let mut request = Self::default();
         let mut after_separator = false;
         for (index, word) in words.into_iter().enumerate() {
@@ -46,7 +46,7 @@ impl BashRequest {
     }
 
     /// Returns the quoted candidates, separated as the script expects.
-    pub fn complete(self, command: &mut Command, io: &Io<'_>) -> io::Result<String> {
+    pub(crate) fn complete(self, command: &mut Command, io: &Io<'_>) -> io::Result<String> {
         let (_, open_quote) = unquote(&(io.env)("_CPCAP_LINE").unwrap_or_default());
         let words = self
             .words

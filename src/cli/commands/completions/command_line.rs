@@ -24,7 +24,7 @@ pub(super) struct CommandLine {
 }
 
 impl CommandLine {
-    pub fn parse(cli: &Command, words: &[OsString], cursor: usize, io: &Io<'_>) -> Self {
+    pub(crate) fn parse(cli: &Command, words: &[OsString], cursor: usize, io: &Io<'_>) -> Self {
         // Some shells pass words as typed, others remove the quotes.
         let text = |word: &OsString| match word.to_string_lossy() {
             path if io.cwd.join(word).exists() => path.into_owned(),
@@ -59,13 +59,13 @@ impl CommandLine {
     }
 
     /// Returns the values of the option with this long name.
-    pub fn values(&self, option: &str) -> Vec<&str> {
+    pub(crate) fn values(&self, option: &str) -> Vec<&str> {
         let matching = self.options.iter().filter(|(name, _)| name == option);
         matching.map(|(_, value)| value.as_str()).collect()
     }
 
     /// Returns the items of the comma-separated list at the cursor. The last one is incomplete.
-    pub fn current_list(&self) -> Vec<&str> {
+    pub(crate) fn current_list(&self) -> Vec<&str> {
         let attached = self
             .current
             .strip_prefix("--")
@@ -78,7 +78,7 @@ impl CommandLine {
 
     /// Returns the paths to read profiles from: those on the command line, those in `CPCAP_PROFILE`,
     /// or the current directory.
-    pub fn profile_paths(&self, positional_paths: &[String]) -> Vec<PathBuf> {
+    pub(crate) fn profile_paths(&self, positional_paths: &[String]) -> Vec<PathBuf> {
         let named = positional_paths
             .iter()
             .map(String::as_str)

@@ -94,12 +94,12 @@ pub(in crate::cli) struct DiffArgs {
 
 impl DiffArgs {
     /// Whether each side is a file, and not a directory or a revision.
-    pub fn compares_files(&self, cwd: &Path) -> bool {
+    pub(crate) fn compares_files(&self, cwd: &Path) -> bool {
         self.git.is_none() && self.paths.iter().all(|path| !cwd.join(path).is_dir())
     }
 
     /// Describes the two sides and the reference time for the HTML report.
-    pub fn compared(&self, now: Time) -> ComparisonInfo {
+    pub(crate) fn compared(&self, now: Time) -> ComparisonInfo {
         let names = |paths: &[PathBuf]| -> Vec<String> {
             paths
                 .iter()
@@ -118,7 +118,7 @@ impl DiffArgs {
     }
 
     /// Returns the truncation limits of the human format.
-    pub fn extent(&self) -> ReportExtent {
+    pub(crate) fn extent(&self) -> ReportExtent {
         let default = if self.expand { 0 } else { MAX_IMPACTS };
         ReportExtent {
             max_impacts: match self.max_impacts.unwrap_or(default) {

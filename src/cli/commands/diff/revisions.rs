@@ -21,7 +21,7 @@ pub(super) struct DiffInputs {
 }
 
 impl DiffInputs {
-    pub fn load(args: &DiffArgs, loader: &Loader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
+    pub(crate) fn load(args: &DiffArgs, loader: &Loader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
         let (mut inputs, reader) = (Self::default(), &loader.reader);
         // Configured context is read from the revision if it exists there; `--with` always from disk.
         inputs.revisions.context_paths = reader.configured_context_paths(&io.cwd);

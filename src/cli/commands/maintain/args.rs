@@ -144,7 +144,7 @@ pub(in crate::cli) enum MaintainFormat {
 
 impl MaintainArgs {
     /// Whether only profiles were specified.
-    pub fn has_only_profiles(&self) -> bool {
+    pub(crate) fn has_only_profiles(&self) -> bool {
         let stored = &self.input.stored;
         self.paths.is_empty()
             && !self.profile.profiles.is_empty()
@@ -154,12 +154,12 @@ impl MaintainArgs {
     }
 
     /// Whether the updates of all Shoots are grouped.
-    pub fn is_summary(&self) -> bool {
+    pub(crate) fn is_summary(&self) -> bool {
         self.summary || self.group_by.is_some()
     }
 
     /// Whether a timeline was requested.
-    pub fn is_timeline(&self) -> bool {
+    pub(crate) fn is_timeline(&self) -> bool {
         self.from.is_some() || self.until.is_some()
     }
 }

@@ -114,7 +114,7 @@ pub(in crate::cli) struct MatchArgs {
 }
 
 impl MatchArgs {
-    pub fn query(&self) -> Query {
+    pub(crate) fn query(&self) -> Query {
         Query {
             machine_types: self.machine_types.clone(),
             images: ImageSelector::names(&self.images),

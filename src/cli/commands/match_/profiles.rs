@@ -26,7 +26,7 @@ pub(super) struct ProfileSource {
 }
 
 impl ProfileSource {
-    pub fn new(args: &MatchArgs, io: &Io<'_>) -> Self {
+    pub(crate) fn new(args: &MatchArgs, io: &Io<'_>) -> Self {
         let mut profiles = args.profile.profiles.clone();
         if profiles.is_empty() && args.paths.is_empty() {
             let variable = (io.env)(PROFILE_VARIABLE).unwrap_or_default();
@@ -38,17 +38,17 @@ impl ProfileSource {
         Self { profiles, paths }
     }
 
-    pub fn profiles(&self) -> &[PathBuf] {
+    pub(crate) fn profiles(&self) -> &[PathBuf] {
         &self.profiles
     }
 
     /// Whether nothing was specified, so that the current directory is searched.
-    pub fn is_implicit(&self) -> bool {
+    pub(crate) fn is_implicit(&self) -> bool {
         self.paths.is_empty()
     }
 
     /// Returns the usable profiles, and the NamespacedCloudProfiles whose parent is missing.
-    pub fn select<'l>(
+    pub(crate) fn select<'l>(
         &self,
         landscape: &'l Landscape<'l>,
         parents: &ParentIndex<'l>,

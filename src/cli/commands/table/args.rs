@@ -171,7 +171,7 @@ pub(in crate::cli) enum MatrixFormat {
 }
 
 impl TableArgs {
-    pub fn kind(&self) -> TableKind {
+    pub(crate) fn kind(&self) -> TableKind {
         match (self.availability, self.by) {
             _ if self.regions => TableKind::Regions,
             (Some(AvailabilityArg::Machines), _) => TableKind::MachineTypes,
@@ -182,7 +182,7 @@ impl TableArgs {
         }
     }
 
-    pub fn filters(&self) -> TableFilters {
+    pub(crate) fn filters(&self) -> TableFilters {
         TableFilters {
             machine_types: self.machine_type.clone(),
             images: ImageSelector::names(&self.image),

@@ -92,7 +92,7 @@ pub(in crate::cli) enum UsesFormat {
 }
 
 impl UsesArgs {
-    pub fn filter(&self) -> UsageFilter {
+    pub(crate) fn filter(&self) -> UsageFilter {
         match (self.used || self.shoots.is_set(), self.unused) {
             (true, _) => UsageFilter::Used,
             (false, true) => UsageFilter::Unused,

@@ -27,7 +27,7 @@ pub(super) enum ProfileSymbol<'t> {
 
 impl<'t> ProfileSymbol<'t> {
     /// Its name.
-    pub fn name(self) -> &'t str {
+    pub(crate) fn name(self) -> &'t str {
         match self {
             Self::MachineType(name)
             | Self::VolumeType(name)
@@ -42,7 +42,7 @@ impl<'t> ProfileSymbol<'t> {
     }
 
     /// Converts an entry key.
-    pub fn of(key: EntryKey<'t>) -> Self {
+    pub(crate) fn of(key: EntryKey<'t>) -> Self {
         match key.what {
             EntryKind::KubernetesVersion => Self::KubernetesVersion(key.name),
             EntryKind::MachineImage => Self::Image(key.name),
@@ -54,7 +54,7 @@ impl<'t> ProfileSymbol<'t> {
 
     /// This symbol after renaming `old`. Renaming an image or capability also affects its versions
     /// or values.
-    pub fn renamed(self, old: Self, new: &'t str) -> Self {
+    pub(crate) fn renamed(self, old: Self, new: &'t str) -> Self {
         match (self, old) {
             (Self::ImageVersion(image, version), Self::Image(name)) if image == name => {
                 Self::ImageVersion(new, version)
@@ -107,7 +107,7 @@ pub(super) struct SymbolOccurrence<'t> {
 
 impl<'t> SymbolOccurrence<'t> {
     /// The symbol with any version prefix resolved. `item` is the object that contains it.
-    pub fn resolved_symbol<'u>(
+    pub(crate) fn resolved_symbol<'u>(
         &self,
         item: &'u DecodedObject<'u>,
         uses: &'u UsageIndex<'u>,

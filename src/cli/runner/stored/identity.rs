@@ -66,12 +66,12 @@ pub(super) struct ManifestIndex {
 
 impl ManifestIndex {
     /// Whether an ordinary input file is an export.
-    pub fn finds_export(loaded: &LoadedInputs<'_>) -> bool {
+    pub(crate) fn finds_export(loaded: &LoadedInputs<'_>) -> bool {
         let mut inputs = loaded.primary.iter().chain(&loaded.context);
         inputs.any(|input| is_export(loaded.sources.get(input.file).text().as_bytes()))
     }
 
-    pub fn new(loaded: &LoadedInputs<'_>, role: StoredRole) -> Self {
+    pub(crate) fn new(loaded: &LoadedInputs<'_>, role: StoredRole) -> Self {
         let mut index = Self::default();
         let current = [&loaded.primary[..], &loaded.context].concat();
         for file in parse_files(&loaded.sources, &current) {
@@ -104,11 +104,11 @@ impl ManifestIndex {
         index
     }
 
-    pub fn contains(&self, key: &OwnedObjectKey) -> bool {
+    pub(crate) fn contains(&self, key: &OwnedObjectKey) -> bool {
         self.files.contains_key(key)
     }
 
-    pub fn namespaces(&self) -> BTreeSet<&str> {
+    pub(crate) fn namespaces(&self) -> BTreeSet<&str> {
         let namespaces = self.files.keys().map(|key| key.namespace.as_str());
         // A template is not a namespace.
         let is_name = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
@@ -131,7 +131,7 @@ impl ManifestIndex {
 
     /// Adds `exports`, which are in order of precedence, to the landscape of this index.
     /// `names_files` says whether the command was given files rather than directories.
-    pub fn add_exports(
+    pub(crate) fn add_exports(
         &self,
         loaded: &mut LoadedInputs<'_>,
         exports: &[(Precedence, &LoadedExport)],
@@ -218,7 +218,7 @@ impl ManifestIndex {
     }
 
     /// The number of Shoots that have a manifest in the current revision.
-    pub fn count_shoots(&self) -> usize {
+    pub(crate) fn count_shoots(&self) -> usize {
         let shoots = self.files.iter().filter(|(key, _)| key.is_shoot());
         shoots.map(|(_, files)| files.len()).sum()
     }

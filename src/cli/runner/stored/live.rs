@@ -56,13 +56,13 @@ pub(super) struct Kubectl<'a> {
 }
 
 impl<'a> Kubectl<'a> {
-    pub fn new(args: &'a StoredArgs, env: &'a dyn Fn(&str) -> Option<String>) -> Self {
+    pub(crate) fn new(args: &'a StoredArgs, env: &'a dyn Fn(&str) -> Option<String>) -> Self {
         let started = Instant::now();
         Self { args, env, started }
     }
 
     /// The name of the cluster in reports.
-    pub fn cluster_name(&self) -> String {
+    pub(crate) fn cluster_name(&self) -> String {
         match &self.args.kube_context {
             Some(context) => format!("cluster {context}"),
             None => "the cluster".to_owned(),
@@ -72,7 +72,7 @@ impl<'a> Kubectl<'a> {
     /// Reads the three kinds. Returns the namespaces that were read, unless they are all.
     ///
     /// A user who may not list all namespaces gets those of `manifest_namespaces` that are allowed.
-    pub fn read(
+    pub(crate) fn read(
         &self,
         manifest_namespaces: &BTreeSet<&str>,
         reader: &mut ExportReader<'_>,

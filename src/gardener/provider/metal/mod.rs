@@ -15,7 +15,7 @@ use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::value_formats::{self, ParsedUrl};
 use crate::gardener::provider::{PROVIDER_CONFIG, Provider, legacy_only, schema};
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "metal",
     title: "metal-stack",
     api_version: "metal.provider.extensions.gardener.cloud/v1alpha1",

@@ -38,25 +38,25 @@ impl<'t> Partition<'t> {
         planes.value.into_iter().flatten().collect()
     }
 
-    pub fn find(profile_config: Cursor<'t>, name: &str) -> Option<Self> {
+    pub(crate) fn find(profile_config: Cursor<'t>, name: &str) -> Option<Self> {
         Self::list(profile_config)
             .into_iter()
             .find(|partition| partition.name == name)
     }
 
-    pub fn firewall_images(&self) -> Spanned<Vec<&'t str>> {
+    pub(crate) fn firewall_images(&self) -> Spanned<Vec<&'t str>> {
         self.control_plane
             .field("firewallImages")
             .list(|image| *image.string())
     }
 
-    pub fn firewall_types(&self) -> Spanned<Vec<&'t str>> {
+    pub(crate) fn firewall_types(&self) -> Spanned<Vec<&'t str>> {
         self.settings
             .field("firewallTypes")
             .list(|size| *size.string())
     }
 
-    pub fn is_isolated(&self) -> bool {
+    pub(crate) fn is_isolated(&self) -> bool {
         self.settings.field("networkIsolation").is_set()
     }
 }

@@ -23,7 +23,7 @@ const DEFAULTS: [&str; 2] = ["default", "private"];
 /// The maximum length of a string field in a load balancer class.
 const LIMIT: usize = 255;
 
-pub fn validate<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
+pub(crate) fn validate<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let constraints = part.field("constraints");
     let listed = constraints
         .field("floatingPools")
@@ -47,7 +47,7 @@ pub fn validate<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
 }
 
 /// Validates the floating pools, excluding their load balancer classes. The list may be empty.
-pub fn pools<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
+pub(crate) fn pools<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let mut seen = BTreeMap::new();
     for (index, pool) in part
         .field("constraints")

@@ -15,7 +15,7 @@ pub(super) struct FloatingPool<'t> {
 
 impl<'t> FloatingPool<'t> {
     /// The entries that are not for another region.
-    pub fn list(constraints: Cursor<'t>, region: &str) -> Spanned<Vec<Self>> {
+    pub(crate) fn list(constraints: Cursor<'t>, region: &str) -> Spanned<Vec<Self>> {
         let mut pools = constraints.field("floatingPools").list(|entry| Self {
             pattern: *entry.field("name").string(),
             classes: entry.field("loadBalancerClasses"),

@@ -34,18 +34,18 @@ use crate::gardener::provider::{
     CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema, worker_status,
 };
 
-pub use constraints::pools;
+pub(crate) use constraints::pools;
 use settings::keystone_in_text;
-pub use settings::settings;
+pub(crate) use settings::settings;
 
 /// The settings shared with stackit.
-pub const SETTINGS: ProviderSettings = ProviderSettings {
+pub(crate) const SETTINGS: ProviderSettings = ProviderSettings {
     of_regions: &[],
     patterns: Some(&["constraints", "floatingPools"]),
     in_text: keystone_in_text,
 };
 
-pub static PROVIDER: Provider = Provider {
+pub(crate) static PROVIDER: Provider = Provider {
     name: "openstack",
     title: "OpenStack",
     api_version: "openstack.provider.extensions.gardener.cloud/v1alpha1",
@@ -88,7 +88,7 @@ pub static PROVIDER: Provider = Provider {
     },
 };
 
-pub const FIELDS: ProviderFieldNames = ProviderFieldNames {
+pub(crate) const FIELDS: ProviderFieldNames = ProviderFieldNames {
     references: &["image"],
     in_region: Some("id"),
     of_one_architecture: &["id"],
@@ -96,7 +96,7 @@ pub const FIELDS: ProviderFieldNames = ProviderFieldNames {
 };
 
 /// How images are looked up.
-pub const LOOKUP: ArtifactLookup = ArtifactLookup {
+pub(crate) const LOOKUP: ArtifactLookup = ArtifactLookup {
     way: LookupStrategy::Flavors,
     vocabulary: lookup::ARCHITECTURE_ONLY,
     completes_machine_types: true,
@@ -109,7 +109,7 @@ pub const LOOKUP: ArtifactLookup = ArtifactLookup {
 };
 
 /// Both region mappings and the global image name are optional.
-pub static REGIONAL: RegionalProvider = RegionalProvider {
+pub(crate) static REGIONAL: RegionalProvider = RegionalProvider {
     reference: "id",
     needs_regions: false,
     both_formats_at: None,
@@ -127,7 +127,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
 }
 
 /// Validates the provider images and checks that the profile's images are mapped.
-pub fn validate_images<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
+pub(crate) fn validate_images<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     mapping::some_images(mapping.config, &IMAGES, faults);
     mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         REGIONAL.structure(mapping, entry, path, faults);
@@ -169,7 +169,7 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut 
 }
 
 /// Checks that a child's `providerConfig` sets only images and the explicitly allowed fields.
-pub fn only_images<'t>(
+pub(crate) fn only_images<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     schema_type: &'static Type,
     allowed: &'static [&'static str],
@@ -195,13 +195,13 @@ pub fn only_images<'t>(
 }
 
 /// Derives flavors from the last entry. An entry in neither format clears the version's flavors.
-pub fn derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+pub(crate) fn derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     let entry = entries.last()?;
     Some(regional::derive_flavors(entry).unwrap_or_default())
 }
 
 /// Collects an entry's candidates for a region, including the global image name.
-pub fn candidates<'a, 't>(
+pub(crate) fn candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,
     out: &mut Vec<FlavorCandidate<'a, 't>>,

@@ -40,7 +40,7 @@ pub(super) fn keystone_in_text(path: &FieldPath) -> Vec<FieldPath> {
 }
 
 /// Checks that at least one Keystone URL is set.
-pub fn some_keystone<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
+pub(crate) fn some_keystone<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let url = part.field("keystoneURL").string();
     if url.is_empty() && part.field("keystoneURLs").list(|_| ()).is_empty() {
         faults.add(
@@ -51,7 +51,7 @@ pub fn some_keystone<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     }
 }
 
-pub fn settings<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
+pub(crate) fn settings<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     certificate(
         part.field("keystoneCACert").string(),
         &PROVIDER_CONFIG.field("caCert"),

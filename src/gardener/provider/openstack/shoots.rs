@@ -26,7 +26,7 @@ const CLASS_SETTINGS: [&str; 5] = [
     "subnetID",
 ];
 
-pub fn validate_shoot<'t>(
+pub(crate) fn validate_shoot<'t>(
     request: &ShootWebhookRequest<'_, 't>,
     errors: &mut ShootWebhookErrors<'t>,
 ) {

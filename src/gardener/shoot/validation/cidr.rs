@@ -15,7 +15,7 @@ pub(super) struct Cidr {
 }
 
 impl Cidr {
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let (address, prefix) = text
             .split_once('/')
             .filter(|(_, prefix)| !prefix.starts_with('+'))?;
@@ -36,19 +36,19 @@ impl Cidr {
         Ipv6Addr::from_bits(self.first).to_ipv4_mapped()
     }
 
-    pub fn is_ipv4(self) -> bool {
+    pub(crate) fn is_ipv4(self) -> bool {
         self.ipv4().is_some()
     }
 
-    pub fn prefix_length(self) -> u32 {
+    pub(crate) fn prefix_length(self) -> u32 {
         (self.first ^ self.last).leading_zeros() - if self.is_ipv4() { 96 } else { 0 }
     }
 
-    pub fn contains(self, other: Self) -> bool {
+    pub(crate) fn contains(self, other: Self) -> bool {
         self.is_ipv4() == other.is_ipv4() && self.first <= other.first && other.last <= self.last
     }
 
-    pub fn overlaps(self, other: Self) -> bool {
+    pub(crate) fn overlaps(self, other: Self) -> bool {
         self.contains(other) || other.contains(self)
     }
 }
@@ -70,14 +70,14 @@ pub(super) struct CidrField<'a> {
 }
 
 impl<'a> CidrField<'a> {
-    pub fn new(field: ShootField<'a>) -> Self {
+    pub(crate) fn new(field: ShootField<'a>) -> Self {
         let cidr = field
             .collector
             .isolate(|| field.optional_text().and_then(Cidr::parse));
         Self { field, cidr }
     }
 
-    pub fn require_valid(&self) {
+    pub(crate) fn require_valid(&self) {
         self.field.collector.isolate(|| match self.cidr {
             None => self
                 .field
@@ -90,18 +90,18 @@ impl<'a> CidrField<'a> {
         });
     }
 
-    pub fn require_within(&self, outer: &CidrField<'_>) -> ViolationHandle<'a> {
+    pub(crate) fn require_within(&self, outer: &CidrField<'_>) -> ViolationHandle<'a> {
         self.compare(outer, "is not contained in", |inner, outer| {
             !outer.contains(inner)
         })
     }
 
-    pub fn require_disjoint(&self, other: &CidrField<'_>) -> ViolationHandle<'a> {
+    pub(crate) fn require_disjoint(&self, other: &CidrField<'_>) -> ViolationHandle<'a> {
         self.compare(other, "overlaps", Cidr::overlaps)
     }
 
     /// Requires that an update at most enlarges the range.
-    pub fn require_superset_of(&self, old: &CidrField<'_>) -> ViolationHandle<'a> {
+    pub(crate) fn require_superset_of(&self, old: &CidrField<'_>) -> ViolationHandle<'a> {
         self.compare(old, "must contain the previous", |new, old| {
             !new.contains(old)
         })
@@ -131,7 +131,7 @@ pub(super) struct DisjointRanges<'a>(Vec<(Cidr, ShootField<'a>)>);
 
 impl<'a> DisjointRanges<'a> {
     /// Adds a subnet, and reports it if it overlaps an earlier one.
-    pub fn insert(&mut self, subnet: &CidrField<'a>) {
+    pub(crate) fn insert(&mut self, subnet: &CidrField<'a>) {
         let Some(cidr) = subnet.cidr else { return };
         let family = cidr.is_ipv4();
         let start = self

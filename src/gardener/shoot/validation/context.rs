@@ -93,16 +93,16 @@ impl<'a> ShootSections<'a> {
         }
     }
 
-    pub fn is_workerless(&self) -> bool {
+    pub(crate) fn is_workerless(&self) -> bool {
         self.workers.is_empty()
     }
 
     /// Each worker pool, as written and after defaulting.
-    pub fn pools(&self) -> impl Iterator<Item = (ShootField<'a>, &'a Worker<'a>)> + use<'a> {
+    pub(crate) fn pools(&self) -> impl Iterator<Item = (ShootField<'a>, &'a Worker<'a>)> + use<'a> {
         self.workers.items().zip(&self.defaulted.workers.value)
     }
 
-    pub fn pools_by_name(&self) -> HashMap<&'a str, (ShootField<'a>, &'a Worker<'a>)> {
+    pub(crate) fn pools_by_name(&self) -> HashMap<&'a str, (ShootField<'a>, &'a Worker<'a>)> {
         let mut pools = HashMap::new();
         for pool in self.pools() {
             pools.entry(pool.0.get("name").text()).or_insert(pool);
@@ -111,7 +111,11 @@ impl<'a> ShootSections<'a> {
     }
 
     /// The version of a pool's kubelet. A pinned version does not follow an upgrade.
-    pub fn pool_version(&self, pool: ShootField<'_>, defaulted: &Worker<'_>) -> VersionGuard {
+    pub(crate) fn pool_version(
+        &self,
+        pool: ShootField<'_>,
+        defaulted: &Worker<'_>,
+    ) -> VersionGuard {
         defaulted
             .kubernetes_version()
             .map_or(self.version, |version| {
@@ -120,26 +124,26 @@ impl<'a> ShootSections<'a> {
     }
 
     /// The pool that runs the control plane of a self-hosted Shoot.
-    pub fn control_plane_pool(&self) -> Option<ShootField<'a>> {
+    pub(crate) fn control_plane_pool(&self) -> Option<ShootField<'a>> {
         self.workers.items().find(|pool| pool.has("controlPlane"))
     }
 
-    pub fn has_ip_family(&self, family: &str) -> bool {
+    pub(crate) fn has_ip_family(&self, family: &str) -> bool {
         let families = self.networking.get("ipFamilies");
         families.texts().any(|listed| listed == family) || family == "IPv4" && families.is_empty()
     }
 
     /// The IP family of a single-stack Shoot.
-    pub fn single_ip_family(&self) -> Option<&'a str> {
+    pub(crate) fn single_ip_family(&self) -> Option<&'a str> {
         let mut families = self.networking.get("ipFamilies").texts();
         Some(families.next().unwrap_or("IPv4")).filter(|_| families.next().is_none())
     }
 
-    pub fn is_dual_stack(&self) -> bool {
+    pub(crate) fn is_dual_stack(&self) -> bool {
         self.has_ip_family("IPv6") && self.has_ip_family("IPv4")
     }
 
-    pub fn has_ssh_access(&self) -> bool {
+    pub(crate) fn has_ssh_access(&self) -> bool {
         !self.is_workerless()
             && self
                 .provider
@@ -147,27 +151,27 @@ impl<'a> ShootSections<'a> {
                 .is_none_or(|access| access.get("enabled").is_true())
     }
 
-    pub fn uses_ipvs(&self) -> bool {
+    pub(crate) fn uses_ipvs(&self) -> bool {
         let proxy = self.kubernetes.get("kubeProxy");
         proxy.get("mode").text() == "IPVS" && !proxy.get("enabled").is_false()
     }
 
-    pub fn wants_hibernation(&self) -> bool {
+    pub(crate) fn wants_hibernation(&self) -> bool {
         self.spec.get("hibernation.enabled").is_true()
     }
 
-    pub fn is_annotation_true(&self, key: &'static str) -> bool {
+    pub(crate) fn is_annotation_true(&self, key: &'static str) -> bool {
         matches!(
             self.annotations.key(key).text(),
             "1" | "t" | "T" | "true" | "True" | "TRUE"
         )
     }
 
-    pub fn encrypted_resources(&self) -> HashSet<&'a str> {
+    pub(crate) fn encrypted_resources(&self) -> HashSet<&'a str> {
         resource_set(self.api_server.get("encryptionConfig.resources"))
     }
 
-    pub fn encryption_provider(&self) -> &'a str {
+    pub(crate) fn encryption_provider(&self) -> &'a str {
         self.api_server
             .get("encryptionConfig.provider.type")
             .optional_text()
@@ -205,7 +209,7 @@ pub(super) struct ValidationContext<'a, 'p> {
 pub(super) type ShootCheck = fn(&ValidationContext<'_, '_>);
 
 impl<'a, 'p> ValidationContext<'a, 'p> {
-    pub fn new(
+    pub(crate) fn new(
         request: ValidationRequest<'a>,
         profile: Option<&'a ProfileCatalog<'p>>,
         environment: ShootEnvironment<'a>,
@@ -249,7 +253,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
         context
     }
 
-    pub fn run(&self, checks: &[ShootCheck]) {
+    pub(crate) fn run(&self, checks: &[ShootCheck]) {
         for check in checks {
             self.collector.isolate(|| check(self));
         }
@@ -257,7 +261,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
 
     /// Compares the Shoot with the lists in its profile's `providerConfig`, as part of the current
     /// stage. Returns whether that fails.
-    pub fn check_profile(&self, check: ShootWebhook) -> bool {
+    pub(crate) fn check_profile(&self, check: ShootWebhook) -> bool {
         let run = self.environment.run_profile_check;
         let has_failed = run.is_some_and(|run| run(check, self.collector.is_deferring()));
         if has_failed {
@@ -267,19 +271,19 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
     }
 
     /// Returns the old Shoot if `kubectl apply` keeps its value of a server-populated `spec` field.
-    pub fn retained_from(&self, path: &'static str) -> Option<&ShootSections<'a>> {
+    pub(crate) fn retained_from(&self, path: &'static str) -> Option<&ShootSections<'a>> {
         self.old.as_ref().filter(|old| {
             !self.new.spec.has(path) && (self.status.is_some() || !old.spec.has(path))
         })
     }
 
     /// The value of a server-populated field. It may belong to the old Shoot, so do not report it.
-    pub fn effective(&self, path: &'static str) -> ShootField<'a> {
+    pub(crate) fn effective(&self, path: &'static str) -> ShootField<'a> {
         self.retained_from(path).unwrap_or(&self.new).spec.get(path)
     }
 
     /// Like [`effective`](Self::effective), for a field that is populated during scheduling.
-    pub fn seed_default(&self, path: &'static str) -> ShootField<'a> {
+    pub(crate) fn seed_default(&self, path: &'static str) -> ShootField<'a> {
         self.retained_from(path)
             .filter(|old| old.spec.has("seedName"))
             .unwrap_or(&self.new)
@@ -287,26 +291,26 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
             .get(path)
     }
 
-    pub fn is_scheduled(&self) -> bool {
+    pub(crate) fn is_scheduled(&self) -> bool {
         self.effective("seedName").is_set()
     }
 
-    pub fn is_deleting(&self) -> bool {
+    pub(crate) fn is_deleting(&self) -> bool {
         self.old
             .as_ref()
             .is_some_and(|old| old.metadata.has("deletionTimestamp"))
     }
 
     /// Whether the status is known. That of a new Shoot is known to be empty.
-    pub fn knows_status(&self) -> bool {
+    pub(crate) fn knows_status(&self) -> bool {
         self.request.is_create || self.status.is_some()
     }
 
-    pub fn status_text(&self, path: &'static str) -> &'a str {
+    pub(crate) fn status_text(&self, path: &'static str) -> &'a str {
         self.status.map_or("", |status| status.get(path).text())
     }
 
-    pub fn is_hibernated(&self) -> bool {
+    pub(crate) fn is_hibernated(&self) -> bool {
         self.new.wants_hibernation()
             || match self.status {
                 Some(status) => status.get("hibernated").is_true(),
@@ -317,7 +321,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
             }
     }
 
-    pub fn is_ready(&self) -> bool {
+    pub(crate) fn is_ready(&self) -> bool {
         let operation = (
             self.status_text("lastOperation.type"),
             self.status_text("lastOperation.state"),
@@ -329,7 +333,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
             )
     }
 
-    pub fn rotation_phase(&self, credential: &'static str) -> &'a str {
+    pub(crate) fn rotation_phase(&self, credential: &'static str) -> &'a str {
         self.status.map_or("", |status| {
             status
                 .get("credentials.rotation")
@@ -339,12 +343,12 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
         })
     }
 
-    pub fn is_rotating(&self, credential: &'static str) -> bool {
+    pub(crate) fn is_rotating(&self, credential: &'static str) -> bool {
         !matches!(self.rotation_phase(credential), "" | "Completed")
     }
 
     /// The resources that are encrypted in the running cluster.
-    pub fn applied_encrypted_resources(&self) -> HashSet<&'a str> {
+    pub(crate) fn applied_encrypted_resources(&self) -> HashSet<&'a str> {
         match self.status {
             Some(status) => resource_set(status.get("credentials.encryptionAtRest.resources")),
             None if self.request.is_create => HashSet::new(),
@@ -353,7 +357,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
     }
 
     /// The names of the pools that are waiting for an in-place update.
-    pub fn pending_pools(&self) -> HashSet<&'a str> {
+    pub(crate) fn pending_pools(&self) -> HashSet<&'a str> {
         let lists = self
             .status
             .into_iter()

@@ -52,7 +52,7 @@ pub(super) struct ViolationCollector<'a> {
 }
 
 impl<'a> ViolationCollector<'a> {
-    pub fn new(unknown: [Option<&'a dyn UnknownValues>; 2], is_newer_release: bool) -> Self {
+    pub(crate) fn new(unknown: [Option<&'a dyn UnknownValues>; 2], is_newer_release: bool) -> Self {
         Self {
             trail: RefCell::new(Vec::with_capacity(256)),
             violations: RefCell::default(),
@@ -65,7 +65,7 @@ impl<'a> ViolationCollector<'a> {
         }
     }
 
-    pub fn root(&'a self, cursor: Cursor<'a>, is_old: bool) -> ShootField<'a> {
+    pub(crate) fn root(&'a self, cursor: Cursor<'a>, is_old: bool) -> ShootField<'a> {
         ShootField {
             collector: self,
             cursor,
@@ -75,38 +75,38 @@ impl<'a> ViolationCollector<'a> {
         }
     }
 
-    pub fn begin(&self, phase: ValidationPhase) {
+    pub(crate) fn begin(&self, phase: ValidationPhase) {
         self.phase.set(phase);
         self.phase_failed.set(false);
         self.deferred.set(false);
     }
 
     /// Marks a point at which the server returns if it has found an error. Returns whether it has.
-    pub fn stop_on_error(&self) -> bool {
+    pub(crate) fn stop_on_error(&self) -> bool {
         if self.phase_failed.get() {
             self.defer_remaining();
         }
         self.phase_failed.get()
     }
 
-    pub fn defer_remaining(&self) {
+    pub(crate) fn defer_remaining(&self) {
         self.deferred.set(true);
     }
 
     /// Runs a check whose unknown inputs do not affect the checks after it.
-    pub fn isolate<T>(&self, check: impl FnOnce() -> T) -> T {
+    pub(crate) fn isolate<T>(&self, check: impl FnOnce() -> T) -> T {
         let uncertain = self.uncertain.get();
         let result = check();
         self.uncertain.set(uncertain);
         result
     }
 
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.violations.borrow().len()
     }
 
     /// Runs `check`, replacing the prefix `from` of the paths that it reports with `to`.
-    pub fn report_under(
+    pub(crate) fn report_under(
         &self,
         from: ShootField<'_>,
         to: impl Into<FieldPath>,
@@ -122,7 +122,7 @@ impl<'a> ViolationCollector<'a> {
     }
 
     /// Runs `check` as part of another phase, whose violations have no field errors.
-    pub fn report_in<T>(&self, phase: ValidationPhase, check: impl FnOnce() -> T) -> T {
+    pub(crate) fn report_in<T>(&self, phase: ValidationPhase, check: impl FnOnce() -> T) -> T {
         let (current, has_failed) = (self.phase.replace(phase), self.phase_failed.get());
         let is_deferred = self.deferred.replace(false);
         let start = self.count();
@@ -137,15 +137,15 @@ impl<'a> ViolationCollector<'a> {
     }
 
     /// Counts an error that is recorded elsewhere as an error of the current phase.
-    pub fn mark_failed(&self) {
+    pub(crate) fn mark_failed(&self) {
         self.phase_failed.set(true);
     }
 
-    pub fn is_deferring(&self) -> bool {
+    pub(crate) fn is_deferring(&self) -> bool {
         self.deferred.get()
     }
 
-    pub fn take(&self) -> Vec<Violation> {
+    pub(crate) fn take(&self) -> Vec<Violation> {
         self.violations.take()
     }
 }
@@ -188,7 +188,7 @@ impl<'a> ShootField<'a> {
 
     /// Follows a dotted path of field names.
     #[inline(always)] // Lets the compiler split the literal path.
-    pub fn get(&self, names: &'static str) -> Self {
+    pub(crate) fn get(&self, names: &'static str) -> Self {
         self.follow(names, split_path(names).0.len())
     }
 
@@ -207,17 +207,17 @@ impl<'a> ShootField<'a> {
 
     /// Like [`get`](Self::get), but `None` if the field is absent or null.
     #[inline]
-    pub fn find(&self, names: &'static str) -> Option<Self> {
+    pub(crate) fn find(&self, names: &'static str) -> Option<Self> {
         Some(self.get(names)).filter(Self::is_set)
     }
 
     #[inline]
-    pub fn has(&self, names: &'static str) -> bool {
+    pub(crate) fn has(&self, names: &'static str) -> bool {
         self.get(names).is_set()
     }
 
     /// Looks up a map key, which may contain dots.
-    pub fn key(&self, key: &'static str) -> Self {
+    pub(crate) fn key(&self, key: &'static str) -> Self {
         match self
             .cursor
             .node()
@@ -231,7 +231,7 @@ impl<'a> ShootField<'a> {
         }
     }
 
-    pub fn items(self) -> impl ExactSizeIterator<Item = Self> {
+    pub(crate) fn items(self) -> impl ExactSizeIterator<Item = Self> {
         let cursor = self.read();
         let nodes = cursor
             .node()
@@ -242,7 +242,7 @@ impl<'a> ShootField<'a> {
             .map(move |(index, node)| self.child(cursor.item(*node), TrailStep::Index(index)))
     }
 
-    pub fn entries(self) -> impl Iterator<Item = (&'a str, Self)> {
+    pub(crate) fn entries(self) -> impl Iterator<Item = (&'a str, Self)> {
         let cursor = self.read();
         let tree = cursor.tree();
         cursor
@@ -258,12 +258,12 @@ impl<'a> ShootField<'a> {
             })
     }
 
-    pub fn texts(self) -> impl Iterator<Item = &'a str> {
+    pub(crate) fn texts(self) -> impl Iterator<Item = &'a str> {
         self.items().map(|item| item.text())
     }
 
     /// Returns the value, and records that the current check depends on it.
-    pub fn read(&self) -> Cursor<'a> {
+    pub(crate) fn read(&self) -> Cursor<'a> {
         if self.is_unknown {
             self.collector.uncertain.set(true);
         }
@@ -271,29 +271,29 @@ impl<'a> ShootField<'a> {
     }
 
     /// Like [`find`](Self::find), for a check that does not read the value. A template counts as set.
-    pub fn find_present(&self, names: &'static str) -> Option<Self> {
+    pub(crate) fn find_present(&self, names: &'static str) -> Option<Self> {
         let mut field = self.get(names);
         field.is_unknown &=
             !matches!(field.cursor.value(), NodeValue::String(text) if !text.is_empty());
         Some(field).filter(Self::is_set)
     }
 
-    pub fn is_unknown(&self) -> bool {
+    pub(crate) fn is_unknown(&self) -> bool {
         self.is_unknown
     }
 
     /// Whether the value at a path from the root of the same Shoot is unknown.
-    pub fn is_unknown_at(&self, path: &FieldPath) -> bool {
+    pub(crate) fn is_unknown_at(&self, path: &FieldPath) -> bool {
         self.unknown_values()
             .is_some_and(|unknown| unknown.covers(path))
     }
 
-    pub fn is_set(&self) -> bool {
+    pub(crate) fn is_set(&self) -> bool {
         self.read().is_set()
     }
 
     /// Whether the field is unset, `""`, `[]` or `{}`.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         match self.read().value() {
             NodeValue::Null => true,
             NodeValue::String(text) => text.is_empty(),
@@ -303,27 +303,27 @@ impl<'a> ShootField<'a> {
         }
     }
 
-    pub fn optional_text(&self) -> Option<&'a str> {
+    pub(crate) fn optional_text(&self) -> Option<&'a str> {
         self.read().optional_string().value
     }
 
-    pub fn text(&self) -> &'a str {
+    pub(crate) fn text(&self) -> &'a str {
         self.optional_text().unwrap_or_default()
     }
 
-    pub fn integer(&self) -> Option<i64> {
+    pub(crate) fn integer(&self) -> Option<i64> {
         self.read().integer().value
     }
 
-    pub fn is_true(&self) -> bool {
+    pub(crate) fn is_true(&self) -> bool {
         self.read().value() == NodeValue::Bool(true)
     }
 
-    pub fn is_false(&self) -> bool {
+    pub(crate) fn is_false(&self) -> bool {
         self.read().value() == NodeValue::Bool(false)
     }
 
-    pub fn to_json(self) -> Json {
+    pub(crate) fn to_json(self) -> Json {
         if self
             .unknown_values()
             .is_some_and(|unknown| unknown.touches(&self.path()))
@@ -336,7 +336,7 @@ impl<'a> ShootField<'a> {
     }
 
     /// Compares decoded values, in which an omitted field equals its zero value.
-    pub fn differs(&self, other: ShootField<'_>) -> bool {
+    pub(crate) fn differs(&self, other: ShootField<'_>) -> bool {
         match (self.read().value(), other.read().value()) {
             (NodeValue::Null, NodeValue::Null) => false,
             (NodeValue::String(left), NodeValue::String(right)) => left != right,
@@ -344,7 +344,7 @@ impl<'a> ShootField<'a> {
         }
     }
 
-    pub fn path(&self) -> FieldPath {
+    pub(crate) fn path(&self) -> FieldPath {
         let trail = self.collector.trail.borrow();
         let steps: Vec<_> =
             std::iter::successors(trail.get(self.step), |(parent, _)| trail.get(*parent)).collect();
@@ -359,7 +359,7 @@ impl<'a> ShootField<'a> {
     }
 
     /// The path of a map entry in the `map[key]` notation.
-    pub fn subscript_path(&self, key: &str) -> FieldPath {
+    pub(crate) fn subscript_path(&self, key: &str) -> FieldPath {
         let path = self.path();
         path.parent()
             .unwrap_or_default()
@@ -367,7 +367,7 @@ impl<'a> ShootField<'a> {
     }
 
     /// The quoted end of the path, which is enough to identify the field in a message.
-    pub fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         let path = self.path();
         let steps = path.steps();
         let last_name = |steps: &[PathStep]| steps.iter().rposition(|step| step.name().is_some());
@@ -380,7 +380,7 @@ impl<'a> ShootField<'a> {
     }
 
     /// Records a violation. The message is the field's label followed by `predicate`.
-    pub fn report(
+    pub(crate) fn report(
         &self,
         kind: ViolationKind,
         error_type: Option<ErrorType>,
@@ -423,19 +423,27 @@ impl<'a> ShootField<'a> {
     }
 
     /// Records a warning, or a rejection that has no field error.
-    pub fn flag(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
+    pub(crate) fn flag(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
         self.report(kind, None, &predicate)
     }
 
-    pub fn invalid(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
+    pub(crate) fn invalid(
+        &self,
+        kind: ViolationKind,
+        predicate: impl Display,
+    ) -> ViolationHandle<'a> {
         self.report(kind, Some(ErrorType::Invalid), &predicate)
     }
 
-    pub fn forbidden(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
+    pub(crate) fn forbidden(
+        &self,
+        kind: ViolationKind,
+        predicate: impl Display,
+    ) -> ViolationHandle<'a> {
         self.report(kind, Some(ErrorType::Forbidden), &predicate)
     }
 
-    pub fn required(&self, predicate: impl Display) -> ViolationHandle<'a> {
+    pub(crate) fn required(&self, predicate: impl Display) -> ViolationHandle<'a> {
         self.report(
             ViolationKind::Missing,
             Some(ErrorType::Required),
@@ -443,7 +451,7 @@ impl<'a> ShootField<'a> {
         )
     }
 
-    pub fn unsupported(&self, predicate: impl Display) -> ViolationHandle<'a> {
+    pub(crate) fn unsupported(&self, predicate: impl Display) -> ViolationHandle<'a> {
         self.report(
             ViolationKind::Unsupported,
             Some(ErrorType::NotSupported),
@@ -451,7 +459,7 @@ impl<'a> ShootField<'a> {
         )
     }
 
-    pub fn duplicate_of(&self, first: ShootField<'_>) -> ViolationHandle<'a> {
+    pub(crate) fn duplicate_of(&self, first: ShootField<'_>) -> ViolationHandle<'a> {
         let predicate = format!("duplicates {}", first.label());
         self.report(
             ViolationKind::Duplicate,
@@ -461,7 +469,7 @@ impl<'a> ShootField<'a> {
         .related(first, "first defined here")
     }
 
-    pub fn require_one_of(&self, supported: &[&'static str]) -> ViolationHandle<'a> {
+    pub(crate) fn require_one_of(&self, supported: &[&'static str]) -> ViolationHandle<'a> {
         let text = self.text();
         if supported.contains(&text) {
             return ViolationHandle(None);
@@ -479,7 +487,7 @@ impl<'a> ShootField<'a> {
     }
 
     /// Reports the field as changed from `old`.
-    pub fn immutable(&self, old: ShootField<'_>) -> ViolationHandle<'a> {
+    pub(crate) fn immutable(&self, old: ShootField<'_>) -> ViolationHandle<'a> {
         let predicate = match old.optional_text() {
             Some(text) => format!("is immutable (was `{text}`)"),
             None if old.is_set() => "is immutable".to_owned(),
@@ -491,7 +499,7 @@ impl<'a> ShootField<'a> {
     }
 
     /// Reports each of the fields below this one that differs from its counterpart below `old`.
-    pub fn require_unchanged(&self, old: ShootField<'_>, paths: &[&'static str]) {
+    pub(crate) fn require_unchanged(&self, old: ShootField<'_>, paths: &[&'static str]) {
         for path in paths {
             let (new, old) = (self.get(path), old.get(path));
             self.collector
@@ -500,7 +508,7 @@ impl<'a> ShootField<'a> {
     }
 
     /// Like [`require_unchanged`](Self::require_unchanged), but an unset field may be set.
-    pub fn require_unchanged_once_set(&self, old: ShootField<'_>, paths: &[&'static str]) {
+    pub(crate) fn require_unchanged_once_set(&self, old: ShootField<'_>, paths: &[&'static str]) {
         for path in paths.iter().filter(|path| old.has(path)) {
             self.require_unchanged(old, &[path]);
         }
@@ -540,12 +548,16 @@ pub(super) struct SeenValues<'a>(HashMap<&'a str, ShootField<'a>>);
 
 impl<'a> SeenValues<'a> {
     /// Records `field` under `key`, and returns the earlier field with that key, if any.
-    pub fn insert(&mut self, key: &'a str, field: ShootField<'a>) -> Option<ShootField<'a>> {
+    pub(crate) fn insert(&mut self, key: &'a str, field: ShootField<'a>) -> Option<ShootField<'a>> {
         let first = *self.0.entry(key).or_insert(field);
         (first.step != field.step).then_some(first)
     }
 
-    pub fn require_unique(&mut self, key: &'a str, field: ShootField<'a>) -> ViolationHandle<'a> {
+    pub(crate) fn require_unique(
+        &mut self,
+        key: &'a str,
+        field: ShootField<'a>,
+    ) -> ViolationHandle<'a> {
         self.insert(key, field)
             .map_or(ViolationHandle(None), |first| field.duplicate_of(first))
     }
@@ -556,7 +568,7 @@ impl<'a> SeenValues<'a> {
 pub(super) struct ViolationHandle<'a>(Option<&'a RefCell<Vec<Violation>>>);
 
 impl ViolationHandle<'_> {
-    pub fn update(self, change: impl FnOnce(&mut Violation)) -> Self {
+    pub(crate) fn update(self, change: impl FnOnce(&mut Violation)) -> Self {
         if let Some(violations) = self.0
             && let Some(violation) = violations.borrow_mut().last_mut()
         {
@@ -565,33 +577,33 @@ impl ViolationHandle<'_> {
         self
     }
 
-    pub fn is_reported(self) -> bool {
+    pub(crate) fn is_reported(self) -> bool {
         self.0.is_some()
     }
 
-    pub fn help(self, help: impl Into<String>) -> Self {
+    pub(crate) fn help(self, help: impl Into<String>) -> Self {
         self.update(|violation| violation.help = Some(help.into()))
     }
 
-    pub fn error_type(self, error_type: ErrorType) -> Self {
+    pub(crate) fn error_type(self, error_type: ErrorType) -> Self {
         self.update(|violation| violation.error_type = Some(error_type))
     }
 
-    pub fn remedy(self, remedy: Option<Remedy>) -> Self {
+    pub(crate) fn remedy(self, remedy: Option<Remedy>) -> Self {
         self.update(|violation| violation.remedy = remedy)
     }
 
     /// Sets the path that the server reports instead of the field's own.
-    pub fn reported_as(self, path: impl Into<FieldPath>) -> Self {
+    pub(crate) fn reported_as(self, path: impl Into<FieldPath>) -> Self {
         self.update(|violation| violation.reported_path = path.into())
     }
 
     /// Points at the field's key instead of its value.
-    pub fn at_key(self, field: ShootField<'_>) -> Self {
+    pub(crate) fn at_key(self, field: ShootField<'_>) -> Self {
         self.update(|violation| violation.span = field.cursor.at())
     }
 
-    pub fn related(self, field: ShootField<'_>, label: &'static str) -> Self {
+    pub(crate) fn related(self, field: ShootField<'_>, label: &'static str) -> Self {
         self.update(|violation| {
             let cursor = field.cursor;
             let is_scalar = cursor.optional_string().is_some();

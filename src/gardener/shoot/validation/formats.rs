@@ -15,11 +15,11 @@ use crate::gardener::provider::openstack::is_uuid;
 pub(super) struct StringFormat(pub &'static str, pub fn(&str) -> bool);
 
 impl StringFormat {
-    pub fn accepts(self, text: &str) -> bool {
+    pub(crate) fn accepts(self, text: &str) -> bool {
         self.1(text)
     }
 
-    pub fn check(self, field: ShootField<'_>) -> ViolationHandle<'_> {
+    pub(crate) fn check(self, field: ShootField<'_>) -> ViolationHandle<'_> {
         if self.accepts(field.text()) {
             return ViolationHandle::default();
         }
@@ -27,7 +27,7 @@ impl StringFormat {
     }
 
     /// Like [`check`](Self::check), but reports an empty value as missing.
-    pub fn require(self, field: ShootField<'_>) -> ViolationHandle<'_> {
+    pub(crate) fn require(self, field: ShootField<'_>) -> ViolationHandle<'_> {
         if field.is_empty() {
             field.required("must not be empty")
         } else {

@@ -61,18 +61,18 @@ pub(super) const fn row(paths: &'static [&'static str], requirement: FieldRequir
 
 impl CheckRow {
     /// Also checks an unset field whose parent exists, as Go does for non-pointer fields.
-    pub const fn even_if_unset(mut self) -> Self {
+    pub(crate) const fn even_if_unset(mut self) -> Self {
         self.checks_unset = true;
         self
     }
 
-    pub const fn error_type(mut self, error_type: ErrorType) -> Self {
+    pub(crate) const fn error_type(mut self, error_type: ErrorType) -> Self {
         self.error_type = Some(error_type);
         self
     }
 
     /// Sets the path, relative to the table's section, that the server reports.
-    pub const fn reported_as(mut self, path: &'static str) -> Self {
+    pub(crate) const fn reported_as(mut self, path: &'static str) -> Self {
         self.reported_path = Some(path);
         self
     }

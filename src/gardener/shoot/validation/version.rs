@@ -17,7 +17,7 @@ pub(super) struct VersionGuard {
 
 impl VersionGuard {
     /// `version` is the value of `field` after defaulting.
-    pub fn new(field: ShootField<'_>, version: &str) -> Self {
+    pub(crate) fn new(field: ShootField<'_>, version: &str) -> Self {
         let dots = version.bytes().filter(|byte| *byte == b'.').count();
         let minor = normalised::number(version)
             .filter(|_| dots > 0)
@@ -33,21 +33,21 @@ impl VersionGuard {
         }
     }
 
-    pub fn at_least(self, minor: u64) -> bool {
+    pub(crate) fn at_least(self, minor: u64) -> bool {
         self.minor.is_some_and(|current| current >= minor)
     }
 
-    pub fn before(self, minor: u64) -> bool {
+    pub(crate) fn before(self, minor: u64) -> bool {
         self.minor.is_some_and(|current| current < minor)
     }
 
     /// Whether the upgrade reaches `minor` from an earlier version.
-    pub fn will_reach(self, minor: u64) -> bool {
+    pub(crate) fn will_reach(self, minor: u64) -> bool {
         !self.at_least(minor) && self.target.is_some_and(|target| target >= minor)
     }
 
     /// Reports a restriction that starts in `minor` as an error, or as an upgrade blocker.
-    pub fn restrict_from<'a>(
+    pub(crate) fn restrict_from<'a>(
         self,
         minor: u64,
         field: ShootField<'a>,
@@ -63,7 +63,7 @@ impl VersionGuard {
         }
     }
 
-    pub fn require_at_least(self, minor: u64, field: ShootField<'_>) -> ViolationHandle<'_> {
+    pub(crate) fn require_at_least(self, minor: u64, field: ShootField<'_>) -> ViolationHandle<'_> {
         if !self.before(minor) {
             return ViolationHandle::default();
         }

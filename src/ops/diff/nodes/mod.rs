@@ -46,7 +46,7 @@ pub(crate) enum ShootEvent {
 }
 
 impl ShootPlan<'_> {
-    pub fn provider(&self) -> &str {
+    pub(crate) fn provider(&self) -> &str {
         let provider = self.item.cursor().field("spec").field("provider");
         *provider.field("type").string()
     }

@@ -53,12 +53,12 @@ pub(crate) struct NodeTotals {
 }
 
 impl NodeTotals {
-    pub fn is_disruptive(&self) -> bool {
+    pub(crate) fn is_disruptive(&self) -> bool {
         let ranges = [self.replaced, self.updated_in_place, self.removed];
         self.unknown_pools > 0 || ranges.iter().any(|range| range.maximum > 0)
     }
 
-    pub fn merge(&mut self, other: Self) {
+    pub(crate) fn merge(&mut self, other: Self) {
         self.replaced += other.replaced;
         self.updated_in_place += other.updated_in_place;
         self.removed += other.removed;
@@ -84,7 +84,7 @@ impl<'a> FromIterator<PlannedPool<'a>> for NodeTotals {
 
 impl<'a> PlannedPool<'a> {
     /// Whether the action would not happen without the change of the profile.
-    pub fn is_caused_by_profile(self) -> bool {
+    pub(crate) fn is_caused_by_profile(self) -> bool {
         let mut causes = self.change.action_causes().peekable();
         self.shoot.changed_profile.is_some()
             && causes.peek().is_some()
@@ -92,7 +92,7 @@ impl<'a> PlannedPool<'a> {
     }
 
     /// Whether the pool's nodes are drained, or may be, to bring them up to date.
-    pub fn may_replace_nodes(self) -> bool {
+    pub(crate) fn may_replace_nodes(self) -> bool {
         (self.change.updates_nodes() || self.change.action == NodeAction::Unknown)
             && self.change.nodes.maximum > 0
     }
@@ -107,7 +107,7 @@ impl<'a> PlannedPool<'a> {
             && after.maximum >= before.maximum
     }
 
-    pub fn affected(self) -> AffectedPool<'a> {
+    pub(crate) fn affected(self) -> AffectedPool<'a> {
         AffectedPool {
             pool: &self.change.name,
             ..AffectedPool::whole(self.shoot.item)
@@ -116,7 +116,7 @@ impl<'a> PlannedPool<'a> {
 }
 
 impl<'a> ShootPlan<'a> {
-    pub fn planned_pools(&'a self) -> impl Iterator<Item = PlannedPool<'a>> {
+    pub(crate) fn planned_pools(&'a self) -> impl Iterator<Item = PlannedPool<'a>> {
         let changes = self.pools.iter();
         changes.map(move |change| PlannedPool {
             shoot: self,
@@ -126,14 +126,14 @@ impl<'a> ShootPlan<'a> {
 }
 
 impl<'a> NodePlan<'a> {
-    pub fn pools(&'a self) -> impl Iterator<Item = PlannedPool<'a>> {
+    pub(crate) fn pools(&'a self) -> impl Iterator<Item = PlannedPool<'a>> {
         self.shoots.iter().flat_map(ShootPlan::planned_pools)
     }
 
     /// Returns the steps, with the most disruptive Shoots first, and the risks.
     ///
     /// A rollout that a profile causes is only a risk, so that it is reported once.
-    pub fn arrange(&'a self) -> (Vec<NodeStep<'a>>, Vec<NodeRisk<'a>>) {
+    pub(crate) fn arrange(&'a self) -> (Vec<NodeStep<'a>>, Vec<NodeRisk<'a>>) {
         let mut risks: Vec<_> = (self.renamed_shoots.iter())
             .map(|pair| NodeRisk::RenamedShoot(pair.map(|index| &self.shoots[index])))
             .collect();
@@ -239,7 +239,7 @@ fn add_renames<'a>(shoot: &'a ShootPlan<'a>, names: &[[String; 2]], risks: &mut 
 }
 
 impl<'a> NodeRisk<'a> {
-    pub fn kind(&self) -> RiskKind {
+    pub(crate) fn kind(&self) -> RiskKind {
         match self {
             Self::RenamedShoot(_) => RiskKind::ShootRenamed,
             Self::RenamedPool(..) => RiskKind::PoolRenamed,
@@ -249,7 +249,7 @@ impl<'a> NodeRisk<'a> {
         }
     }
 
-    pub fn affected_pools(&self) -> Vec<AffectedPool<'a>> {
+    pub(crate) fn affected_pools(&self) -> Vec<AffectedPool<'a>> {
         match self {
             Self::RenamedShoot([old, _]) => vec![AffectedPool::whole(old.item)],
             Self::RenamedPool(pool, _) | Self::ShrinkingZone(pool) => vec![pool.affected()],

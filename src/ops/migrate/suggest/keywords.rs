@@ -115,7 +115,7 @@ impl CapabilityKeywords {
     }
 
     /// Returns the value of a name without a keyword: the default, or else the only value left.
-    pub fn remaining_value(&self, is_used: impl Fn(&String) -> bool) -> Option<String> {
+    pub(crate) fn remaining_value(&self, is_used: impl Fn(&String) -> bool) -> Option<String> {
         let mut unused = self
             .capability
             .values
@@ -126,7 +126,7 @@ impl CapabilityKeywords {
     }
 
     /// Assigns values to the machine types whose names imply them.
-    pub fn suggest_machine_types(
+    pub(crate) fn suggest_machine_types(
         &self,
         context: &SuggestionContext<'_>,
         suggestion: &mut CapabilitySuggestion,

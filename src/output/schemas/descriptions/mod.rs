@@ -22,7 +22,7 @@ fn enumerations() -> impl Iterator<Item = &'static FieldValues> {
     VALUES.iter().chain(extension_config::VALUES)
 }
 
-pub fn kind(kind: &str) -> &'static str {
+pub(crate) fn kind(kind: &str) -> &'static str {
     match kind {
         "CloudProfile" => {
             "The versions, machine images, machine types and regions that one infrastructure \
@@ -37,7 +37,7 @@ pub fn kind(kind: &str) -> &'static str {
     }
 }
 
-pub fn field(type_name: &str, field: &str) -> Option<&'static str> {
+pub(crate) fn field(type_name: &str, field: &str) -> Option<&'static str> {
     let find = |name: &str| {
         fields()
             .filter(|(type_name, _)| *type_name == name)
@@ -49,7 +49,7 @@ pub fn field(type_name: &str, field: &str) -> Option<&'static str> {
 }
 
 /// Returns the allowed values of an enumerated field.
-pub fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
+pub(crate) fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
     enumerations()
         .find(|(known, name, _)| *known == type_name && *name == field)
         .map(|(.., values)| *values)
@@ -57,7 +57,7 @@ pub fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
 
 /// Returns every type and field that has a description or values.
 #[cfg(test)]
-pub fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub(crate) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
     let fields = fields()
         .flat_map(|(type_name, fields)| fields.iter().map(move |(field, _)| (*type_name, *field)));
     fields.chain(enumerations().map(|(type_name, field, _)| (*type_name, *field)))

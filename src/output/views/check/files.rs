@@ -7,7 +7,7 @@ use crate::output::runner_commands::escape_runner_commands;
 
 impl CheckReport {
     /// Lists each changed file with its decision, starting with those that were not checked.
-    pub fn files_text(&self) -> String {
+    pub(crate) fn files_text(&self) -> String {
         let mut files: Vec<_> = self.files.iter().collect();
         files.sort_by_key(|file| file.decision);
         let mut text = "\nChanged files\n".to_owned();

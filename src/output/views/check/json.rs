@@ -57,7 +57,7 @@ pub(super) struct LandscapeJson {
 }
 
 impl CheckReport {
-    pub fn json(&self, sources: &Sources) -> CheckJson<'_> {
+    pub(crate) fn json(&self, sources: &Sources) -> CheckJson<'_> {
         CheckJson {
             schema_version: SCHEMA_VERSION,
             exit_code: self.summary.exit_code(),

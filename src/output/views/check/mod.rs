@@ -34,7 +34,7 @@ pub(crate) struct CheckReport {
 
 impl CheckReport {
     /// With `has_json`, the report also keeps the complete comparison of each landscape.
-    pub fn new(base: &str, expand: bool, has_json: bool) -> Self {
+    pub(crate) fn new(base: &str, expand: bool, has_json: bool) -> Self {
         Self {
             base: base.to_owned(),
             expand,
@@ -43,7 +43,7 @@ impl CheckReport {
         }
     }
 
-    pub fn add_landscape(
+    pub(crate) fn add_landscape(
         &mut self,
         assessment: &Assessment<'_>,
         sources: &Sources,
@@ -75,7 +75,12 @@ impl CheckReport {
     }
 
     /// Points out that the change modifies `file`, which configures the check itself.
-    pub fn add_policy_change(&mut self, file: &str, description: String, sources: &mut Sources) {
+    pub(crate) fn add_policy_change(
+        &mut self,
+        file: &str,
+        description: String,
+        sources: &mut Sources,
+    ) {
         let category = Category::Policy;
         self.entries
             .push(ReportEntry::new(category, file, &description));
@@ -96,7 +101,7 @@ impl CheckReport {
     }
 
     /// Returns the findings for the CI formats of `cpcap lint`.
-    pub fn annotations(&self, sources: &Sources) -> LintOutcome {
+    pub(crate) fn annotations(&self, sources: &Sources) -> LintOutcome {
         diff::annotations(&self.findings, sources)
     }
 }

@@ -9,7 +9,7 @@ use crate::output::views::diff::{
 
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
-    pub fn change_report(&self) -> ChangeReport {
+    pub(crate) fn change_report(&self) -> ChangeReport {
         let summary = &self.summary;
         let (status, headline) = match summary.verdict() {
             Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => {

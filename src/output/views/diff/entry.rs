@@ -22,7 +22,7 @@ pub(crate) enum ReportStatus {
 }
 
 impl ReportStatus {
-    pub fn symbol(self) -> &'static str {
+    pub(crate) fn symbol(self) -> &'static str {
         match self {
             Self::Passed => "✓",
             Self::Risky => "!",
@@ -46,7 +46,7 @@ impl From<Verdict> for ReportStatus {
 
 /// Each category is a section of the report.
 impl Category {
-    pub fn heading(self) -> &'static str {
+    pub(crate) fn heading(self) -> &'static str {
         match self {
             Self::Error => "Errors",
             Self::Risk => "Risks to running Shoots",
@@ -65,7 +65,7 @@ impl Category {
     }
 
     /// Returns whether a format may hide the section until the reader expands it.
-    pub fn is_collapsible(self) -> bool {
+    pub(crate) fn is_collapsible(self) -> bool {
         matches!(self, Self::Routine | Self::Existing | Self::Note)
     }
 
@@ -101,7 +101,11 @@ pub(crate) struct ReportEntry {
 }
 
 impl ReportEntry {
-    pub fn new(section: Category, object: impl Into<String>, text: impl Into<String>) -> Self {
+    pub(crate) fn new(
+        section: Category,
+        object: impl Into<String>,
+        text: impl Into<String>,
+    ) -> Self {
         Self {
             section,
             object: object.into(),
@@ -116,7 +120,7 @@ impl ReportEntry {
     }
 
     /// Lists many similar entries as one, unless they are to be expanded.
-    pub fn fold(mut entries: Vec<Self>, expand: bool) -> Vec<Self> {
+    pub(crate) fn fold(mut entries: Vec<Self>, expand: bool) -> Vec<Self> {
         if !expand && entries.len() > MAX_UNGROUPED {
             entries[0].similar = entries.split_off(1);
         }
@@ -124,17 +128,22 @@ impl ReportEntry {
     }
 
     /// Marks a risk that fails the command.
-    pub fn failing(self, fails: bool) -> Self {
+    pub(crate) fn failing(self, fails: bool) -> Self {
         let symbol = if fails { "✗" } else { self.symbol };
         Self { symbol, ..self }
     }
 
-    pub fn add_detail(&mut self, label: &str, text: Option<String>) {
+    pub(crate) fn add_detail(&mut self, label: &str, text: Option<String>) {
         self.details
             .extend(text.map(|text| format!("{label}: {text}")));
     }
 
-    pub fn add_affected(&mut self, pools: &[AffectedPool<'_>], sources: &Sources, expand: bool) {
+    pub(crate) fn add_affected(
+        &mut self,
+        pools: &[AffectedPool<'_>],
+        sources: &Sources,
+        expand: bool,
+    ) {
         let shoots = list_shoots(pools, sources);
         let shown = if expand { pools.len() } else { MAX_NAMES - 1 };
         let described = shoots.iter().map(|(name, pools)| match pools.as_slice() {
@@ -162,7 +171,7 @@ impl ReportEntry {
     }
 
     /// Returns the main line with its location.
-    pub fn line(&self) -> String {
+    pub(crate) fn line(&self) -> String {
         match self.location.as_str() {
             "" => self.text.clone(),
             location => format!("{} ({location})", self.text),
@@ -170,7 +179,7 @@ impl ReportEntry {
     }
 
     /// Returns the details, followed by a line that stands for the similar entries.
-    pub fn detail_lines(&self) -> Vec<String> {
+    pub(crate) fn detail_lines(&self) -> Vec<String> {
         let mut lines = self.details.clone();
         if !self.similar.is_empty() {
             let places = self.similar.iter().map(|entry| match &entry.object {
@@ -193,7 +202,7 @@ impl ReportEntry {
     }
 
     /// Groups entries by their object heading, in order of first appearance.
-    pub fn group_by_object<'e>(entries: &[&'e Self]) -> Vec<(&'e str, Vec<&'e Self>)> {
+    pub(crate) fn group_by_object<'e>(entries: &[&'e Self]) -> Vec<(&'e str, Vec<&'e Self>)> {
         // Entries without a heading come first, so that they do not appear to belong to an object.
         let mut groups = vec![("", Vec::new())];
         let mut positions = HashMap::from([("", 0)]);

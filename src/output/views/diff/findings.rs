@@ -53,7 +53,7 @@ pub(crate) struct FindingJson {
 }
 
 impl ReportFinding {
-    pub fn new(category: Category, fails: bool, finding: Finding) -> Self {
+    pub(crate) fn new(category: Category, fails: bool, finding: Finding) -> Self {
         Self {
             category,
             fails,
@@ -64,7 +64,7 @@ impl ReportFinding {
         }
     }
 
-    pub fn json(&self, sources: &Sources) -> FindingJson {
+    pub(crate) fn json(&self, sources: &Sources) -> FindingJson {
         let finding = &self.finding;
         let source = sources.get(finding.place.file);
         let position = source.position(finding.place.span.start);

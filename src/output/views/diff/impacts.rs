@@ -30,7 +30,7 @@ pub(super) struct ChangeDescription<'a> {
 }
 
 impl<'a> ChangeDescription<'a> {
-    pub fn new(
+    pub(crate) fn new(
         object: ComparedObject<'a>,
         combined: &'a CombinedChange<'a>,
         risk: Option<Risk>,
@@ -46,7 +46,7 @@ impl<'a> ChangeDescription<'a> {
     }
 
     /// Returns the main line of the entry.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let change = self.change;
         if !self.object.is_shoot() {
             return self.difference();
@@ -302,7 +302,7 @@ impl<'a> ChangeDescription<'a> {
         )
     }
 
-    pub fn effect(&self) -> Option<String> {
+    pub(crate) fn effect(&self) -> Option<String> {
         let change = self.change;
         if let Some(missing) = change.missing() {
             return Some(describe_consequence(missing.webhook));
@@ -393,7 +393,7 @@ impl<'a> ChangeDescription<'a> {
     }
 
     /// Returns the cause of an indirect change. An edit to the entry itself needs none.
-    pub fn cause(&self) -> Option<String> {
+    pub(crate) fn cause(&self) -> Option<String> {
         let change = self.change;
         if let Some(missing) = change.missing() {
             return Some(describe_lookup_failure(&missing.why));

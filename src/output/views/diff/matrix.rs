@@ -78,7 +78,7 @@ impl ChangeMatrix {
     }
 
     /// Returns the machine types of each row, and its changes by column.
-    pub fn rows(&self) -> impl Iterator<Item = (&[String], Vec<Vec<&CellChange>>)> {
+    pub(crate) fn rows(&self) -> impl Iterator<Item = (&[String], Vec<Vec<&CellChange>>)> {
         self.groups.iter().map(|(indexes, machines)| {
             let mut cells = vec![Vec::new(); self.columns.len()];
             for (column, change) in indexes.iter().flat_map(|index| &self.changes[*index]) {

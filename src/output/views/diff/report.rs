@@ -40,7 +40,11 @@ pub(crate) struct ChangeReport {
 
 impl ChangeReport {
     /// Builds the report. With `expand`, lists are not abbreviated.
-    pub fn from_assessment(assessment: &Assessment<'_>, sources: &Sources, expand: bool) -> Self {
+    pub(crate) fn from_assessment(
+        assessment: &Assessment<'_>,
+        sources: &Sources,
+        expand: bool,
+    ) -> Self {
         let context = ReportContext {
             assessment,
             sources,
@@ -77,13 +81,13 @@ impl ChangeReport {
     }
 
     /// Returns the coverage and the totals.
-    pub fn closing_lines(&self) -> impl Iterator<Item = &String> {
+    pub(crate) fn closing_lines(&self) -> impl Iterator<Item = &String> {
         let lines = self.coverage.iter().chain([&self.summary]);
         lines.filter(|line| !line.is_empty())
     }
 
     /// Returns the sections that have entries, in display order.
-    pub fn sections(&self) -> Vec<(Category, Vec<&ReportEntry>)> {
+    pub(crate) fn sections(&self) -> Vec<(Category, Vec<&ReportEntry>)> {
         let mut entries: Vec<_> = self.entries.iter().collect();
         entries.sort_by_key(|entry| entry.section);
         let sections = entries.chunk_by(|a, b| a.section == b.section);

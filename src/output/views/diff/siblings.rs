@@ -29,7 +29,7 @@ pub(super) struct SiblingKey<'a> {
 
 impl<'a> SiblingKey<'a> {
     /// Returns `None` if the description of a change to a profile cannot stand for several.
-    pub fn new(change: &'a Change<'a>) -> Option<Self> {
+    pub(crate) fn new(change: &'a Change<'a>) -> Option<Self> {
         let before = match change.kind() {
             // The new outcome of maintenance is what matters.
             ImpactKind::Maintenance if change.after.is_some() => None,
@@ -71,7 +71,7 @@ pub(super) struct CombinedChange<'a> {
 
 impl<'a> CombinedChange<'a> {
     /// `siblings` is not empty.
-    pub fn new(siblings: &[&Change<'a>]) -> Self {
+    pub(crate) fn new(siblings: &[&Change<'a>]) -> Self {
         let mut change = siblings[0].clone();
         if siblings.len() == 1 {
             return Self { change, entries: 1 };

@@ -261,7 +261,7 @@ pub(super) struct AffectedCounts {
 }
 
 impl AffectedCounts {
-    pub fn new(assessment: &Assessment<'_>) -> Self {
+    pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
         let changes = assessment
             .comparison
             .details

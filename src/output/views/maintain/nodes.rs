@@ -43,7 +43,7 @@ struct JsonPoolUpdate<'a> {
 }
 
 impl<'a> MaintainJson<'a> {
-    pub fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
+    pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
         let updates = forecast.pool_updates().into_iter();
         let nodes = updates.map(|update| JsonPoolUpdate {
             shoot: qualified_name(

@@ -45,7 +45,7 @@ struct UpdatedShoot<'a> {
 }
 
 impl<'a> ProjectUpdates<'a> {
-    pub fn new(forecast: &'a MaintenanceForecast<'_>, projects: &Projects) -> Self {
+    pub(crate) fn new(forecast: &'a MaintenanceForecast<'_>, projects: &Projects) -> Self {
         let mut by_project: BTreeMap<_, Vec<UpdatedShoot<'a>>> = BTreeMap::new();
         for (shoot, (item, _)) in forecast.report.shoots.iter().zip(&forecast.shoots) {
             let updates = list_updates(shoot);
@@ -74,7 +74,7 @@ impl<'a> ProjectUpdates<'a> {
     }
 
     /// Renders one section per project.
-    pub fn document(&self) -> Document {
+    pub(crate) fn document(&self) -> Document {
         let mut out = Document::default();
         for project in &self.0 {
             let shoots = pluralize(project.shoots.len(), "Shoot");
@@ -101,7 +101,7 @@ impl<'a> ProjectUpdates<'a> {
     }
 
     /// Writes one row per Shoot and update.
-    pub fn csv(&self) -> String {
+    pub(crate) fn csv(&self) -> String {
         let mut out = "project,owner,created_by,namespace,shoot,profile,date,component,pools,\
                        version,target,update,reason\n"
             .to_owned();

@@ -75,7 +75,7 @@ struct UpdateGroup<'a> {
 }
 
 impl<'a> MaintenanceSummary<'a> {
-    pub fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
+    pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
         let (shoots, unknown) = (&forecast.report.shoots, forecast.unanswered.len());
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
         let (mut indices, mut reasons) = (HashMap::new(), HashSet::new());
@@ -136,7 +136,7 @@ impl<'a> MaintenanceSummary<'a> {
     }
 
     /// Counts the Shoots by their most severe result.
-    pub fn headline(&self) -> Document {
+    pub(crate) fn headline(&self) -> Document {
         let ShootCounts {
             failed,
             forced,
@@ -157,7 +157,7 @@ impl<'a> MaintenanceSummary<'a> {
     }
 
     /// Renders the summary. `abbreviate` limits the rows of each section, unless they are projects.
-    pub fn document(&self, abbreviate: bool) -> Document {
+    pub(crate) fn document(&self, abbreviate: bool) -> Document {
         let mut out = self.headline();
         out.append(match &self.projects {
             Some(projects) => projects.document(),
@@ -167,7 +167,7 @@ impl<'a> MaintenanceSummary<'a> {
     }
 
     /// Renders one table for each outcome, and one for the nodes.
-    pub fn tables(&self, abbreviate: bool) -> Document {
+    pub(crate) fn tables(&self, abbreviate: bool) -> Document {
         let mut out = Document::default();
         for section in self
             .groups

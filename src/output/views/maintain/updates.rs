@@ -50,7 +50,7 @@ impl<'a> ShootUpdate<'a> {
         )
     }
 
-    pub fn component(&self) -> &str {
+    pub(crate) fn component(&self) -> &str {
         self.image.unwrap_or("Kubernetes")
     }
 }

@@ -41,17 +41,17 @@ pub(crate) fn pairs<'p, 'm, 'a, 't>(
 
 impl GroupPair<'_, '_, '_, '_> {
     /// Returns indexes into `Matcher::machines`.
-    pub fn machines(&self) -> &[usize] {
+    pub(crate) fn machines(&self) -> &[usize] {
         &self.group.machines
     }
 
     /// Returns indexes into `Matcher::versions`.
-    pub fn versions(&self) -> &[usize] {
+    pub(crate) fn versions(&self) -> &[usize] {
         &self.versions.versions
     }
 
     /// Writes the comparison, the tie-break and the provider image, for a terminal of this width.
-    pub fn write_selection(
+    pub(crate) fn write_selection(
         &self,
         profile: &MatchView<'_, '_, '_>,
         width: usize,
@@ -76,7 +76,7 @@ impl GroupPair<'_, '_, '_, '_> {
     }
 
     /// Explains the compatibility result and the flavor selection.
-    pub fn reasons(&self, profile: &MatchView<'_, '_, '_>) -> Document {
+    pub(crate) fn reasons(&self, profile: &MatchView<'_, '_, '_>) -> Document {
         let mut out = Document::default();
         if self.group.usable {
             pairs::write_comparison(profile, self.group, self.versions, PRINTER, &mut out);

@@ -29,7 +29,7 @@ pub(crate) enum MatchStatus {
 }
 
 impl MatchStatus {
-    pub fn symbol(self) -> &'static str {
+    pub(crate) fn symbol(self) -> &'static str {
         match self {
             Self::Yes => "✓",
             Self::Beware => "!",
@@ -38,7 +38,7 @@ impl MatchStatus {
         }
     }
 
-    pub fn style(self) -> TextStyle {
+    pub(crate) fn style(self) -> TextStyle {
         match self {
             Self::Yes => TextStyle::new(Color::Green).bold(),
             Self::Beware => TextStyle::new(Color::Yellow).bold(),
@@ -47,14 +47,14 @@ impl MatchStatus {
         }
     }
 
-    pub fn span(self) -> StyledText {
+    pub(crate) fn span(self) -> StyledText {
         StyledText::new(self.symbol(), self.style())
     }
 }
 
 impl MatchPrinter {
     /// Joins names, abbreviating a long list unless `--expand` is set.
-    pub fn names<S: Borrow<str>>(self, names: &[S]) -> String {
+    pub(crate) fn names<S: Borrow<str>>(self, names: &[S]) -> String {
         if names.len() <= SHOWN_NAMES || self.look.expand {
             return names.join(", ");
         }

@@ -26,7 +26,12 @@ struct Notification {
 pub(crate) struct Notifications(Vec<Notification>);
 
 impl Notifications {
-    pub fn add(&mut self, plan: &Retirement<'_>, report: &RetireReport<'_>, projects: &Projects) {
+    pub(crate) fn add(
+        &mut self,
+        plan: &Retirement<'_>,
+        report: &RetireReport<'_>,
+        projects: &Projects,
+    ) {
         let simulated = plan.shoots.iter().zip(&report.shoots);
         let simulated = simulated.map(|(shoot, json)| (shoot.item, report.shoot_row(json)));
         let unknown = plan.unjudged.iter().chain(&plan.dangling);
@@ -48,7 +53,7 @@ impl Notifications {
     }
 
     /// Renders one section per project.
-    pub fn document(&self) -> Document {
+    pub(crate) fn document(&self) -> Document {
         let mut out = Document::default();
         let groups = self.0.chunk_by(|left, right| left.project == right.project);
         for (index, group) in groups.enumerate() {
@@ -74,7 +79,7 @@ impl Notifications {
         out
     }
 
-    pub fn csv(&self) -> String {
+    pub(crate) fn csv(&self) -> String {
         let mut out =
             "project,owner,created_by,namespace,shoot,profile,entry,pools,date,target,update\n"
                 .to_owned();

@@ -36,7 +36,7 @@ pub(super) struct ShootRow {
 
 impl ShootRow {
     /// The row of a Shoot whose maintenance cannot be simulated.
-    pub fn unknown() -> Self {
+    pub(crate) fn unknown() -> Self {
         Self {
             pools: String::new(),
             window: UpdateWindow::Never,
@@ -46,7 +46,7 @@ impl ShootRow {
     }
 
     /// Returns the columns Pools, Date, Target and Update.
-    pub fn cells(&self) -> [String; 4] {
+    pub(crate) fn cells(&self) -> [String; 4] {
         let date = match self.window {
             UpdateWindow::Next => "next window".to_owned(),
             UpdateWindow::After(date) => format!("after {}", messages::format_date(date)),

@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::RequiredVerbs;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The output of `cpcap verbs --format json`.
 #[derive(Debug, Serialize, JsonSchema)]

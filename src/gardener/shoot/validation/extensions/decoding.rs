@@ -22,7 +22,7 @@ pub(crate) enum ConfigSection {
 }
 
 impl ConfigSection {
-    pub fn kind(self) -> &'static str {
+    pub(crate) fn kind(self) -> &'static str {
         match self {
             Self::Infrastructure => "InfrastructureConfig",
             Self::ControlPlane => "ControlPlaneConfig",
@@ -32,7 +32,7 @@ impl ConfigSection {
     }
 
     /// The key in `spec.provider`, a worker pool or `spec.networking`.
-    pub fn field(self) -> &'static str {
+    pub(crate) fn field(self) -> &'static str {
         match self {
             Self::Infrastructure => "infrastructureConfig",
             Self::ControlPlane => "controlPlaneConfig",
@@ -56,7 +56,7 @@ pub(super) enum Reaction {
 }
 
 impl Reaction {
-    pub fn is_rejection(self) -> bool {
+    pub(crate) fn is_rejection(self) -> bool {
         !matches!(self, Self::Accept | Self::Warn)
     }
 
@@ -101,7 +101,7 @@ pub(super) struct ConfigDecoder {
 
 impl ConfigDecoder {
     /// An optional configuration, in which every mistake has the same result.
-    pub const fn strict(section: ConfigSection, reaction: Reaction) -> Self {
+    pub(crate) const fn strict(section: ConfigSection, reaction: Reaction) -> Self {
         Self {
             section,
             unset: Reaction::Accept,
@@ -113,12 +113,12 @@ impl ConfigDecoder {
         }
     }
 
-    pub const fn if_unset(mut self, reaction: Reaction) -> Self {
+    pub(crate) const fn if_unset(mut self, reaction: Reaction) -> Self {
         self.unset = reaction;
         self
     }
 
-    pub const fn without_header(mut self, reaction: Reaction) -> Self {
+    pub(crate) const fn without_header(mut self, reaction: Reaction) -> Self {
         self.missing_header = reaction;
         self
     }

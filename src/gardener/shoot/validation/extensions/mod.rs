@@ -63,11 +63,11 @@ impl Extension {
         replaced_network_field: |_| None,
     };
 
-    pub fn all() -> impl Iterator<Item = &'static Self> {
+    pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
         EXTENSIONS.iter().copied()
     }
 
-    pub fn find_provider(name: &str) -> Option<&'static Self> {
+    pub(crate) fn find_provider(name: &str) -> Option<&'static Self> {
         Self::all().find(|extension| extension.name == name && !extension.is_network())
     }
 
@@ -76,26 +76,26 @@ impl Extension {
         context.request.provider.and_then(Self::find_provider)
     }
 
-    pub fn find_network(name: &str) -> Option<&'static Self> {
+    pub(crate) fn find_network(name: &str) -> Option<&'static Self> {
         Self::all().find(|extension| extension.name == name && extension.is_network())
     }
 
-    pub fn is_network(&self) -> bool {
+    pub(crate) fn is_network(&self) -> bool {
         self.decoder(ConfigSection::Network).is_some()
     }
 
     /// The configurations that the extension decodes.
-    pub fn configs(&self) -> impl Iterator<Item = (ConfigSection, &'static Type)> {
+    pub(crate) fn configs(&self) -> impl Iterator<Item = (ConfigSection, &'static Type)> {
         let sections = self.decoders.iter().map(|decoder| decoder.section);
         sections.filter_map(|section| Some((section, self.schema(section)?)))
     }
 
-    pub fn schema(&self, section: ConfigSection) -> Option<&'static Type> {
+    pub(crate) fn schema(&self, section: ConfigSection) -> Option<&'static Type> {
         schemas::find_schema(self.name, section.kind())
     }
 
     /// Whether an unknown field in a configuration is an error rather than a warning.
-    pub fn rejects_unknown_fields(&self, section: ConfigSection) -> bool {
+    pub(crate) fn rejects_unknown_fields(&self, section: ConfigSection) -> bool {
         self.decoder(section)
             .is_some_and(|decoder| decoder.unknown_field.is_rejection())
     }

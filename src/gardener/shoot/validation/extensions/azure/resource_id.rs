@@ -12,7 +12,7 @@ pub(super) struct ResourceId<'a> {
 
 impl<'a> ResourceId<'a> {
     /// Reports an ID that certainly cannot be parsed. Unusual shapes are accepted.
-    pub fn parse(field: ShootField<'a>) -> Option<Self> {
+    pub(crate) fn parse(field: ShootField<'a>) -> Option<Self> {
         let segments = field
             .text()
             .split('/')
@@ -41,7 +41,7 @@ impl<'a> ResourceId<'a> {
     }
 
     /// Whether the ID names a resource of this type, and not one nested in another.
-    pub fn has_type(&self, expected: &str) -> bool {
+    pub(crate) fn has_type(&self, expected: &str) -> bool {
         let provider = (0..self.segments.len())
             .step_by(2)
             .rfind(|index| self.value_at(*index, "providers").is_some());
@@ -51,7 +51,7 @@ impl<'a> ResourceId<'a> {
         })
     }
 
-    pub fn validate_subscription(&self) {
+    pub(crate) fn validate_subscription(&self) {
         if self
             .value_at(0, "subscriptions")
             .is_some_and(|id| !is_uuid(id))
@@ -61,7 +61,7 @@ impl<'a> ResourceId<'a> {
         }
     }
 
-    pub fn validate_group(&self) {
+    pub(crate) fn validate_group(&self) {
         if self
             .value_at(2, "resourceGroups")
             .is_some_and(|group| !GROUP_NAME.accepts(group))
@@ -73,7 +73,7 @@ impl<'a> ResourceId<'a> {
         }
     }
 
-    pub fn validate_name(&self) {
+    pub(crate) fn validate_name(&self) {
         if self
             .segments
             .last()
