@@ -1,5 +1,6 @@
 //! Source text, the YAML parser, Gardener API types, findings and settings.
 
+mod calendar;
 pub mod config;
 pub mod deployment;
 pub(crate) mod encoding;

@@ -464,7 +464,7 @@ impl<'t> Region<'t> {
                 unavailable_machine_types: strings(node.field("unavailableMachineTypes")),
                 unavailable_volume_types: strings(node.field("unavailableVolumeTypes")),
             }),
-            labels: node.field("labels").map(|key, value| (key, value.string())),
+            labels: node.field("labels").string_map(),
             access_restrictions: node
                 .field("accessRestrictions")
                 .list(|node| node.field("name").string()),
@@ -475,9 +475,7 @@ impl<'t> Region<'t> {
 impl<'t> SeedSelector<'t> {
     fn read(node: Cursor<'t>) -> Self {
         Self {
-            match_labels: node
-                .field("matchLabels")
-                .map(|key, value| (key, value.string())),
+            match_labels: node.field("matchLabels").string_map(),
             match_expressions: node
                 .field("matchExpressions")
                 .list(|node| LabelRequirement {

@@ -142,11 +142,7 @@ impl<'t> Cursor<'t> {
     pub fn field(self, name: &str) -> Self {
         let entry = self.node.and_then(|node| self.tree.get(node, name));
         match entry {
-            Some(entry) => Self {
-                node: Some(entry.value),
-                at: self.mark(self.tree.span(entry.key)),
-                ..self
-            },
+            Some(entry) => self.entry(entry.key, entry.value),
             None => Self { node: None, ..self },
         }
     }
@@ -300,15 +296,12 @@ impl<'t> Cursor<'t> {
         let Some(node) = self.node.filter(|_| self.value() == NodeValue::Sequence) else {
             return Spanned::new(None, self.at);
         };
-        let items = self.tree.items(node).iter().map(|item| {
-            read(Self {
-                node: Some(*item),
-                at: self.mark(head(self.tree, *item)),
-                ..self
-            })
-        });
-        let items = items.collect();
-        Spanned::new(Some(items), self.at)
+        let items = self
+            .tree
+            .items(node)
+            .iter()
+            .map(|item| read(self.item(*item)));
+        Spanned::new(Some(items.collect()), self.at)
     }
 
     /// The entries of a map with free keys. The span is that of the key.
@@ -318,17 +311,15 @@ impl<'t> Cursor<'t> {
             return Spanned::new(Vec::new(), self.at);
         };
         let entries = self.tree.entries(node).map(|entry| {
-            let span = self.mark(self.tree.span(entry.key));
-            read(
-                Spanned::new(self.tree.key(entry.key), span),
-                Self {
-                    node: Some(entry.value),
-                    at: span,
-                    ..self
-                },
-            )
+            let value = self.entry(entry.key, entry.value);
+            read(Spanned::new(self.tree.key(entry.key), value.at), value)
         });
         Spanned::new(entries.collect(), self.at)
+    }
+
+    /// The entries of a string-to-string map.
+    pub(crate) fn string_map(self) -> Spanned<Vec<(Spanned<&'t str>, Spanned<&'t str>)>> {
+        self.map(|key, value| (key, value.string()))
     }
 
     /// An optional object. Null and non-map values count as absent.
@@ -347,6 +338,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Moves to an item of this list.
+    #[inline]
     pub(crate) fn item(self, node: NodeId) -> Self {
         Self {
             node: Some(node),
@@ -356,6 +348,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Moves to an entry of this map.
+    #[inline]
     pub(crate) fn entry(self, key: NodeId, value: NodeId) -> Self {
         Self {
             node: Some(value),

@@ -52,7 +52,8 @@ pub fn first_certificate(text: &str) -> Result<(), CertificateFault> {
             String::from_utf8_lossy(block.label).into_owned(),
         ));
     }
-    x509::validate_certificate(&block.contents).map_err(CertificateFault::NotX509)
+    x509::validate_certificate(&block.contents)
+        .map_err(|error| CertificateFault::NotX509(error.to_string()))
 }
 
 /// A PEM block. Its headers do not matter here.
@@ -270,8 +271,11 @@ mod tests {
     }
 
     #[test]
-    fn refuses_damaged_certificates() {
-        let block = |der: &[u8]| x509::validate_certificate(der).err().unwrap_or_default();
+    fn rejects_damaged_certificates() {
+        let block = |der: &[u8]| {
+            x509::validate_certificate(der)
+                .map_or_else(|error| error.to_string(), |()| String::new())
+        };
         let der = first_block(ED25519.as_bytes()).unwrap().contents;
         assert_eq!(block(&der), "");
         assert_eq!(
@@ -284,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn says_what_of_a_certificate_cannot_be_read() {
+    fn names_the_unreadable_part_of_a_certificate() {
         let der = first_block(ED25519.as_bytes()).unwrap().contents;
         for (at, byte, reason) in [
             (0, 0x10, "its data is malformed"),
@@ -302,7 +306,7 @@ mod tests {
             let mut damaged = der.clone();
             damaged[at] = byte;
             assert_eq!(
-                x509::validate_certificate(&damaged),
+                x509::validate_certificate(&damaged).map_err(|error| error.to_string()),
                 Err(reason.to_owned()),
                 "{at}"
             );

@@ -2,7 +2,55 @@
 //! and X25519 keys, URIs, domains, email addresses, policy constraints and mappings, duplicate
 //! policies, and critical key identifiers.
 
-const MALFORMED: &str = "its data is malformed";
+use std::fmt;
+
+use crate::base::calendar::days_in_month;
+use X509Error::{Malformed, Unreadable};
+
+/// The reason why Go rejects a certificate.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum X509Error {
+    Truncated,
+    TrailingData,
+    /// The named part does not have the expected DER structure.
+    Unreadable(&'static str),
+    /// The named part has invalid contents.
+    Malformed(&'static str),
+    /// The value of the extension with this object identifier is invalid.
+    UnreadableExtension(&'static str),
+    DuplicateExtension,
+    UnknownVersion,
+    NegativeSerialNumber,
+    AlgorithmMismatch,
+    NonTextName,
+    UnknownCurve,
+}
+
+impl fmt::Display for X509Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Truncated => f.write_str("its data ends early"),
+            Self::TrailingData => f.write_str("more data follows the certificate"),
+            Self::Unreadable(part) => write!(f, "its {part} cannot be read"),
+            Self::Malformed(part) => write!(f, "its {part} is malformed"),
+            Self::UnreadableExtension(id) => write!(f, "its extension {id} cannot be read"),
+            Self::DuplicateExtension => f.write_str("it has the same extension twice"),
+            Self::UnknownVersion => f.write_str("its version is unknown"),
+            Self::NegativeSerialNumber => f.write_str("its serial number is negative"),
+            Self::AlgorithmMismatch => f.write_str("it names two different signature algorithms"),
+            Self::NonTextName => {
+                f.write_str("its issuer or subject holds something other than text")
+            }
+            Self::UnknownCurve => f.write_str(
+                "its key is of an elliptic curve other than P-224, P-256, P-384 and P-521",
+            ),
+        }
+    }
+}
+
+impl std::error::Error for X509Error {}
+
+const MALFORMED: X509Error = Malformed("data");
 
 const BOOLEAN: u8 = 0x01;
 const INTEGER: u8 = 0x02;
@@ -21,30 +69,29 @@ const CONSTRUCTED: u8 = 0xA0;
 ///
 /// # Errors
 /// Returns the reason why Go would reject it.
-pub(super) fn validate_certificate(der: &[u8]) -> Result<(), String> {
+pub(super) fn validate_certificate(der: &[u8]) -> Result<(), X509Error> {
     let mut whole = DerReader(der);
     let mut parts = whole.list(SEQUENCE).ok_or_else(|| {
-        let cut = header(der).is_some_and(|(_, start, length)| der.len() - start < length);
-        let reason = if cut || der.len() < 2 {
-            "its data ends early"
+        let is_cut = header(der).is_some_and(|(_, start, length)| der.len() - start < length);
+        if is_cut || der.len() < 2 {
+            X509Error::Truncated
         } else {
             MALFORMED
-        };
-        reason.to_owned()
+        }
     })?;
     if !whole.0.is_empty() {
-        return Err("more data follows the certificate".to_owned());
+        return Err(X509Error::TrailingData);
     }
     let signed = parts.list(SEQUENCE).ok_or(MALFORMED)?;
     let algorithm = parts
         .read(SEQUENCE)
-        .ok_or("its signature algorithm cannot be read")?;
-    parts.bits().ok_or("its signature cannot be read")?;
+        .ok_or(Unreadable("signature algorithm"))?;
+    parts.bits().ok_or(Unreadable("signature"))?;
     check_signed(signed, algorithm)
 }
 
 /// Validates the `TBSCertificate`.
-fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), String> {
+fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), X509Error> {
     let version = if signed.has(CONSTRUCTED) {
         let only = |mut version: DerReader<'_>| {
             let number = version.integer()?.to_owned();
@@ -52,28 +99,28 @@ fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), Strin
         };
         match signed.list(CONSTRUCTED).and_then(only).as_deref() {
             Some([number @ 0..=2]) => *number,
-            Some(_) => return Err("its version is unknown".to_owned()),
-            None => return Err("its version cannot be read".to_owned()),
+            Some(_) => return Err(X509Error::UnknownVersion),
+            None => return Err(Unreadable("version")),
         }
     } else {
         0
     };
-    let serial = signed.integer().ok_or("its serial number cannot be read")?;
+    let serial = signed.integer().ok_or(Unreadable("serial number"))?;
     if is_negative(serial) {
-        return Err("its serial number is negative".to_owned());
+        return Err(X509Error::NegativeSerialNumber);
     }
     let inner = signed
         .read(SEQUENCE)
         .filter(|inner| DerReader(inner).algorithm().is_some())
-        .ok_or("its signature algorithm cannot be read")?;
+        .ok_or(Unreadable("signature algorithm"))?;
     if inner != algorithm {
-        return Err("it names two different signature algorithms".to_owned());
+        return Err(X509Error::AlgorithmMismatch);
     }
     check_name(&mut signed)?;
-    let mut validity = signed.list(SEQUENCE).ok_or("its validity cannot be read")?;
+    let mut validity = signed.list(SEQUENCE).ok_or(Unreadable("validity"))?;
     for _ in 0..2 {
         if !validity.any().is_some_and(is_time) {
-            return Err("its validity cannot be read".to_owned());
+            return Err(Unreadable("validity"));
         }
     }
     check_name(&mut signed)?;
@@ -208,16 +255,16 @@ fn is_positive(number: &[u8]) -> bool {
     !is_negative(number) && number != [0]
 }
 
-fn check_name(signed: &mut DerReader<'_>) -> Result<(), String> {
-    let unread = || "its issuer or subject cannot be read".to_owned();
-    let mut sets = signed.list(SEQUENCE).ok_or_else(unread)?;
+fn check_name(signed: &mut DerReader<'_>) -> Result<(), X509Error> {
+    const UNREADABLE: X509Error = Unreadable("issuer or subject");
+    let mut sets = signed.list(SEQUENCE).ok_or(UNREADABLE)?;
     while !sets.0.is_empty() {
-        let mut set = sets.list(SET).ok_or_else(unread)?;
+        let mut set = sets.list(SET).ok_or(UNREADABLE)?;
         while !set.0.is_empty() {
-            let mut attribute = set.list(SEQUENCE).ok_or_else(unread)?;
-            attribute.oid().ok_or_else(unread)?;
-            if !is_text(attribute.any().ok_or_else(unread)?) {
-                return Err("its issuer or subject holds something other than text".to_owned());
+            let mut attribute = set.list(SEQUENCE).ok_or(UNREADABLE)?;
+            attribute.oid().ok_or(UNREADABLE)?;
+            if !is_text(attribute.any().ok_or(UNREADABLE)?) {
+                return Err(X509Error::NonTextName);
             }
         }
     }
@@ -269,13 +316,9 @@ fn is_time((tag, data): (u8, &[u8])) -> bool {
         } else {
             pair(data, 0) * 100
         };
-    let leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-    let days = match time(2) {
-        2 => 28 + u32::from(leap),
-        4 | 6 | 9 | 11 => 30,
-        1..=12 => 31,
-        _ => return false,
-    };
+    let (month, day) = (time(2), time(4));
+    let is_date =
+        (1..=12).contains(&month) && (1..=days_in_month(year.into(), month)).contains(&day);
     let zoned = match zone {
         b"Z" => true,
         [b'+' | b'-', offset @ ..] if offset.len() == 4 && offset.is_ascii() => {
@@ -284,7 +327,7 @@ fn is_time((tag, data): (u8, &[u8])) -> bool {
         }
         _ => false,
     };
-    zoned && (1..=days).contains(&time(4)) && time(6) < 24 && time(8) < 60 && time(10) < 60
+    is_date && zoned && time(6) < 24 && time(8) < 60 && time(10) < 60
 }
 
 const RSA: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x01\x01";
@@ -299,41 +342,36 @@ const CURVES: [(&[u8], usize); 4] = [
 ];
 
 /// Go rejects malformed keys of known algorithms and ignores other keys.
-fn check_key(signed: &mut DerReader<'_>) -> Result<(), String> {
-    const UNREAD: &str = "its key cannot be read";
-    const UNREAD_RSA: &str = "its RSA key cannot be read";
-    let mut parts = signed.list(SEQUENCE).ok_or(UNREAD)?;
+fn check_key(signed: &mut DerReader<'_>) -> Result<(), X509Error> {
+    const UNREADABLE: X509Error = Unreadable("key");
+    const UNREADABLE_RSA: X509Error = Unreadable("RSA key");
+    let mut parts = signed.list(SEQUENCE).ok_or(UNREADABLE)?;
     let algorithm = parts.list(SEQUENCE).and_then(DerReader::algorithm);
-    let (id, mut parameters) = algorithm.ok_or(UNREAD)?;
-    let data = parts.bits().ok_or(UNREAD)?;
+    let (id, mut parameters) = algorithm.ok_or(UNREADABLE)?;
+    let data = parts.bits().ok_or(UNREADABLE)?;
     match id {
         RSA => {
-            let mut numbers = DerReader(data).list(SEQUENCE).ok_or(UNREAD_RSA)?;
-            let modulus = numbers.integer().ok_or(UNREAD_RSA)?;
-            let exponent = numbers.integer().ok_or(UNREAD_RSA)?;
+            let mut numbers = DerReader(data).list(SEQUENCE).ok_or(UNREADABLE_RSA)?;
+            let modulus = numbers.integer().ok_or(UNREADABLE_RSA)?;
+            let exponent = numbers.integer().ok_or(UNREADABLE_RSA)?;
             if !parameters.0.starts_with(&[5, 0])
                 || !is_positive(modulus)
                 || !is_positive(exponent)
                 || exponent.len() > 8
             {
-                return Err("its RSA key is malformed".to_owned());
+                return Err(Malformed("RSA key"));
             }
         }
         ELLIPTIC_CURVE => {
             let curve = parameters.oid();
             let known = CURVES.iter().find(|(id, _)| Some(*id) == curve);
-            let Some((_, bytes)) = known else {
-                return Err(
-                    "its key is of an elliptic curve other than P-224, P-256, P-384 and P-521"
-                        .to_owned(),
-                );
-            };
+            let (_, bytes) = known.ok_or(X509Error::UnknownCurve)?;
             if data.first() != Some(&4) || data.len() != 1 + 2 * bytes {
-                return Err("its elliptic curve key is malformed".to_owned());
+                return Err(Malformed("elliptic curve key"));
             }
         }
         ED25519 if !parameters.0.is_empty() || data.len() != 32 => {
-            return Err("its Ed25519 key is malformed".to_owned());
+            return Err(Malformed("Ed25519 key"));
         }
         _ => {}
     }
@@ -468,19 +506,19 @@ fn is_name_constraints(mut value: DerReader<'_>) -> bool {
     found && lists.0.is_empty()
 }
 
-fn check_extensions(mut part: DerReader<'_>) -> Result<(), String> {
-    let unread = || "its extensions cannot be read".to_owned();
-    let mut list = part.list(SEQUENCE).ok_or_else(unread)?;
+fn check_extensions(mut part: DerReader<'_>) -> Result<(), X509Error> {
+    const UNREADABLE: X509Error = Unreadable("extensions");
+    let mut list = part.list(SEQUENCE).ok_or(UNREADABLE)?;
     let mut found: Vec<(&[u8], &[u8])> = Vec::new();
     while !list.0.is_empty() {
-        let mut extension = list.list(SEQUENCE).ok_or_else(unread)?;
-        let id = extension.oid().ok_or_else(unread)?;
+        let mut extension = list.list(SEQUENCE).ok_or(UNREADABLE)?;
+        let id = extension.oid().ok_or(UNREADABLE)?;
         if extension.has(BOOLEAN) && !extension.any().is_some_and(is_flag) {
-            return Err(unread());
+            return Err(UNREADABLE);
         }
-        let value = extension.read(OCTET_STRING).ok_or_else(unread)?;
+        let value = extension.read(OCTET_STRING).ok_or(UNREADABLE)?;
         if found.iter().any(|(known, _)| *known == id) {
-            return Err("it has the same extension twice".to_owned());
+            return Err(X509Error::DuplicateExtension);
         }
         found.push((id, value));
     }
@@ -489,7 +527,7 @@ fn check_extensions(mut part: DerReader<'_>) -> Result<(), String> {
         if let Some((_, name, is_readable)) = read
             && !is_readable(DerReader(value))
         {
-            return Err(format!("its extension {name} cannot be read"));
+            return Err(X509Error::UnreadableExtension(name));
         }
     }
     Ok(())

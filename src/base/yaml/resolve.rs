@@ -4,6 +4,7 @@ use base64::alphabet;
 use base64::engine::{Engine, GeneralPurpose, GeneralPurposeConfig};
 
 use super::number;
+use crate::base::calendar::days_in_month;
 
 /// The resolved type of a scalar.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -209,18 +210,11 @@ fn is_timestamp(text: &str) -> bool {
         return false;
     }
     let (Some(month), Some(day), Ok(year)) =
-        (field(month, 1, 12), field(day, 1, 31), year.parse::<u32>())
+        (field(month, 1, 12), field(day, 1, 31), year.parse::<i64>())
     else {
         return false;
     };
-    let leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-    let longest = match month {
-        2 if leap => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    };
-    if day > longest {
+    if day > days_in_month(year, month) {
         return false;
     }
     let Some(time) = time else { return true };

@@ -383,20 +383,11 @@ fn parse_alternative(
     let mut comparisons = Vec::new();
     loop {
         let begin = at;
-        let operator = match bytes.get(at..at + 2).and_then(operator) {
-            Some(operator) => {
-                at += 2;
-                operator
-            }
-            None => match bytes.get(at..at + 1).and_then(operator) {
-                Some(operator) => {
-                    at += 1;
-                    operator
-                }
-                None => Operator::Exact,
-            },
-        };
-        at = skip_blanks(bytes, at);
+        let (operator, length) = [2, 1]
+            .into_iter()
+            .find_map(|length| Some((operator(bytes.get(at..at + length)?)?, length)))
+            .unwrap_or((Operator::Exact, 0));
+        at = skip_blanks(bytes, at + length);
         let Some(version) = scan_version(bytes, at) else {
             // Point at the unexpected text, or at the whole comparison if its version is missing.
             return Err(unexpected(

@@ -9,23 +9,13 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::spelling;
 use crate::base::yaml::{self, MappingEntry, NodeId, NodeValue, Tree};
 
-/// The container of the value that is being classified.
+/// The List of Gardener objects around the value that is being classified.
 #[derive(Clone, Copy)]
 pub(super) enum EnclosingList {
-    /// None: the value is a document.
-    Document,
-    /// A bare YAML sequence.
-    Sequence,
+    /// The value is a document, or an item of a bare sequence or of a List of other API groups.
+    None,
     /// A List object, with the item kind of a typed list.
     List(Option<ObjectKind>),
-    /// A List that contains only objects of other API groups.
-    OtherList,
-}
-
-impl EnclosingList {
-    fn is_ours(self) -> bool {
-        matches!(self, Self::List(_))
-    }
 }
 
 pub(super) fn dispatch<'t>(
@@ -46,10 +36,21 @@ pub(super) fn dispatch<'t>(
         )));
         return;
     }
-    if within.is_ours() && !is_map(tree, node) && tree.value(node) != NodeValue::Null {
+    let skipped = |prefix| foreign(cursor, api_version, *kind, prefix);
+    let faulty_list = |prefix, fault, span| {
+        DocumentContent::Foreign(ForeignObject {
+            list: Some((fault, span)),
+            looks_like_ours: true,
+            ..skipped(prefix)
+        })
+    };
+    if matches!(within, EnclosingList::List(_))
+        && !is_map(tree, node)
+        && tree.value(node) != NodeValue::Null
+    {
         units.push(DocumentContent::Foreign(ForeignObject {
             list: Some((ListFault::NoObject, tree.span(node))),
-            ..foreign(cursor, api_version, *kind, prefix)
+            ..skipped(prefix)
         }));
         return;
     }
@@ -63,16 +64,14 @@ pub(super) fn dispatch<'t>(
     };
     if let Some(listed) = list_of {
         let entry = tree.get(node, "items");
+        let items = entry.map_or(&[][..], |entry| tree.items(entry.value));
         let other = other_items(tree, node);
         // A list in a list is not unpacked, so that the depth stays bounded.
         let fault = match entry.map(|entry| tree.value(entry.value)) {
             _ if !prefix.is_root() => {
-                let mut items = entry
-                    .map_or(&[][..], |entry| tree.items(entry.value))
-                    .iter();
                 let may_be_ours =
                     |item: &NodeId| is_ours(tree, text, *item) || !is_map(tree, *item);
-                items.any(may_be_ours).then_some(ListFault::Nested)
+                items.iter().any(may_be_ours).then_some(ListFault::Nested)
             }
             None | Some(NodeValue::Null) => other.map(|_| ListFault::OtherItems),
             Some(NodeValue::Sequence | NodeValue::Invalid) => None,
@@ -82,24 +81,18 @@ pub(super) fn dispatch<'t>(
             let span = other
                 .or(entry)
                 .map_or(cursor.at(), |entry| tree.span(entry.key));
-            units.push(DocumentContent::Foreign(ForeignObject {
-                list: Some((fault, span)),
-                looks_like_ours: true,
-                ..foreign(cursor, api_version, *kind, prefix)
-            }));
+            units.push(faulty_list(prefix, fault, span));
             return;
         }
         if !prefix.is_root() {
-            let other = foreign(cursor, api_version, *kind, prefix);
-            units.push(DocumentContent::Foreign(other));
+            units.push(DocumentContent::Foreign(skipped(prefix)));
             return;
         }
-        let items = entry.map_or(&[][..], |entry| tree.items(entry.value));
         let has_ours = listed.is_some() || items.iter().any(|item| is_ours(tree, text, *item));
         let within = if has_ours || !items.iter().any(|item| is_map(tree, *item)) {
             EnclosingList::List(listed)
         } else {
-            EnclosingList::OtherList
+            EnclosingList::None
         };
         for (index, item) in items.iter().enumerate() {
             let path = FieldPath::ROOT.field("items").index(index);
@@ -108,11 +101,7 @@ pub(super) fn dispatch<'t>(
         return;
     }
     if is_malformed_list(cursor, text, node, *kind) {
-        units.push(DocumentContent::Foreign(ForeignObject {
-            list: Some((ListFault::NoList, cursor.at())),
-            looks_like_ours: true,
-            ..foreign(cursor, api_version, *kind, prefix)
-        }));
+        units.push(faulty_list(prefix, ListFault::NoList, cursor.at()));
         return;
     }
     units.push(match (*api_version, *kind) {
@@ -122,19 +111,19 @@ pub(super) fn dispatch<'t>(
                 .iter()
                 .any(|other| name.strip_suffix("List").unwrap_or(name) == *other) =>
             {
-                DocumentContent::Foreign(foreign(cursor, api_version, Some(name), prefix))
+                DocumentContent::Foreign(skipped(prefix))
             }
             None => DocumentContent::Unknown(unknown(cursor, true, prefix)),
         },
         // The one kind that the group serves in another version.
         (
             Some("core.gardener.cloud/v1"),
-            Some(name @ ("ControllerDeployment" | "ControllerDeploymentList")),
-        ) => DocumentContent::Foreign(foreign(cursor, api_version, Some(name), prefix)),
+            Some("ControllerDeployment" | "ControllerDeploymentList"),
+        ) => DocumentContent::Foreign(skipped(prefix)),
         (Some(version), _) if is_of_group(version) => {
             DocumentContent::Unknown(unknown(cursor, version == API_VERSION, prefix))
         }
-        (_, kind) => DocumentContent::Foreign(foreign(cursor, api_version, kind, prefix)),
+        _ => DocumentContent::Foreign(skipped(prefix)),
     });
 }
 

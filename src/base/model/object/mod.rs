@@ -352,10 +352,8 @@ impl<'t> MoreMeta<'t> {
             generate_name: meta.field("generateName").string(),
             uid: meta.field("uid").optional_string(),
             deletion_timestamp: meta.field("deletionTimestamp").moment(),
-            labels: meta.field("labels").map(|key, value| (key, value.string())),
-            annotations: meta
-                .field("annotations")
-                .map(|key, value| (key, value.string())),
+            labels: meta.field("labels").string_map(),
+            annotations: meta.field("annotations").string_map(),
             owner_references: meta.field("ownerReferences").list(|node| OwnerReference {
                 api_version: node.field("apiVersion").string(),
                 kind: node.field("kind").string(),
@@ -377,14 +375,8 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
     };
     if tree.value(root) == NodeValue::Sequence {
         for (index, item) in tree.items(root).iter().enumerate() {
-            dispatch(
-                tree,
-                text,
-                *item,
-                FieldPath::ROOT.index(index),
-                EnclosingList::Sequence,
-                &mut units,
-            );
+            let path = FieldPath::ROOT.index(index);
+            dispatch(tree, text, *item, path, EnclosingList::None, &mut units);
         }
         if units.iter().any(DocumentContent::is_ours) {
             units.insert(0, DocumentContent::List(tree.span(root)));
@@ -393,8 +385,14 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
         // Any other sequence counts as one skipped document.
         units.clear();
     }
-    let whole = EnclosingList::Document;
-    dispatch(tree, text, root, FieldPath::ROOT, whole, &mut units);
+    dispatch(
+        tree,
+        text,
+        root,
+        FieldPath::ROOT,
+        EnclosingList::None,
+        &mut units,
+    );
     units
 }
 

@@ -129,26 +129,32 @@ impl Quantity {
                 at: text.len() - parts.suffix.len(),
                 suffix: parts.suffix.to_owned(),
             })?;
-        if !parts.has_digits && !(suffix.is_small(&parts)) {
+        let small = suffix.is_small(&parts);
+        if !parts.has_digits && !small {
             return Err(QuantityError::NoDigits);
         }
-        let small = suffix.is_small(&parts);
         let as_written = text == "0" || (small && suffix.keeps(&parts));
-        let in_memory = if text == "0" {
-            text.to_owned()
-        } else {
-            suffix.in_memory(&parts, small, as_written.then_some(text))
-        };
         let value = suffix.value_of(&parts);
         // The server caps and rounds only what its arithmetic on small numbers cannot hold.
         let value = if small { value } else { suffix.limited(value) };
+        let sign = if value.negative { "-" } else { "" };
+        let in_memory = if text == "0" {
+            text.to_owned()
+        } else if small {
+            suffix.format_small_fields(&parts, as_written.then_some(text))
+        } else {
+            format!(
+                "{:?} {sign}{}e{}",
+                suffix.format, value.digits, value.exponent
+            )
+        };
         let (digits, unit) = value.canonical(suffix.format);
         let canonical = if as_written {
             text.to_owned()
         } else if value.is_zero() {
             "0".to_owned()
         } else {
-            format!("{}{digits}{unit}", if value.negative { "-" } else { "" })
+            format!("{sign}{digits}{unit}")
         };
         Ok(Quantity(Arc::new(QuantityData {
             value,
@@ -344,19 +350,9 @@ impl QuantitySuffix {
         i64::from(self.exponent) - parts.fraction.len() as i64
     }
 
-    /// The fields of the server's type: of a small quantity a 64-bit number, its power of ten and
-    /// the text if that is kept, else the value.
-    fn in_memory(&self, parts: &QuantityParts<'_>, small: bool, text: Option<&str>) -> String {
-        if !small {
-            let value = self.limited(self.value_of(parts));
-            return format!(
-                "{:?} {}{}e{}",
-                self.format,
-                if value.negative { "-" } else { "" },
-                value.digits,
-                value.exponent
-            );
-        }
+    /// Formats the fields of the server's type for a small quantity: a 64-bit number, its power of
+    /// ten, and the text if that is kept.
+    fn format_small_fields(&self, parts: &QuantityParts<'_>, text: Option<&str>) -> String {
         let digits = [parts.integer, parts.fraction].concat();
         let (digits, scale) = match self.format {
             QuantityFormat::Binary => (multiply_digits(&digits, 1 << self.exponent), 0),

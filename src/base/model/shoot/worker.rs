@@ -189,10 +189,10 @@ impl<'t> Worker<'t> {
             zones: worker.field("zones").list(Cursor::string),
             kubernetes: boxed(rare.field("kubernetes").object(WorkerKubernetes::read)),
             cri: rare.field("cri").object(WorkerCri::read),
-            labels: pairs(rare.field("labels")),
-            annotations: pairs(rare.field("annotations")),
+            labels: rare.field("labels").string_map(),
+            annotations: rare.field("annotations").string_map(),
             taints: rare.field("taints").list(Taint::read),
-            sysctls: pairs(rare.field("sysctls")),
+            sysctls: rare.field("sysctls").string_map(),
             ca_bundle: rare.field("caBundle").optional_string(),
             priority: rare.field("priority").integer(),
             cluster_autoscaler: boxed(
@@ -331,8 +331,4 @@ impl MachineControllerManager {
                 .integer(),
         }
     }
-}
-
-fn pairs(node: Cursor<'_>) -> Spanned<StringMapEntries<'_>> {
-    node.map(|key, value| (key, value.string()))
 }

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use super::{SECONDS_PER_DAY, Time, TimeFault, TimeUnit, days, days_in_month};
+use super::{SECONDS_PER_DAY, Time, TimeFault, TimeUnit};
+use crate::base::calendar::{date_to_days, days_in_month};
 
 type TimeSyntaxError = (TimeFault, Range<usize>);
 
@@ -27,9 +28,7 @@ pub(super) fn read(text: &str) -> Result<Time, TimeSyntaxError> {
     let hour = reader.hour()?;
     reader.separator(':')?;
     let (minute, _) = reader.two_digits(TimeUnit::Minute)?;
-    if reader.peek() != Some(b':')
-        && matches!(reader.peek(), None | Some(b'Z' | b'z' | b'+' | b'-'))
-    {
+    if matches!(reader.peek(), None | Some(b'Z' | b'z' | b'+' | b'-')) {
         return Err((TimeFault::NoSeconds, reader.at..reader.at));
     }
     reader.separator(':')?;
@@ -49,7 +48,7 @@ pub(super) fn read(text: &str) -> Result<Time, TimeSyntaxError> {
     }
     let day_seconds = i64::from(hour) * 3600 + i64::from(minute) * 60 + i64::from(second);
     Ok(Time {
-        seconds: days(year, month, day) * SECONDS_PER_DAY + day_seconds - offset,
+        seconds: date_to_days(year, month, day) * SECONDS_PER_DAY + day_seconds - offset,
         nanoseconds,
     })
 }
@@ -198,7 +197,15 @@ impl TimeParser<'_> {
     /// The offset from UTC in seconds.
     fn zone(&mut self) -> Result<i64, TimeSyntaxError> {
         let rest = &self.text[self.at..];
-        let all = self.at..self.text.len();
+        let range = self.at..self.text.len();
+        let bad_zone = |range| {
+            (
+                TimeFault::BadZone {
+                    found: rest.to_owned(),
+                },
+                range,
+            )
+        };
         let sign = match self.peek() {
             Some(b'Z') => {
                 self.at += 1;
@@ -207,30 +214,18 @@ impl TimeParser<'_> {
             Some(b'+') => 1,
             Some(b'-') => -1,
             _ if rest.trim().is_empty() => return Err((TimeFault::NoZone, self.at..self.at)),
-            _ if rest == "z" => return Err((TimeFault::LowerCaseZ, all)),
-            _ => {
-                return Err((
-                    TimeFault::BadZone {
-                        found: rest.to_owned(),
-                    },
-                    all,
-                ));
-            }
+            _ if rest == "z" => return Err((TimeFault::LowerCaseZ, range)),
+            _ => return Err(bad_zone(range)),
         };
         if rest.len() == 5 && rest.bytes().skip(1).all(|byte| byte.is_ascii_digit()) {
-            return Err((TimeFault::OffsetWithoutColon, all));
+            return Err((TimeFault::OffsetWithoutColon, range));
         }
         let bytes = rest.as_bytes();
         let shape = bytes.len() >= 6
             && bytes[3] == b':'
             && [1, 2, 4, 5].iter().all(|i| bytes[*i].is_ascii_digit());
         if !shape {
-            return Err((
-                TimeFault::BadZone {
-                    found: rest.to_owned(),
-                },
-                all,
-            ));
+            return Err(bad_zone(range));
         }
         self.at += 1;
         let (hours, _) = self.number(TimeUnit::OffsetHour, 2)?;

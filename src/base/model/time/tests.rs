@@ -1,4 +1,5 @@
 use super::*;
+use crate::base::calendar::date_to_days;
 
 #[test]
 fn reads_what_go_reads() {
@@ -32,9 +33,9 @@ fn reads_what_go_reads() {
 #[test]
 fn turns_every_day_into_a_date_and_back() {
     for day in (-800_000..3_000_000).step_by(13) {
-        let (year, month, day_in_month) = civil(day);
+        let (year, month, day_in_month) = days_to_date(day);
         assert_eq!(
-            days(
+            date_to_days(
                 year,
                 u32::try_from(month).unwrap(),
                 u32::try_from(day_in_month).unwrap()
