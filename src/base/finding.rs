@@ -50,7 +50,7 @@ pub enum Origin {
     Input,
 }
 
-/// Where a request ends that is refused, in the order of the server
+/// The stage at which a request is rejected, in the API server's order
 /// (`docs/gardener/README.md#admission-stages`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
@@ -103,6 +103,19 @@ pub struct Edit {
     pub span: Span,
     /// The replacement text; empty for a deletion.
     pub text: String,
+}
+
+impl Edit {
+    pub(crate) fn new(span: Span, text: impl Into<String>) -> Self {
+        Self {
+            span,
+            text: text.into(),
+        }
+    }
+
+    pub(crate) fn deletion(span: Span) -> Self {
+        Self::new(span, "")
+    }
 }
 
 /// An automatic fix for a finding.
@@ -307,12 +320,8 @@ impl Finding {
         if !self.is_in_export(sources) {
             return self.lead();
         }
-        let item = listed(&self.field);
-        let object = format!("{} {}", self.subject.kind(), self.subject.qualified());
-        match self.field.below(&item).filter(|steps| !steps.is_empty()) {
-            Some(steps) => format!("{object}: {}: ", FieldPath::of(steps)),
-            None => format!("{object}: "),
-        }
+        let (kind, name) = (self.subject.kind(), self.subject.qualified());
+        format!("{kind} {name}: {}", self.relative_lead())
     }
 
     /// The message, with a suffix if [`Finding::afterwards`] is set.

@@ -35,7 +35,7 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
             );
         }
     };
-    let mut done = std::thread::scope(|scope| {
+    std::thread::scope(|scope| {
         let others: Vec<_> = (1..threads.min(batches.len()))
             .take_while(|index| *index < *CORES)
             // If a thread cannot be started, the existing ones do its work.
@@ -53,9 +53,8 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
                     .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
             );
         }
-        done
-    });
-    std::mem::take(&mut done).into_values().collect()
+        done.into_values().collect()
+    })
 }
 
 #[cfg(test)]

@@ -161,14 +161,10 @@ pub fn is_baseline(text: &str) -> bool {
     let [document] = &documents[..] else {
         return false;
     };
-    let keys = document.tree.root().map(|root| {
-        document
-            .tree
-            .entries(root)
-            .map(|entry| document.tree.key(entry.key))
-            .collect::<Vec<_>>()
-    });
-    keys.is_some_and(|keys| keys == ["schemaVersion", "findings"]) && read(&documents).is_ok()
+    let tree = &document.tree;
+    let entries = tree.root().into_iter().flat_map(|root| tree.entries(root));
+    let keys = entries.map(|entry| tree.key(entry.key));
+    keys.eq(["schemaVersion", "findings"]) && read(&documents).is_ok()
 }
 
 /// Reads the findings that a baseline accepts.
@@ -179,42 +175,24 @@ pub fn read(
     documents: &[YamlDocument<'_>],
 ) -> Result<BTreeMap<BaselineEntry, (u64, Span)>, (Span, String)> {
     let expected = "expected a baseline written by `cpcap lint --write-baseline`";
-    let Some((document, root)) = documents
+    let (document, root) = documents
         .first()
         .and_then(|document| Some((document, document.tree.root()?)))
-    else {
-        return Err((Span::default(), expected.to_owned()));
-    };
-    if let Some(problem) = document
-        .problems
-        .iter()
-        .find(|problem| problem.kind.rejects())
-    {
-        return Err((
-            problem.span,
-            format!("invalid or truncated JSON; {expected}"),
-        ));
+        .ok_or_else(|| (Span::default(), expected.to_owned()))?;
+    let mut problems = document.problems.iter();
+    if let Some(problem) = problems.find(|problem| problem.kind.rejects()) {
+        let message = format!("invalid or truncated JSON; {expected}");
+        return Err((problem.span, message));
     }
     let tree = &document.tree;
-    match tree
-        .get(root, "schemaVersion")
-        .map(|entry| (tree.value(entry.value), tree.span(entry.value)))
-    {
-        Some((NodeValue::Int(version), _)) if version == i128::from(SCHEMA_VERSION) => {}
-        Some((_, span)) => {
-            return Err((
-                span,
-                format!(
-                    "only `schemaVersion` {SCHEMA_VERSION} is supported; regenerate the baseline"
-                ),
-            ));
-        }
-        None => {
-            return Err((
-                Span::at(tree.span(root).start as usize),
-                expected.to_owned(),
-            ));
-        }
+    let Some(version) = tree.get(root, "schemaVersion") else {
+        let start = Span::at(tree.span(root).start as usize);
+        return Err((start, expected.to_owned()));
+    };
+    if tree.value(version.value) != NodeValue::Int(SCHEMA_VERSION.into()) {
+        let message =
+            format!("only `schemaVersion` {SCHEMA_VERSION} is supported; regenerate the baseline");
+        return Err((tree.span(version.value), message));
     }
     let mut accepted = BTreeMap::new();
     let findings = tree.get(root, "findings").map(|entry| entry.value);

@@ -5,6 +5,8 @@ mod choice;
 pub mod file;
 pub(crate) mod risk;
 
+use std::fmt;
+
 use crate::base::finding::Severity;
 use crate::base::model::spelling::near;
 use crate::base::model::time::Time;
@@ -178,14 +180,7 @@ impl Gates {
     ) -> Result<Self, String> {
         let mut gates = minor.map_or_else(Self::default, Self::for_version);
         for (name, on) in set {
-            if let (Some(minor), Some(gate)) = (minor, GATES.iter().find(|gate| gate.name == name))
-                && minor < gate.exists_from
-            {
-                return Err(format!(
-                    "Gardener 1.{minor} has no feature gate {name}: it requires 1.{} or later",
-                    gate.exists_from
-                ));
-            }
+            validate_gate_release(name, minor).map_err(|error| error.to_string())?;
             gates.set(name, on);
         }
         Ok(gates)
@@ -209,6 +204,35 @@ impl Gates {
             (gate.set)(self, on);
         }
         gate.is_some()
+    }
+}
+
+/// A feature gate that the selected Gardener release does not have yet.
+#[derive(Debug)]
+struct UnavailableGateError {
+    gate: &'static Gate,
+    minor: u64,
+}
+
+impl fmt::Display for UnavailableGateError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "Gardener 1.{} has no feature gate {}: it requires 1.{} or later",
+            self.minor, self.gate.name, self.gate.exists_from
+        )
+    }
+}
+
+impl std::error::Error for UnavailableGateError {}
+
+/// Checks that Gardener 1.`minor` has a gate. Unknown gates are reported by [`known_gate`].
+fn validate_gate_release(name: &str, minor: Option<u64>) -> Result<(), UnavailableGateError> {
+    match (GATES.iter().find(|gate| gate.name == name), minor) {
+        (Some(gate), Some(minor)) if minor < gate.exists_from => {
+            Err(UnavailableGateError { gate, minor })
+        }
+        _ => Ok(()),
     }
 }
 

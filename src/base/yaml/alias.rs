@@ -18,13 +18,8 @@ pub(super) fn enforce_budget(tree: &mut Tree<'_>, problems: &mut Vec<SyntaxProbl
     let Err((kind, at)) = walk.visit(root, 0, false) else {
         return;
     };
-    let span = tree.span(at);
+    problems.push(SyntaxProblem::new(kind, tree.span(at)));
     tree.cut_aliases();
-    problems.push(SyntaxProblem {
-        kind,
-        span,
-        related: None,
-    });
 }
 
 struct ExpansionCounter<'t, 's> {

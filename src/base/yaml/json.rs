@@ -32,9 +32,8 @@ pub(super) enum JsonStreamEnd {
 pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> JsonStreamEnd {
     let mut at = 0;
     // The file may start with characters that are not JSON whitespace.
-    let mut first = Some(text.len() - skip_preamble(text).len());
+    let mut start = text.len() - skip_preamble(text).len();
     loop {
-        let start = first.take().unwrap_or_else(|| blanks(text.as_bytes(), at));
         if start == text.len() {
             return JsonStreamEnd::Done;
         }
@@ -67,9 +66,7 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> 
             .root
             .is_none_or(|root| reader.tree.raw(root, text) == "null");
         if incomplete || !empty {
-            reader
-                .problems
-                .sort_by_key(|problem| (problem.span.start, problem.span.end));
+            reader.problems.sort_by_key(|problem| problem.span);
             let (mut tree, problems) = (reader.tree, reader.problems);
             tree.trim();
             documents.push(YamlDocument {
@@ -86,6 +83,7 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> 
             return JsonStreamEnd::Done;
         }
         at = end;
+        start = blanks(text.as_bytes(), end);
     }
 }
 
@@ -120,11 +118,7 @@ impl<'s> JsonParser<'s> {
             None => "unexpected end of JSON input".to_owned(),
             Some(found) => format!("invalid character {found:?} {context}"),
         };
-        SyntaxProblem {
-            kind: ProblemKind::JsonSyntax(reason),
-            span: Span::at(self.at),
-            related: None,
-        }
+        SyntaxProblem::new(ProblemKind::JsonSyntax(reason), Span::at(self.at))
     }
 
     /// The bytes from an offset up to here.
@@ -148,11 +142,7 @@ impl<'s> JsonParser<'s> {
             }
             Some(open @ (b'{' | b'[')) => {
                 if depth >= MAX_DEPTH {
-                    return Err(SyntaxProblem {
-                        kind: ProblemKind::Depth,
-                        span: Span::at(start),
-                        related: None,
-                    });
+                    return Err(SyntaxProblem::new(ProblemKind::Depth, Span::at(start)));
                 }
                 self.at += 1;
                 let id = self.tree.push_collection(open == b'[', self.since(start));
@@ -183,11 +173,8 @@ impl<'s> JsonParser<'s> {
                 let text = &self.text[start..self.at];
                 if matches!(json_literal(text), ResolvedScalar::Float(value) if !value.is_finite())
                 {
-                    self.problems.push(SyntaxProblem {
-                        kind: ProblemKind::NotFinite,
-                        span: Span::new(start, self.at),
-                        related: None,
-                    });
+                    let problem = SyntaxProblem::new(ProblemKind::NotFinite, self.since(start));
+                    self.problems.push(problem);
                 }
                 Ok(self.push_scalar(Cow::Borrowed(text), Style::Plain, start))
             }

@@ -16,46 +16,40 @@ pub enum TreeStep {
 impl Tree<'_> {
     /// The path to an offset. Children are in source order, so each step is a binary search.
     #[must_use]
-    pub fn way_to(&self, at: u32) -> Vec<TreeStep> {
-        let mut way = Vec::new();
+    pub fn way_to(&self, offset: u32) -> Vec<TreeStep> {
+        let mut steps = Vec::new();
         let mut node = self.root();
-        while let Some(id) = node {
-            node = match &self.node(id).kind {
-                NodeKind::Mapping(pairs) => {
-                    let behind = pairs.partition_point(|(key, _)| self.span(*key).start <= at);
-                    behind
-                        .checked_sub(1)
-                        .and_then(|index| pairs.get(index))
-                        .and_then(|(key, value)| {
-                            let inside = self.span(*value).end > at || self.span(*key).end > at;
-                            if inside {
-                                way.push(TreeStep::Key(*key));
-                            }
-                            (self.span(*value).start <= at && inside).then_some(*value)
-                        })
-                }
-                NodeKind::Sequence(items) => {
-                    let behind = items.partition_point(|item| self.span(*item).start <= at);
-                    let index = behind.checked_sub(1);
-                    index
-                        .and_then(|index| Some((index, *items.get(index)?)))
-                        .filter(|(_, item)| self.span(*item).end > at)
-                        .map(|(index, item)| {
-                            way.push(TreeStep::Item(index, item));
-                            item
-                        })
-                }
-                NodeKind::Scalar { .. } | NodeKind::Alias(_) => None,
-            };
+        while let Some((step, child)) = node.and_then(|node| self.step_towards(node, offset)) {
+            steps.push(step);
+            node = (self.span(child).start <= offset).then_some(child);
         }
-        way
+        steps
+    }
+
+    /// The entry or item of a collection that contains an offset, and its value.
+    fn step_towards(&self, collection: NodeId, offset: u32) -> Option<(TreeStep, NodeId)> {
+        let has_started = |node: &NodeId| self.span(*node).start <= offset;
+        let has_ended = |node: NodeId| self.span(node).end <= offset;
+        match self.node(collection).kind {
+            NodeKind::Mapping(pairs) => {
+                let (key, value) =
+                    *pairs[..pairs.partition_point(|(key, _)| has_started(key))].last()?;
+                (!has_ended(value) || !has_ended(key)).then_some((TreeStep::Key(key), value))
+            }
+            NodeKind::Sequence(items) => {
+                let index = items.partition_point(has_started).checked_sub(1)?;
+                let item = items[index];
+                (!has_ended(item)).then_some((TreeStep::Item(index, item), item))
+            }
+            NodeKind::Scalar { .. } | NodeKind::Alias(_) => None,
+        }
     }
 
     /// Whether `span` covers just a key, or a key and its scalar value.
     #[must_use]
     pub fn is_entry(&self, span: Span) -> bool {
-        let way = self.way_to(span.start);
-        let begins = |turn: &TreeStep| matches!(turn, TreeStep::Key(key) if self.span(*key).start == span.start);
-        way.last().is_some_and(begins) && way == self.way_to(span.end.saturating_sub(1))
+        let steps = self.way_to(span.start);
+        matches!(steps.last(), Some(TreeStep::Key(key)) if self.span(*key).start == span.start)
+            && steps == self.way_to(span.end.saturating_sub(1))
     }
 }

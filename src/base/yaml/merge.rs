@@ -148,7 +148,7 @@ impl CollectedEntries {
         }
     }
 
-    fn add(&mut self, entry: MappingEntry, known: EntryOrigin) {
+    fn add(&mut self, entry: MappingEntry, sort: KeyType, text: String, explicit: bool) {
         if self.entries.len() == FEW {
             self.index = self
                 .known
@@ -158,10 +158,15 @@ impl CollectedEntries {
                 .collect();
         }
         if self.entries.len() >= FEW {
-            self.index.insert(known.text.clone(), self.entries.len());
+            self.index.insert(text.clone(), self.entries.len());
         }
         self.entries.push(entry);
-        self.known.push(known);
+        self.known.push(EntryOrigin {
+            sort,
+            text,
+            first: entry.key,
+            explicit,
+        });
     }
 
     /// Adds an entry of the map itself; returns the one that it repeats.
@@ -172,15 +177,7 @@ impl CollectedEntries {
         text: Cow<'_, str>,
     ) -> Option<(NodeId, bool)> {
         let Some(at) = self.find(&text) else {
-            self.add(
-                entry,
-                EntryOrigin {
-                    sort,
-                    text: text.into_owned(),
-                    first: entry.key,
-                    explicit: true,
-                },
-            );
+            self.add(entry, sort, text.into_owned(), true);
             return None;
         };
         self.changed = true;
@@ -197,15 +194,7 @@ impl CollectedEntries {
     /// Adds an entry of a merge; returns the explicit key that overrides it.
     fn merge(&mut self, entry: MappingEntry, sort: KeyType, text: &str) -> Option<NodeId> {
         let Some(at) = self.find(text) else {
-            self.add(
-                entry,
-                EntryOrigin {
-                    sort,
-                    text: text.to_owned(),
-                    first: entry.key,
-                    explicit: false,
-                },
-            );
+            self.add(entry, sort, text.to_owned(), false);
             return None;
         };
         self.entries[at] = entry;
@@ -241,11 +230,7 @@ pub(super) fn apply_merge_keys(
             }
             Ok(found) => found,
             Err(reason) => {
-                problems.push(SyntaxProblem {
-                    kind: ProblemKind::Key(reason),
-                    span: tree.span(key),
-                    related: None,
-                });
+                problems.push(SyntaxProblem::new(ProblemKind::Key(reason), tree.span(key)));
                 collected.changed = true;
                 continue;
             }

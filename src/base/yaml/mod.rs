@@ -72,20 +72,20 @@ impl<'s> YamlDocument<'s> {
             TextError::Utf8 { offset } => Span::at(offset),
             TextError::Utf16 { .. } => Span::at(0),
         };
-        let problem = SyntaxProblem {
-            kind: ProblemKind::Encoding(fault),
-            span: at,
-            related: None,
-        };
         Self {
             index: 0,
             span: Span::new(0, text.len()),
             tree: Tree::default(),
-            problems: vec![problem],
+            problems: vec![SyntaxProblem::new(ProblemKind::Encoding(fault), at)],
             json: false,
             incomplete: true,
             quick: false,
         }
+    }
+
+    /// The JSON that kubectl would send, or `None` if the document is empty.
+    pub(crate) fn to_json(&self) -> Option<serde_json::Value> {
+        Some(self.tree.to_json(self.tree.root()?))
     }
 
     /// Whether kubectl would parse and send the document.
@@ -150,9 +150,7 @@ fn read_with<'s>(
                 document.problems.push(json);
             }
         }
-        document
-            .problems
-            .sort_by_key(|problem| (problem.span.start, problem.span.end));
+        document.problems.sort_by_key(|problem| problem.span);
         let empty = document
             .tree
             .root()

@@ -1,16 +1,10 @@
 //! Numbers as Go reads and writes them: `strconv.ParseInt` with base 0, and the float forms of
 //! `encoding/json` and `%g`.
 
-use std::fmt::Write as _;
-
 /// Go's `ParseInt(text, 0, 64)`, else `ParseUint(text, 0, 64)`: sign, base prefix, a leading `0`
 /// means octal.
 pub(super) fn parse_integer(text: &str) -> Option<i128> {
-    let (negative, signed, digits) = match text.as_bytes().first()? {
-        b'-' => (true, true, &text[1..]),
-        b'+' => (false, true, &text[1..]),
-        _ => (false, false, text),
-    };
+    let (sign, digits) = split_sign(text);
     let (radix, digits) = match digits.as_bytes() {
         [b'0', b'x' | b'X', _, ..] => (16, &digits[2..]),
         [b'0', b'o' | b'O', _, ..] => (8, &digits[2..]),
@@ -19,18 +13,17 @@ pub(super) fn parse_integer(text: &str) -> Option<i128> {
         [b'0', ..] => (8, &digits[1..]),
         _ => (10, digits),
     };
-    let magnitude = parse_magnitude(digits, radix)?;
-    apply_sign(negative, signed, magnitude)
+    apply_sign(sign, parse_magnitude(digits, radix)?)
 }
 
 /// Go's `ParseInt(text, 2, 64)`, else `ParseUint(text, 2, 64)`: no base prefix, a sign allowed.
 pub(super) fn parse_binary(text: &str) -> Option<i128> {
-    let (negative, signed, digits) = match text.as_bytes().first()? {
-        b'-' => (true, true, &text[1..]),
-        b'+' => (false, true, &text[1..]),
-        _ => (false, false, text),
-    };
-    apply_sign(negative, signed, parse_magnitude(digits, 2)?)
+    let (sign, digits) = split_sign(text);
+    apply_sign(sign, parse_magnitude(digits, 2)?)
+}
+
+fn split_sign(text: &str) -> (&str, &str) {
+    text.split_at(usize::from(text.starts_with(['-', '+'])))
 }
 
 /// Digits without sign or prefix. `u64::from_str_radix` alone would take a sign.
@@ -42,17 +35,10 @@ fn parse_magnitude(digits: &str, radix: u32) -> Option<u64> {
 }
 
 /// A signed integer has 63 bits, an unsigned one 64.
-fn apply_sign(negative: bool, signed: bool, magnitude: u64) -> Option<i128> {
+fn apply_sign(sign: &str, magnitude: u64) -> Option<i128> {
     let magnitude = i128::from(magnitude);
-    let value = if negative { -magnitude } else { magnitude };
-    let limit = if signed {
-        i128::from(i64::MAX)
-    } else {
-        i128::from(u64::MAX)
-    };
-    (i128::from(i64::MIN)..=limit)
-        .contains(&value)
-        .then_some(value)
+    let value = if sign == "-" { -magnitude } else { magnitude };
+    (sign.is_empty() || i64::try_from(value).is_ok()).then_some(value)
 }
 
 /// Whether the text matches `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`.
@@ -125,10 +111,8 @@ pub(super) fn key_float(value: f64) -> String {
     let exponent: i32 = exponent.parse().unwrap_or(0);
     // Go decides with precision 6 here, however many digits the shortest form needs.
     if !(-4..6).contains(&exponent) {
-        let mut text = String::from(digits);
         let sign = if exponent < 0 { '-' } else { '+' };
-        let _ = write!(text, "e{sign}{:02}", exponent.abs());
-        return text;
+        return format!("{digits}e{sign}{:02}", exponent.abs());
     }
     format!("{value}")
 }

@@ -1,5 +1,5 @@
-//! Texts that the parser reads and kubectl's does not: the table in
-//! `docs/gardener/reading.md#non-portable-syntax`. Cheap checks on the source.
+//! Detects syntax that the general parser accepts but kubectl rejects
+//! (`docs/gardener/reading.md#non-portable-syntax`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,11 +11,7 @@ use crate::base::source::Span;
 const SHOWN: usize = 100;
 
 fn unportable(what: &'static str, span: Span) -> SyntaxProblem {
-    SyntaxProblem {
-        kind: ProblemKind::Unportable(what),
-        span,
-        related: None,
-    }
+    SyntaxProblem::new(ProblemKind::Unportable(what), span)
 }
 
 /// Checks the source text of a scalar.
@@ -134,11 +130,8 @@ pub(super) fn check_characters(
         problems.retain(|problem| {
             !(matches!(problem.kind, ProblemKind::Syntax(_)) && problem.span.start == span.start)
         });
-        problems.push(SyntaxProblem {
-            kind: ProblemKind::ControlCharacter(character),
-            span,
-            related: None,
-        });
+        let kind = ProblemKind::ControlCharacter(character);
+        problems.push(SyntaxProblem::new(kind, span));
     }
     if breaks.is_empty() {
         return;

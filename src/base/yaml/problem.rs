@@ -12,6 +12,16 @@ pub struct SyntaxProblem {
     pub related: Option<Span>,
 }
 
+impl SyntaxProblem {
+    pub(super) fn new(kind: ProblemKind, span: Span) -> Self {
+        Self {
+            kind,
+            span,
+            related: None,
+        }
+    }
+}
+
 /// The kinds of problems. `docs/gardener/reading.md` says which of them kubectl or the API server
 /// reject.
 #[derive(Clone, Debug, PartialEq)]

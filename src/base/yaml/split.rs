@@ -26,14 +26,11 @@ pub(super) fn chunks(text: &str, from: usize) -> Vec<Chunk> {
             let content = rest.trim();
             let bad = !content.is_empty() && !content.starts_with('#');
             // A separator line that nothing precedes becomes part of the chunk after it.
-            let closes = line > start || bad;
+            let closes = line > start;
             if bad {
-                let problem = SyntaxProblem {
-                    kind: ProblemKind::Separator,
-                    span: Span::new(line, line + text[line..next].trim_end().len()),
-                    related: None,
-                };
-                if line > start {
+                let span = Span::new(line, line + text[line..next].trim_end().len());
+                let problem = SyntaxProblem::new(ProblemKind::Separator, span);
+                if closes {
                     // kubectl fails on this line before it parses the preceding chunk.
                     chunks.push(Chunk {
                         span: Span::new(start, line),
@@ -94,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn a_separator_with_content_spoils_the_chunk_before_it() {
+    fn a_separator_with_content_invalidates_the_preceding_chunk() {
         assert_eq!(
             cut("a: 1\n---x\nb: 2\n"),
             [("a: 1\n", true), ("b: 2\n", false)]

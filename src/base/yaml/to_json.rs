@@ -28,9 +28,8 @@ impl Tree<'_> {
                     .collect(),
             ),
             NodeValue::Mapping => {
-                let entries = self.entries(id);
                 let mut map = Map::new();
-                for entry in entries {
+                for entry in self.entries(id) {
                     map.insert(self.key(entry.key).to_owned(), self.to_json(entry.value));
                 }
                 Json::Object(map)

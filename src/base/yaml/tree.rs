@@ -336,6 +336,7 @@ impl<'s> Tree<'s> {
     pub(super) fn push_scalar(&mut self, text: Cow<'_, str>, style: Style, span: Span) -> NodeId {
         let quote = style.quote();
         let (start, end) = (span.start + quote, span.end.saturating_sub(quote));
+        // The pointer comparison is only a fast path for the equality test.
         let appears = self
             .text
             .get(Span { start, end }.range())
@@ -566,7 +567,7 @@ impl<'s> Tree<'s> {
 
     /// The entries of a map as written. Empty for any other node, including an alias.
     #[inline]
-    pub(super) fn written_pairs(&self, id: NodeId) -> &[(NodeId, NodeId)] {
+    pub(crate) fn written_pairs(&self, id: NodeId) -> &[(NodeId, NodeId)] {
         let holds = self.nodes[id.0 as usize].holds;
         if holds.sort() != PackedContent::PAIRS {
             return &[];
@@ -609,11 +610,7 @@ fn part<T>(list: &[T], range: Option<ChildRange>) -> &[T] {
 /// Compares contents, regardless of how they are stored.
 impl PartialEq for Tree<'_> {
     fn eq(&self, other: &Self) -> bool {
-        let beside = |tree: &Self| {
-            let (root, json) = (tree.root, tree.json);
-            (root, json, tree.nodes.len())
-        };
-        beside(self) == beside(other)
+        (self.root, self.json, self.len()) == (other.root, other.json, other.len())
             && self.side_tables() == other.side_tables()
             && self.ids().all(|id| self.node(id) == other.node(id))
     }

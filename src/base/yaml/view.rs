@@ -89,9 +89,6 @@ impl Tree<'_> {
     #[inline(never)]
     fn any_value(&self, id: NodeId) -> NodeValue<'_> {
         let id = self.target(id);
-        if let Some(value) = self.collection(id) {
-            return value;
-        }
         let (text, style) = match self.node(id).kind {
             NodeKind::Scalar { text, style } => (text, style),
             NodeKind::Sequence(_) => return NodeValue::Sequence,
@@ -206,9 +203,9 @@ impl Tree<'_> {
             .effective
             .get(&self.target(id))
             .map_or(&[][..], Vec::as_slice);
-        let pairs = match self.node(self.target(id)).kind {
-            NodeKind::Mapping(pairs) if !effective.is_empty() => pairs,
-            _ => &[],
+        let pairs = match effective {
+            [] => &[],
+            _ => self.written_pairs(self.target(id)),
         };
         let is_replaced = |entry: &MappingEntry| {
             effective

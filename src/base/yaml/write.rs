@@ -3,7 +3,7 @@
 use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::Value as Json;
 
-use super::{NodeId, Tree, read};
+use super::{NodeId, Tree, YamlDocument, read};
 use crate::base::source::is_invisible_or_control;
 
 /// A step from a collection to one of its values.
@@ -126,10 +126,7 @@ pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> Str
 }
 
 fn whole(text: &str) -> Vec<Option<Json>> {
-    read(text)
-        .iter()
-        .map(|document| document.tree.root().map(|root| document.tree.to_json(root)))
-        .collect()
+    read(text).iter().map(YamlDocument::to_json).collect()
 }
 
 /// An offset on the line on which a value begins.

@@ -2,7 +2,6 @@
 
 use std::collections::HashSet;
 
-use crate::base::config::Gates;
 use crate::base::config::file::read::{ConfigEntry, ConfigParser};
 use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
@@ -114,12 +113,8 @@ impl ConfigParser<'_, '_> {
         }
         self.require(item, field, &["name", "sources"]);
         let minor = landscape.gardener_release.map(|release| release.minor());
-        for gate in &landscape.feature_gates {
-            let (name, enabled) = &gate.value;
-            if let Err(error) = Gates::chosen(minor, std::iter::once((name.as_str(), *enabled))) {
-                self.problem(gate.span, &format!("{field}.feature-gates.{name}"), error);
-            }
-        }
+        let path = format!("{field}.feature-gates");
+        self.validate_gates(&landscape.feature_gates, &path, minor);
         landscape
     }
 
@@ -186,12 +181,8 @@ impl ConfigParser<'_, '_> {
                 .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
         if !is_valid {
             let help = "use letters, digits, `-`, `_` and `.`, starting with a letter or digit";
-            self.helped(
-                self.tree.span(node),
-                field,
-                format!("invalid name `{name}`"),
-                help,
-            );
+            let message = format!("invalid name `{name}`");
+            self.report(self.tree.span(node), field, message, Some(help));
         }
         is_valid.then_some(name)
     }

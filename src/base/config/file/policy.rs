@@ -92,7 +92,7 @@ impl ConfigParser<'_, '_> {
                         NodeValue::Sequence => self.shoot_patterns(node, &path),
                         _ => {
                             let message = "expected true, false or a list of Shoot patterns";
-                            self.problem(self.tree.span(node), &path, message.to_owned());
+                            self.problem(self.tree.span(node), &path, message);
                             Vec::new()
                         }
                     };

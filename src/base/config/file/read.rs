@@ -3,7 +3,7 @@
 use crate::base::config::file::{
     ConfigFile, ConfigProblem, Configuration, PathOverride, RuleChoice,
 };
-use crate::base::config::{Gates, ProviderRules};
+use crate::base::config::{ProviderRules, validate_gate_release};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
@@ -31,7 +31,6 @@ pub const KEYS: [&str; 12] = [
 pub(super) const EXTRA_KEYS: &[&str] = &["apply-mode", "landscapes", "check", "stored"];
 /// The keys of an override.
 pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
-const NO_KEYS: [&str; 0] = [];
 
 /// Parsers for values whose validity is known only to higher layers.
 #[derive(Clone, Copy, Debug)]
@@ -81,7 +80,7 @@ pub fn read_configuration(
             .root()
             .map_or(second.span, |root| second.tree.span(root));
         reader.problem(
-            Span::new(start.start as usize, start.start as usize),
+            Span::at(start.start as usize),
             "",
             "a configuration file must contain a single YAML document",
         );
@@ -106,26 +105,15 @@ pub(super) struct ConfigParser<'t, 's> {
 
 impl<'t> ConfigParser<'t, '_> {
     pub(super) fn problem(&mut self, span: Span, field: &str, message: impl Into<String>) {
-        self.problems.push(ConfigProblem {
-            span,
-            field: field.to_owned(),
-            message: message.into(),
-            help: None,
-        });
+        self.report(span, field, message.into(), None);
     }
 
-    pub(super) fn helped(
-        &mut self,
-        span: Span,
-        field: &str,
-        message: impl Into<String>,
-        help: impl Into<String>,
-    ) {
+    pub(super) fn report(&mut self, span: Span, field: &str, message: String, help: Option<&str>) {
         self.problems.push(ConfigProblem {
             span,
             field: field.to_owned(),
-            message: message.into(),
-            help: Some(help.into()),
+            message,
+            help: help.map(str::to_owned),
         });
     }
 
@@ -138,16 +126,8 @@ impl<'t> ConfigParser<'t, '_> {
                 "select" => file.rules.select = self.selectors(node, key),
                 "ignore" => file.rules.ignore = self.selectors(node, key),
                 "severity" => file.rules.severity = self.severities(node, key),
-                "deny" => {
-                    file.deny = self
-                        .scalar(node, key, "error, warning or note")
-                        .and_then(|level| self.level(level, key));
-                }
-                "level" => {
-                    file.level = self
-                        .scalar(node, key, "error, warning or note")
-                        .and_then(|level| self.level(level, key));
-                }
+                "deny" => file.deny = self.level(node, key),
+                "level" => file.level = self.level(node, key),
                 "gardener-version" => {
                     let release = self.version(node, key);
                     file.gardener_minor =
@@ -159,9 +139,8 @@ impl<'t> ConfigParser<'t, '_> {
                 "with" => file.with = self.texts(node, key, "paths"),
                 "exclude" => file.exclude = self.patterns(node, key),
                 "baseline" => {
-                    file.baseline = self
-                        .scalar(node, key, "a path")
-                        .map(|path| Spanned::new(path.value.to_owned(), path.span));
+                    let path = self.scalar(node, key, "a path");
+                    file.baseline = path.map(|path| Spanned::new(path.value.to_owned(), path.span));
                 }
                 "apply-mode" => configuration.apply_mode = self.apply_mode(node, key),
                 "landscapes" => configuration.landscapes = self.landscapes(node, key),
@@ -172,16 +151,20 @@ impl<'t> ConfigParser<'t, '_> {
         }
         // Gates are checked last, because the version may follow them in the file.
         let minor = file.gardener_minor.map(|minor| minor.value);
-        for gate in &file.feature_gates {
-            if let Err(reason) = Gates::chosen(
-                minor,
-                std::iter::once((gate.value.0.as_str(), gate.value.1)),
-            ) {
-                self.problem(
-                    gate.span,
-                    &format!("feature-gates.{}", gate.value.0),
-                    reason,
-                );
+        self.validate_gates(&file.feature_gates, "feature-gates", minor);
+    }
+
+    /// Reports the gates that Gardener 1.`minor` does not have yet.
+    pub(super) fn validate_gates(
+        &mut self,
+        gates: &[Spanned<(String, bool)>],
+        field: &str,
+        minor: Option<u64>,
+    ) {
+        for gate in gates {
+            let (name, _) = &gate.value;
+            if let Err(error) = validate_gate_release(name, minor) {
+                self.problem(gate.span, &format!("{field}.{name}"), error.to_string());
             }
         }
     }
@@ -198,49 +181,36 @@ impl<'t> ConfigParser<'t, '_> {
             NodeValue::Mapping => {}
             NodeValue::Null => return found,
             _ => {
-                let what = if field.is_empty() {
-                    "a configuration file must be a map".to_owned()
-                } else {
-                    format!("`{field}` must be a map")
+                let subject = match field {
+                    "" => "a configuration file".to_owned(),
+                    _ => format!("`{field}`"),
                 };
-                self.problem(
-                    self.tree.span(node),
-                    field,
-                    format!("{what} of keys and values, not {}", self.raw(node)),
-                );
+                let actual = self.raw(node);
+                let message = format!("{subject} must be a map of keys and values, not {actual}");
+                self.problem(self.tree.span(node), field, message);
                 return found;
             }
         }
         for entry in self.tree.entries(node) {
-            let key = self.tree.key(entry.key);
+            let (key, span) = (self.tree.key(entry.key), self.tree.span(entry.key));
             if known.is_empty() || known.contains(&key) {
                 found.push(ConfigEntry {
                     key,
-                    span: self.tree.span(entry.key),
+                    span,
                     node: entry.value,
                 });
                 continue;
             }
             let list = || format!("valid keys are {}", known.join(", "));
-            let help = near(&key.replace('_', "-"), known.iter().copied())
-                .or_else(|| {
-                    known
-                        .iter()
-                        .copied()
-                        .find(|known| *known == key.replace('_', "-"))
-                })
+            let hyphenated = key.replace('_', "-");
+            let help = near(&hyphenated, known.iter().copied())
+                .or_else(|| known.iter().copied().find(|known| *known == hyphenated))
                 .map_or_else(list, |name| format!("did you mean `{name}`?"));
-            let whole = if field.is_empty() {
-                String::new()
-            } else {
-                format!("{field}.")
+            let path = match field {
+                "" => key.to_owned(),
+                _ => format!("{field}.{key}"),
             };
-            self.helped(
-                self.tree.span(entry.key),
-                &format!("{whole}{key}"),
-                format!("unknown setting `{key}`"),
-                help,
-            );
+            self.report(span, &path, format!("unknown setting `{key}`"), Some(&help));
         }
         found
     }
@@ -254,22 +224,15 @@ impl<'t> ConfigParser<'t, '_> {
             (NodeKind::Scalar { .. }, value) if value != NodeValue::Null => {
                 self.tree.raw(target, self.text)
             }
-            (_, value) => {
-                let found = if value == NodeValue::Null {
-                    "nothing".to_owned()
-                } else {
-                    self.raw(node)
-                };
-                self.problem(span, field, format!("expected {expected}, found {found}"));
+            _ => {
+                let message = format!("expected {expected}, found {}", self.raw(node));
+                self.problem(span, field, message);
                 return None;
             }
         };
         if text.trim().is_empty() {
-            self.problem(
-                span,
-                field,
-                format!("expected {expected}, found an empty string"),
-            );
+            let message = format!("expected {expected}, found an empty string");
+            self.problem(span, field, message);
             return None;
         }
         Some(Spanned::new(text, span))
@@ -279,19 +242,13 @@ impl<'t> ConfigParser<'t, '_> {
         let name = self.scalar(node, field, "an apply mode")?;
         let mode = ApplyMode::from_name(name.value);
         if mode.is_none() {
-            let available: Vec<_> = ApplyMode::SUPPORTED
-                .iter()
-                .map(|mode| mode.as_str())
-                .collect();
-            let available = available.join(", ");
-            self.problem(
-                name.span,
-                field,
-                format!(
-                    "unknown apply mode `{}` (available: {available})",
-                    name.value.escape_debug()
-                ),
+            let available = ApplyMode::SUPPORTED.iter().map(|mode| mode.as_str());
+            let message = format!(
+                "unknown apply mode `{}` (available: {})",
+                name.value.escape_debug(),
+                available.collect::<Vec<_>>().join(", ")
             );
+            self.problem(name.span, field, message);
         }
         Some(Spanned::new(mode?, name.span))
     }
@@ -325,11 +282,11 @@ impl<'t> ConfigParser<'t, '_> {
     fn scalars(&mut self, node: NodeId, field: &str, expected: &str) -> Vec<Spanned<&'t str>> {
         match self.tree.value(node) {
             NodeValue::Null => Vec::new(),
-            NodeValue::Sequence => {
-                let items: Vec<NodeId> = self.tree.items(node).to_vec();
-                let one = |(index, item)| self.scalar(item, &format!("{field}[{index}]"), expected);
-                items.into_iter().enumerate().filter_map(one).collect()
-            }
+            NodeValue::Sequence => self
+                .list_items(node, field)
+                .into_iter()
+                .filter_map(|(item, path)| self.scalar(item, &path, expected))
+                .collect(),
             _ => self
                 .scalar(node, field, &format!("a list of {expected}"))
                 .into_iter()
@@ -377,23 +334,16 @@ impl<'t> ConfigParser<'t, '_> {
     /// Reports a problem of the form `message; help`.
     fn reasoned(&mut self, span: Span, field: &str, reason: &str) {
         match reason.split_once("; ") {
-            Some((message, help)) => self.helped(span, field, message, help),
+            Some((message, help)) => self.report(span, field, message.to_owned(), Some(help)),
             None => self.problem(span, field, reason),
         }
     }
 
-    fn severities(&mut self, node: NodeId, field: &str) -> Vec<Spanned<(String, Severity)>> {
+    fn severities(&mut self, map: NodeId, field: &str) -> Vec<Spanned<(String, Severity)>> {
         let mut good = Vec::new();
-        for ConfigEntry {
-            key,
-            span,
-            node: value,
-        } in self.entries(node, field, &NO_KEYS)
-        {
+        for ConfigEntry { key, span, node } in self.entries(map, field, &[]) {
             let path = format!("{field}.{key}");
-            let level = self
-                .scalar(value, &path, "error, warning or note")
-                .and_then(|level| self.level(level, &path));
+            let level = self.level(node, &path);
             match ((self.words.selector)(key), level) {
                 (Ok(rule), Some(level)) => good.push(Spanned::new((rule, level.value), span)),
                 (Err(reason), _) => self.reasoned(span, &path, &reason),
@@ -403,7 +353,8 @@ impl<'t> ConfigParser<'t, '_> {
         good
     }
 
-    fn level(&mut self, word: Spanned<&str>, field: &str) -> Option<Spanned<Severity>> {
+    fn level(&mut self, node: NodeId, field: &str) -> Option<Spanned<Severity>> {
+        let word = self.scalar(node, field, "error, warning or note")?;
         let level = Severity::ALL
             .into_iter()
             .find(|severity| severity.as_str() == word.value);
@@ -418,23 +369,12 @@ impl<'t> ConfigParser<'t, '_> {
                 "unknown severity `{}` (available: error, warning, note)",
                 word.value
             );
-            match intended {
-                Some(intended) => self.helped(
-                    word.span,
-                    field,
-                    message,
-                    format!("did you mean `{intended}`?"),
-                ),
-                None if matches!(field, "deny" | "level") => {
-                    self.problem(word.span, field, message);
-                }
-                None => self.helped(
-                    word.span,
-                    field,
-                    message,
-                    "to disable a rule, list it under `ignore`",
-                ),
-            }
+            let help = match intended {
+                Some(intended) => Some(format!("did you mean `{intended}`?")),
+                None if matches!(field, "deny" | "level") => None,
+                None => Some("to disable a rule, list it under `ignore`".to_owned()),
+            };
+            self.report(word.span, field, message, help.as_deref());
         }
         level.map(|level| Spanned::new(level, word.span))
     }
@@ -468,23 +408,15 @@ impl<'t> ConfigParser<'t, '_> {
             .map(|rules| Spanned::new(rules, word.span))
     }
 
-    pub(super) fn gates(&mut self, node: NodeId, field: &str) -> Vec<Spanned<(String, bool)>> {
+    pub(super) fn gates(&mut self, map: NodeId, field: &str) -> Vec<Spanned<(String, bool)>> {
         let mut good = Vec::new();
-        for ConfigEntry {
-            key,
-            span,
-            node: value,
-        } in self.entries(node, field, &NO_KEYS)
-        {
+        for ConfigEntry { key, span, node } in self.entries(map, field, &[]) {
             let path = format!("{field}.{key}");
-            if let NodeValue::Bool(on) = self.tree.value(value) {
+            if let NodeValue::Bool(on) = self.tree.value(node) {
                 good.push(Spanned::new((key.to_owned(), on), span));
             } else {
-                self.problem(
-                    self.tree.span(value),
-                    &path,
-                    format!("expected true or false, found {}", self.raw(value)),
-                );
+                let message = format!("expected true or false, found {}", self.raw(node));
+                self.problem(self.tree.span(node), &path, message);
             }
         }
         good
@@ -493,18 +425,12 @@ impl<'t> ConfigParser<'t, '_> {
     fn overrides(&mut self, node: NodeId, field: &str) -> Vec<PathOverride> {
         if !matches!(self.tree.value(node), NodeValue::Sequence | NodeValue::Null) {
             let help = "such as\n- paths: [legacy/]\n  ignore: [design]";
-            self.helped(
-                self.tree.span(node),
-                field,
-                "`overrides` must be a list of entries with `paths`",
-                help,
-            );
+            let message = "`overrides` must be a list of entries with `paths`".to_owned();
+            self.report(self.tree.span(node), field, message, Some(help));
         }
-        let items: Vec<NodeId> = self.tree.items(node).to_vec();
+        let items = self.tree.items(node).iter().enumerate();
         items
-            .into_iter()
-            .enumerate()
-            .map(|(index, item)| self.one_override(item, &format!("{field}[{index}]")))
+            .map(|(index, item)| self.one_override(*item, &format!("{field}[{index}]")))
             .collect()
     }
 
@@ -512,34 +438,25 @@ impl<'t> ConfigParser<'t, '_> {
         let mut paths = Vec::new();
         let mut rules = RuleChoice::default();
         let mut pathless = true;
-        for ConfigEntry {
-            key, node: value, ..
-        } in self.entries(item, field, &OVERRIDE_KEYS)
-        {
+        for ConfigEntry { key, node, .. } in self.entries(item, field, &OVERRIDE_KEYS) {
             let path = format!("{field}.{key}");
             match key {
-                "select" => rules.select = self.selectors(value, &path),
-                "ignore" => rules.ignore = self.selectors(value, &path),
-                "severity" => rules.severity = self.severities(value, &path),
+                "select" => rules.select = self.selectors(node, &path),
+                "ignore" => rules.ignore = self.selectors(node, &path),
+                "severity" => rules.severity = self.severities(node, &path),
                 _ => {
-                    pathless = self.tree.items(value).is_empty()
-                        && !matches!(self.tree.value(value), NodeValue::String(_));
-                    paths = self.patterns(value, &path);
+                    pathless = self.tree.items(node).is_empty()
+                        && !matches!(self.tree.value(node), NodeValue::String(_));
+                    paths = self.patterns(node, &path);
                 }
             }
         }
         if pathless {
-            let span = self
-                .tree
-                .entries(item)
-                .next()
-                .map_or(self.tree.span(item), |entry| self.tree.span(entry.key));
-            self.helped(
-                span,
-                field,
-                "this override has no `paths`, so it never applies",
-                "add patterns such as `paths: [legacy/]`",
-            );
+            let first_key = self.tree.entries(item).next().map(|entry| entry.key);
+            let span = self.tree.span(first_key.unwrap_or(item));
+            let message = "this override has no `paths`, so it never applies".to_owned();
+            let help = "add patterns such as `paths: [legacy/]`";
+            self.report(span, field, message, Some(help));
         }
         PathOverride { paths, rules }
     }

@@ -62,7 +62,7 @@ pub(super) fn build(text: &str, chunk: Span) -> YamlDocument<'_> {
         wanted.extend(repair::repair_line_breaks(
             portable::line_ends(text, chunk, &builder.tree).into_iter(),
         ));
-        if !(repairs.take(wanted, chunk.len())) {
+        if !repairs.take(wanted, chunk.len()) {
             if let Err(failure) = &mut result
                 && repairable
                 && repairs.gave_up
@@ -108,16 +108,7 @@ impl<'s> TreeBuilder<'s> {
 
     /// Reads the first document of a range, and returns its end.
     fn run(&mut self, range: Span, repairs: &RepairSet) -> Result<usize, ParseFailure> {
-        let repaired = repairs.apply(self.text, range);
-        self.events(&repaired.text, &repaired, range)
-    }
-
-    fn events(
-        &mut self,
-        parsed: &str,
-        repaired: &RepairedInput<'_>,
-        range: Span,
-    ) -> Result<usize, ParseFailure> {
+        let repaired = &repairs.apply(self.text, range);
         let options = granit_parser::options! {
             emit_comments: false,
             emit_anchor_events: true,
@@ -126,7 +117,7 @@ impl<'s> TreeBuilder<'s> {
             flow_nesting_limit: MAX_DEPTH,
             block_nesting_limit: MAX_DEPTH,
         };
-        for event in Parser::new_from_str_with_options(parsed, options) {
+        for event in Parser::new_from_str_with_options(&repaired.text, options) {
             let (event, span) = event.map_err(|error| self.failure(&error, repaired))?;
             let tag_span = || span.tag_span().map(|tag| original_span(&tag, repaired));
             let place = original_span(&span, repaired);
@@ -164,8 +155,8 @@ impl<'s> TreeBuilder<'s> {
         let offset = repaired
             .original(error.marker().byte_offset().unwrap_or(0))
             .min(end);
-        let flow = self.frames.last().is_some_and(|frame| frame.flow);
-        let wanted = repair::repair_parse_error(self.text, error.kind(), offset, end, flow);
+        let wanted =
+            repair::repair_parse_error(self.text, error.kind(), offset, end, self.is_in_flow());
         let (kind, readable) = match error.kind() {
             ErrorKind::DirectiveDisallowed => (ProblemKind::Directive, false),
             ErrorKind::RecursionLimitExceeded => (ProblemKind::Depth, false),
@@ -181,11 +172,7 @@ impl<'s> TreeBuilder<'s> {
             Span::at(offset)
         };
         ParseFailure {
-            problem: SyntaxProblem {
-                kind,
-                span,
-                related: None,
-            },
+            problem: SyntaxProblem::new(kind, span),
             offset,
             readable,
             wanted,
@@ -193,15 +180,15 @@ impl<'s> TreeBuilder<'s> {
     }
 
     fn problem(&mut self, kind: ProblemKind, span: Span) {
-        self.problems.push(SyntaxProblem {
-            kind,
-            span,
-            related: None,
-        });
+        self.problems.push(SyntaxProblem::new(kind, span));
     }
 
     fn bytes(&self) -> &'s [u8] {
         self.text.as_bytes()
+    }
+
+    fn is_in_flow(&self) -> bool {
+        self.frames.last().is_some_and(|frame| frame.flow)
     }
 
     /// Whether the next node is a key.
@@ -233,9 +220,8 @@ impl<'s> TreeBuilder<'s> {
             self.anchors[anchor] = Some(id);
         }
         if let Some((tag, span)) = tag {
-            if let Some(problem) = portable::check_tag(self.bytes(), span) {
-                self.problems.push(problem);
-            }
+            self.problems
+                .extend(portable::check_tag(self.bytes(), span));
             self.tree.side_tables_mut().tags.insert(
                 id,
                 Tag {
@@ -251,7 +237,7 @@ impl<'s> TreeBuilder<'s> {
             .bytes()
             .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'))
         {
-            if self.frames.last().is_none_or(|frame| !frame.flow) {
+            if !self.is_in_flow() {
                 self.wanted
                     .extend(repair::repair_anchor(self.bytes(), span.start as usize));
             }
@@ -281,7 +267,7 @@ impl<'s> TreeBuilder<'s> {
         place: Span,
     ) {
         let key = self.at_key();
-        let flow = self.frames.last().is_some_and(|frame| frame.flow);
+        let flow = self.is_in_flow();
         let (start, end) = (place.start as usize, place.end as usize);
         let missing = style == ScalarStyle::Plain && start == end;
         let (text, span, style) = if missing {
@@ -428,14 +414,11 @@ impl<'s> TreeBuilder<'s> {
         let inside = target.filter(|target| self.frames.iter().any(|frame| frame.id == *target));
         if let Some(outer) = inside {
             let anchor = self.tree.side_tables().anchors.get(&outer);
-            let (name, related) = (
-                anchor.map(|anchor| anchor.name.clone()),
-                anchor.map(|anchor| anchor.span),
-            );
+            let name = anchor.map(|anchor| anchor.name.clone());
             self.problems.push(SyntaxProblem {
                 kind: ProblemKind::SelfReference(name.unwrap_or_default()),
                 span,
-                related,
+                related: anchor.map(|anchor| anchor.span),
             });
         }
         let target = target.filter(|_| inside.is_none());
@@ -454,14 +437,10 @@ impl<'s> TreeBuilder<'s> {
         place: Span,
     ) -> Result<(), ParseFailure> {
         if self.frames.len() >= MAX_DEPTH {
-            let problem = SyntaxProblem {
-                kind: ProblemKind::Depth,
-                span: Span::at(place.start as usize),
-                related: None,
-            };
+            let offset = place.start as usize;
             return Err(ParseFailure {
-                problem,
-                offset: place.start as usize,
+                problem: SyntaxProblem::new(ProblemKind::Depth, Span::at(offset)),
+                offset,
                 readable: false,
                 wanted: Vec::new(),
             });
@@ -505,8 +484,6 @@ impl<'s> TreeBuilder<'s> {
         // A flow collection ends at its bracket. A single pair in a flow sequence has none.
         if let Some(place) = place.filter(|place| frame.flow && !place.is_empty()) {
             span = span.to(place);
-        } else if span.is_empty() {
-            span = Span::at(span.start as usize);
         }
         self.last_end = self.last_end.max(span.end as usize);
         self.tree.set_children(frame.id, &children, span);
@@ -514,10 +491,7 @@ impl<'s> TreeBuilder<'s> {
             self.merging.push(frame.id);
         }
         self.done |= self.frames.is_empty() && place.is_some();
-        if self.at_key_before_last()
-            && self.frames.last().is_some_and(|frame| frame.flow)
-            && place.is_some()
-        {
+        if self.at_key_before_last() && self.is_in_flow() && place.is_some() {
             self.check_flow_key(span);
         }
     }

@@ -42,11 +42,8 @@ impl<'s> FastParser<'s> {
             return Err("the end of a document that did not begin");
         }
         let dropped = tokens::trailing_content(self.text, from, self.bytes.len());
-        self.problems.extend(dropped.map(|span| SyntaxProblem {
-            kind: ProblemKind::IgnoredContent,
-            span,
-            related: None,
-        }));
+        self.problems
+            .extend(dropped.map(|span| SyntaxProblem::new(ProblemKind::IgnoredContent, span)));
         Ok(())
     }
 

@@ -74,8 +74,7 @@ impl<'s> FastParser<'s> {
                     return Err("a comment without a blank");
                 }
                 Some(b'#') => {
-                    let length = memchr::memchr(b'\n', self.rest(at)).ok_or("open brackets")?;
-                    at += length;
+                    at += memchr::memchr(b'\n', self.rest(at)).ok_or("open brackets")?;
                 }
                 Some(b'\n') => {
                     let line = at + 1;
@@ -111,9 +110,8 @@ impl<'s> FastParser<'s> {
     }
 
     fn flow_scalar(&self, at: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
-        if let Some((text, style, end)) = self.quoted(at)? {
-            let colon = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
-            return Ok((text, style, end, colon.then_some(end)));
+        if let Some(scalar) = self.quoted(at)? {
+            return Ok(scalar);
         }
         let usual = |byte: &u8| {
             byte.is_ascii_alphanumeric() || *byte >= 0x80 || matches!(byte, b'.' | b'_' | b'/')

@@ -24,9 +24,8 @@ impl<'s> FastParser<'s> {
     #[inline(always)]
     pub(super) fn scalar(&self, at: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
         if !self.bytes.get(at).is_some_and(u8::is_ascii_alphanumeric) {
-            if let Some((text, style, end)) = self.quoted(at)? {
-                let colon = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
-                return Ok((text, style, end, colon.then_some(end)));
+            if let Some(scalar) = self.quoted(at)? {
+                return Ok(scalar);
             }
             self.check_start(at)?;
         }
@@ -145,21 +144,14 @@ impl<'s> FastParser<'s> {
     }
 
     /// Parses a single-line quoted scalar, if one starts here.
-    pub(super) fn quoted(
-        &self,
-        at: usize,
-    ) -> Result<Option<(Cow<'s, str>, Style, usize)>, FallbackReason> {
-        Ok(match self.bytes.get(at) {
-            Some(b'"') => {
-                let (text, end) = self.double(at + 1)?;
-                Some((text, Style::DoubleQuoted, end))
-            }
-            Some(b'\'') => {
-                let (text, end) = self.single(at + 1)?;
-                Some((text, Style::SingleQuoted, end))
-            }
-            _ => None,
-        })
+    pub(super) fn quoted(&self, at: usize) -> Result<Option<ScannedScalar<'s>>, FallbackReason> {
+        let ((text, end), style) = match self.bytes.get(at) {
+            Some(b'"') => (self.double(at + 1)?, Style::DoubleQuoted),
+            Some(b'\'') => (self.single(at + 1)?, Style::SingleQuoted),
+            _ => return Ok(None),
+        };
+        let is_key = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
+        Ok(Some((text, style, end, is_key.then_some(end))))
     }
 
     fn double(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
