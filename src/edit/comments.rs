@@ -9,7 +9,7 @@ pub(crate) fn lost_comments(old: &str, new: &str) -> Vec<String> {
     let comments_in = |text| {
         yaml::all_comments(text, &yaml::read(text))
             .into_iter()
-            .map(move |comment: Comment| text_of(text, comment))
+            .map(move |comment| text_of(text, comment))
     };
     let mut kept: BTreeMap<&str, usize> = BTreeMap::new();
     comments_in(new).for_each(|comment| *kept.entry(comment).or_default() += 1);

@@ -5,13 +5,13 @@ use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry, block_list};
 use super::layout::{LINE_BREAKS, SourceLayout};
-use super::object::{ObjectEditor, merge_adjacent};
+use super::object::ObjectEditor;
+use super::patch::apply_edits;
 use super::scalar::quote_like;
 use crate::base::finding::Edit;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::base::yaml::{self, NodeId, NodeKind};
-use crate::edit::patch::Patch;
 
 /// A list item to copy, with its modifications.
 pub(crate) struct ItemCopy {
@@ -126,10 +126,7 @@ impl SourceLayout<'_> {
         let mut leave_out = |span: Span| {
             let meets = |edit: &Edit| edit.span.start < span.end && span.start < edit.span.end;
             if !edits.iter().any(meets) {
-                edits.push(Edit {
-                    span,
-                    text: String::new(),
-                });
+                edits.push(Edit::deletion(span));
             }
         };
         let is_blank = |c: char| c == ' ' || c == '\t';
@@ -159,16 +156,10 @@ impl SourceLayout<'_> {
             }
         }
         let shift = |at: u32| (at as usize).checked_sub(from);
-        let shifted: Vec<Edit> = edits
-            .into_iter()
-            .map(|edit| {
-                Some(Edit {
-                    span: Span::new(shift(edit.span.start)?, shift(edit.span.end)?),
-                    text: edit.text,
-                })
-            })
-            .collect::<Option<_>>()?;
-        Patch::new(&merge_adjacent(&shifted))?.apply(self.text.get(from..to)?)
+        for edit in &mut edits {
+            edit.span = Span::new(shift(edit.span.start)?, shift(edit.span.end)?);
+        }
+        apply_edits(self.text.get(from..to)?, edits)
     }
 
     /// Builds a fragment for `value` with the key order and style of `node`, expanding aliases.

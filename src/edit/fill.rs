@@ -7,8 +7,7 @@ use serde_json::{Map, Value as Json};
 
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::SourceLayout;
-use super::object::merge_adjacent;
-use super::patch::Patch;
+use super::patch::apply_edits;
 use crate::base::finding::Edit;
 use crate::base::yaml::{AnnotationStep, NodeId, NodeKind, NodeValue, Tree, read};
 
@@ -22,7 +21,7 @@ pub fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String
     let [document] = &documents[..] else {
         return None;
     };
-    let (tree, json) = (&document.tree, document.json);
+    let tree = &document.tree;
     let root = tree.root()?;
     let mut expected = tree.to_json(root);
     // Grouped by the deepest existing node.
@@ -36,12 +35,7 @@ pub fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String
             .or_insert_with(|| PendingValues::Map(Vec::new()))
             .add(rest, value)?;
     }
-    let layout = SourceLayout {
-        text,
-        tree,
-        json,
-        dash: 0,
-    };
+    let layout = SourceLayout::new(text, tree, document.json);
     let mut filled: Vec<_> = filled.into_iter().collect();
     // If nested maps end at the same offset, the innermost one is extended first.
     filled.sort_by_key(|(node, _)| Reverse(layout.content_start(*node)));
@@ -49,8 +43,10 @@ pub fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String
         .into_iter()
         .map(|(node, missing)| fill_node(layout, node, &missing.into_fragment()))
         .collect::<Option<_>>()?;
-    let new = Patch::new(&merge_adjacent(&edits))?.apply(text)?;
-    (parse_document(&new)? == expected).then_some(new)
+    let new = apply_edits(text, edits)?;
+    let is_verified =
+        matches!(&read(&new)[..], [document] if document.to_json().as_ref() == Some(&expected));
+    is_verified.then_some(new)
 }
 
 /// The values to add below an existing node.
@@ -89,14 +85,6 @@ impl PendingValues {
             ),
         }
     }
-}
-
-fn parse_document(text: &str) -> Option<Json> {
-    let documents = read(text);
-    let [document] = &documents[..] else {
-        return None;
-    };
-    Some(document.tree.to_json(document.tree.root()?))
 }
 
 fn set_at_path(json: &mut Json, path: &[AnnotationStep], value: &Json) -> Option<()> {

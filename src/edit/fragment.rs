@@ -159,11 +159,7 @@ impl SourceLayout<'_> {
             let (key, value) = match pair {
                 FragmentEntry::Kept(key, value) => {
                     if !lines.is_empty() {
-                        lines.extend(
-                            self.leading_comments(*key, false)
-                                .into_iter()
-                                .map(str::to_owned),
-                        );
+                        lines.extend(self.leading_comments(*key, false));
                     }
                     let end = self.line_end(self.entry_end((*key, *value)));
                     lines.push(self.reindent(self.start(*key), end, column));
@@ -189,11 +185,7 @@ impl SourceLayout<'_> {
         for item in items {
             let mut line = format!("- {}", self.block(&item.value, column + 2));
             if let Some(original) = item.lead {
-                lines.extend(
-                    self.leading_comments(original, true)
-                        .into_iter()
-                        .map(str::to_owned),
-                );
+                lines.extend(self.leading_comments(original, true));
                 if self.is_flow(original) && !matches!(item.value, Fragment::Node(_)) {
                     let end = self.end(original);
                     line.push_str(self.slice(end, self.line_end(end)));

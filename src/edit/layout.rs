@@ -1,5 +1,6 @@
 //! Detects the layout of existing text: line endings, indentation, flow style and comments.
 
+use super::scalar::quote_like;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
@@ -51,56 +52,44 @@ pub(crate) struct SourceLayout<'a> {
 }
 
 impl<'a> SourceLayout<'a> {
+    /// Creates a layout in which list dashes are not indented.
+    pub(super) fn new(text: &'a str, tree: &'a Tree<'a>, json: bool) -> Self {
+        Self {
+            text,
+            tree,
+            json,
+            dash: 0,
+        }
+    }
+
     /// Detects the style of an object from the lists in its `spec`.
     pub(crate) fn for_object(item: &'a DecodedObject<'_>) -> Self {
         let tree = &item.document.tree;
-        let layout = Self {
-            text: item.text,
-            tree,
-            json: item.document.json,
-            dash: 0,
-        };
-        let dash = tree.get(item.object.node, "spec").and_then(|spec| {
-            ["machineImages", "machineTypes", "regions"]
-                .into_iter()
-                .find_map(|name| {
-                    let list = tree
-                        .get(spec.value, name)
-                        .filter(|list| !layout.is_flow(list.value))?;
-                    layout
-                        .dash_column(*tree.items(list.value).first()?)?
-                        .checked_sub(layout.column(layout.start(list.key)))
-                })
-        });
-        Self {
-            dash: dash.unwrap_or(0),
-            ..layout
-        }
+        let spec = tree.get(item.object.node, "spec");
+        let lists = ["machineImages", "machineTypes", "regions"]
+            .into_iter()
+            .filter_map(|name| tree.get(spec?.value, name))
+            .map(|entry| (entry.key, entry.value));
+        Self::new(item.text, tree, item.document.json).with_dashes_like(lists)
     }
 
     /// Detects the style of any document from its first block list.
     pub(super) fn for_document(text: &'a str, document: &'a YamlDocument<'a>) -> Self {
         let tree = &document.tree;
-        let layout = Self {
-            text,
-            tree,
-            json: document.json,
-            dash: 0,
-        };
-        let mut entries = tree.ids().flat_map(|map| layout.pairs(map));
-        let dash = entries.find_map(|(key, list)| {
-            let first = tree
-                .items(*list)
-                .first()
-                .filter(|_| !layout.is_flow(*list))?;
-            layout
-                .dash_column(*first)?
-                .checked_sub(layout.column(layout.start(*key)))
-        });
-        Self {
-            dash: dash.unwrap_or(0),
-            ..layout
-        }
+        let entries = tree.ids().flat_map(|map| tree.written_pairs(map));
+        Self::new(text, tree, document.json).with_dashes_like(entries.copied())
+    }
+
+    /// Adopts the dash indentation of the first entry whose value is a block list.
+    fn with_dashes_like(self, entries: impl Iterator<Item = (NodeId, NodeId)>) -> Self {
+        let dash = entries
+            .filter(|(_, value)| !self.is_flow(*value))
+            .find_map(|(key, list)| {
+                let column = self.dash_column(*self.tree.items(list).first()?)?;
+                column.checked_sub(self.column(self.start(key)))
+            })
+            .unwrap_or(0);
+        Self { dash, ..self }
     }
 
     /// Returns the lines of a block scalar, without its header.
@@ -124,12 +113,7 @@ impl<'a> SourceLayout<'a> {
 
     /// Detects the style of one collection, which may be JSON within a YAML document.
     pub(super) fn for_collection(tree: &'a Tree<'a>, text: &'a str, node: NodeId) -> Self {
-        let layout = Self {
-            text,
-            tree,
-            json: false,
-            dash: 0,
-        };
+        let layout = Self::new(text, tree, false);
         let json = layout.is_flow(node)
             && match layout.pairs(node).first() {
                 Some((key, _)) => tree.raw(*key, text).starts_with('"'),
@@ -140,10 +124,7 @@ impl<'a> SourceLayout<'a> {
 
     /// Returns a map's own entries, without resolving aliases or merge keys.
     pub(super) fn pairs(&self, map: NodeId) -> &'a [(NodeId, NodeId)] {
-        match self.tree.node(map).kind {
-            NodeKind::Mapping(pairs) => pairs,
-            _ => &[],
-        }
+        self.tree.written_pairs(map)
     }
 
     /// Creates an edit that uses the document's line endings.
@@ -153,10 +134,13 @@ impl<'a> SourceLayout<'a> {
         } else {
             text.to_owned()
         };
-        Edit {
-            span: Span::new(start, end),
-            text,
-        }
+        Edit::new(Span::new(start, end), text)
+    }
+
+    /// Replaces a scalar with a string, keeping its quoting style.
+    pub(super) fn replace_string(&self, node: NodeId, value: &str) -> Edit {
+        let text = quote_like(self.tree.raw(node, self.text), self.json, value);
+        Edit::new(self.tree.span(node), text)
     }
 
     pub(super) fn insert(&self, offset: usize, text: &str) -> Edit {
@@ -313,20 +297,17 @@ impl<'a> SourceLayout<'a> {
         from
     }
 
-    pub(super) fn leading_comments(&self, node: NodeId, dash: bool) -> Vec<&str> {
-        let (from, to) = (
-            self.comments_start(node, dash),
-            self.line_start(self.start(node)),
-        );
-        if from >= to {
-            Vec::new()
-        } else {
-            self.slice(from, to)
-                .split(LINE_BREAKS)
-                .map(str::trim)
-                .filter(|line| !line.is_empty())
-                .collect()
-        }
+    pub(super) fn leading_comments(
+        &self,
+        node: NodeId,
+        dash: bool,
+    ) -> impl Iterator<Item = String> {
+        let start = self.comments_start(node, dash);
+        self.slice(start, self.line_start(self.start(node)))
+            .split(LINE_BREAKS)
+            .map(str::trim)
+            .filter(|line| !line.is_empty())
+            .map(str::to_owned)
     }
 
     /// Copies a range of the text, reindented to start at `column`.

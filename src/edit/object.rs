@@ -3,17 +3,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::{Map, Value as Json};
+use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::{SourceLayout, break_to};
-use super::scalar::quote_like;
+use super::patch::apply_edits;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::Span;
-use crate::base::yaml::{self, NodeId, NodeKind, Tree};
-use crate::edit::patch::Patch;
+use crate::base::yaml::{self, NodeId, NodeKind};
 
 /// The pending edits of an object, and the value that they should produce.
 pub(crate) struct ObjectEditor<'a> {
@@ -23,9 +22,10 @@ pub(crate) struct ObjectEditor<'a> {
     known: BTreeSet<(Span, String)>,
     /// The object that the edited text must contain.
     pub expected: Json,
-    /// The object's document index and, inside a `List`, its item index.
+    /// The index of the object's document.
     document: usize,
-    place: Vec<usize>,
+    /// The object's index in its `List`, or `None` if it is the document root.
+    list_index: Option<usize>,
 }
 
 impl<'a> ObjectEditor<'a> {
@@ -33,39 +33,32 @@ impl<'a> ObjectEditor<'a> {
     pub(crate) fn new(item: &'a DecodedObject<'_>) -> Option<Self> {
         let (tree, root) = (&item.document.tree, item.object.node);
         tree.get(root, "spec")?;
+        let list_index = match tree.root()? {
+            list if list != root => {
+                let mut items = tree.items(tree.get(list, "items")?.value).iter();
+                Some(items.position(|item| tree.target(*item) == root)?)
+            }
+            _ => None,
+        };
         Some(Self {
             layout: SourceLayout::for_object(item),
             edits: Vec::new(),
             known: BTreeSet::new(),
-            expected: object_to_json(tree, root),
+            expected: tree.to_json(root),
             document: item.document.index,
-            place: list_position(tree, root)?,
+            list_index,
         })
     }
-}
 
-impl ObjectEditor<'_> {
     pub(super) fn push(&mut self, edit: Edit) {
         if self.known.insert((edit.span, edit.text.clone())) {
             self.edits.push(edit);
         }
     }
 
-    fn delete(&mut self, span: Span) {
-        self.push(Edit {
-            span,
-            text: String::new(),
-        });
-    }
-
     /// Replaces the string at `path`, keeping its quoting style.
     pub(crate) fn set_string(&mut self, path: &FieldPath, node: NodeId, value: &str) -> Option<()> {
-        let layout = self.layout;
-        let text = quote_like(layout.tree.raw(node, layout.text), layout.json, value);
-        self.push(Edit {
-            span: layout.tree.span(node),
-            text,
-        });
+        self.push(self.layout.replace_string(node, value));
         *self.expected_at(path)? = value.into();
         Some(())
     }
@@ -134,7 +127,8 @@ impl ObjectEditor<'_> {
             return Some(());
         }
         self.expected_at(at)?.as_object_mut()?.remove(name);
-        self.delete(layout.entry_removal_span(map, self.layout.own_entry(map, name)?.0)?);
+        let (key, _) = layout.own_entry(map, name)?;
+        self.push(Edit::deletion(layout.entry_removal_span(map, key)?));
         Some(())
     }
 
@@ -155,7 +149,7 @@ impl ObjectEditor<'_> {
 
     /// Removes a list item and its comments. The caller updates the expected value.
     pub(crate) fn remove_item(&mut self, list: NodeId, item: NodeId) -> Option<()> {
-        self.delete(self.layout.item_removal_span(list, item)?);
+        self.push(Edit::deletion(self.layout.item_removal_span(list, item)?));
         Some(())
     }
 
@@ -166,11 +160,11 @@ impl ObjectEditor<'_> {
 
     /// Replaces the object in `document` with its expected value.
     fn expect(&self, document: &mut Json) -> Option<()> {
-        let mut place = document;
-        for index in &self.place {
-            place = place.get_mut("items")?.get_mut(*index)?;
-        }
-        place.clone_from(&self.expected);
+        let object = match self.list_index {
+            Some(index) => document.get_mut("items")?.get_mut(index)?,
+            None => document,
+        };
+        object.clone_from(&self.expected);
         Some(())
     }
 
@@ -206,73 +200,24 @@ impl ObjectEditor<'_> {
 /// value and everything else is unchanged.
 pub(crate) fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
     let text = editors.first()?.layout.text;
-    let edits: Vec<Edit> = editors
-        .iter()
-        .flat_map(|editor| editor.edits.iter().cloned())
-        .collect();
-    let edited = Patch::new(&merge_adjacent(&edits))?.apply(text)?;
+    let edits = editors.iter().flat_map(|editor| &editor.edits);
+    let edited = apply_edits(text, edits.cloned().collect())?;
     let mut by_document: BTreeMap<usize, Vec<&ObjectEditor<'_>>> = BTreeMap::new();
     for editor in editors {
         by_document.entry(editor.document).or_default().push(editor);
     }
     let (before, after) = (yaml::read(text), yaml::read(&edited));
-    let whole = |tree: &Tree<'_>| tree.root().map(|root| tree.to_json(root));
-    let is_verified = before.len() == after.len()
-        && before
-            .iter()
-            .zip(&after)
-            .enumerate()
-            .all(|(at, (old, new))| {
-                let editors = by_document.get(&at).map_or(&[][..], Vec::as_slice);
-                let (mut old, new) = (whole(&old.tree), whole(&new.tree));
-                let mut expect = |editor: &ObjectEditor<'_>| editor.expect(old.as_mut()?);
-                editors.iter().all(|editor| expect(editor).is_some()) && old == new
-            });
-    is_verified.then_some(edited)
-}
-
-/// Merges adjacent edits and overlapping deletions.
-pub(super) fn merge_adjacent(edits: &[Edit]) -> Vec<Edit> {
-    let mut sorted = edits.to_vec();
-    sorted.sort_by_key(|edit| edit.span);
-    let mut merged: Vec<Edit> = Vec::new();
-    for edit in sorted {
-        match merged.last_mut() {
-            Some(last)
-                if last.span.end == edit.span.start
-                    || (last.span.end > edit.span.start
-                        && last.text.is_empty()
-                        && edit.text.is_empty()) =>
-            {
-                last.span = last.span.to(edit.span);
-                last.text.push_str(&edit.text);
-            }
-            _ => merged.push(edit),
+    if before.len() != after.len() {
+        return None;
+    }
+    for (index, (old, new)) in before.iter().zip(&after).enumerate() {
+        let mut expected = old.to_json();
+        for editor in by_document.get(&index).into_iter().flatten() {
+            editor.expect(expected.as_mut()?)?;
+        }
+        if expected != new.to_json() {
+            return None;
         }
     }
-    merged
-}
-
-/// Converts a node to a JSON object.
-fn object_to_json(tree: &Tree<'_>, node: NodeId) -> Json {
-    let json = tree.to_json(node);
-    if json.is_object() {
-        json
-    } else {
-        Json::Object(Map::new())
-    }
-}
-
-/// Returns an object's index in its `List`, or an empty path if it is the document root.
-fn list_position(tree: &Tree<'_>, object: NodeId) -> Option<Vec<usize>> {
-    let root = tree.root()?;
-    if root == object {
-        return Some(Vec::new());
-    }
-    let items = tree.get(root, "items")?.value;
-    Some(vec![
-        tree.items(items)
-            .iter()
-            .position(|item| tree.target(*item) == object)?,
-    ])
+    Some(edited)
 }

@@ -116,6 +116,23 @@ impl<'e> Patch<'e> {
     }
 }
 
+/// Applies edits that may be adjacent, or overlapping deletions. Insertions at the same offset keep
+/// their order. Returns `None` if other edits overlap.
+pub(super) fn apply_edits(text: &str, mut edits: Vec<Edit>) -> Option<String> {
+    edits.sort_by_key(|edit| edit.span);
+    edits.dedup_by(|edit, previous| {
+        let are_deletions = previous.text.is_empty() && edit.text.is_empty();
+        let can_merge = previous.span.end == edit.span.start
+            || (previous.span.end > edit.span.start && are_deletions);
+        if can_merge {
+            previous.span = previous.span.to(edit.span);
+            previous.text.push_str(&edit.text);
+        }
+        can_merge
+    });
+    Patch::new(&edits)?.apply(text)
+}
+
 /// Whether two edits conflict. Adjacent edits only conflict if one is an insertion.
 pub(crate) fn spans_conflict(a: Span, b: Span) -> bool {
     if a.is_empty() || b.is_empty() {
@@ -135,10 +152,7 @@ mod tests {
     use super::*;
 
     fn edit(start: usize, end: usize, text: &str) -> Edit {
-        Edit {
-            span: Span::new(start, end),
-            text: text.to_owned(),
-        }
+        Edit::new(Span::new(start, end), text)
     }
 
     #[test]

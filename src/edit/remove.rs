@@ -22,10 +22,7 @@ pub(crate) fn remove_list_item(text: &str, items: &[Span], index: usize) -> Opti
         ];
         (removed.concat().trim() == ",").then_some(span)
     })?;
-    Some(Edit {
-        span,
-        text: String::new(),
-    })
+    Some(Edit::deletion(span))
 }
 
 /// Whether text has no anchors or comment lines, which may matter to the rest of the document.
@@ -138,25 +135,18 @@ pub(crate) fn remove_duplicate_item(
     let mut node = item.object.node;
     let mut found = None;
     for step in path.steps() {
-        node = match step {
-            PathStep::Name(name) => tree.get(node, name)?.value,
-            PathStep::Index(index) => {
-                found = Some((node, *index));
-                *tree.items(node).get(*index)?
-            }
-        };
+        if let PathStep::Index(index) = step {
+            found = Some((node, *index));
+        }
+        node = step.node(tree, node)?;
     }
     let (list, index) = found?;
     let items = tree.items(list);
     let entry = *items.get(index)?;
     let span = tree.span(entry);
-    let here = span.start <= at.start && at.end <= span.end;
-    if !here
-        || !items[..index]
-            .iter()
-            .take(MAX_COMPARISONS)
-            .any(|earlier| is_same(tree, *earlier, entry))
-    {
+    let is_inside = span.start <= at.start && at.end <= span.end;
+    let mut earlier = items[..index].iter().take(MAX_COMPARISONS);
+    if !is_inside || !earlier.any(|earlier| is_same(tree, *earlier, entry)) {
         return None;
     }
     // Only the neighbours matter.
@@ -199,10 +189,8 @@ pub(crate) fn remove_entry(tree: &Tree<'_>, text: &str, map: NodeId, key: NodeId
     } else {
         layout.indentation(layout.start(key)).is_some()
     };
-    (layout.pairs(map).len() > 1 && is_separable && is_self_contained(removed)).then(|| Edit {
-        span,
-        text: String::new(),
-    })
+    (layout.pairs(map).len() > 1 && is_separable && is_self_contained(removed))
+        .then(|| Edit::deletion(span))
 }
 
 /// Like [`remove_entry`], but finds the entry by the span of its key. Declines for alias values.

@@ -4,7 +4,6 @@
 use super::fragment::{Fragment, FragmentEntry};
 use super::insert::string_entries;
 use super::layout::{LINE_BREAKS, SourceLayout, break_to, next_line};
-use super::scalar::quote_like;
 use crate::base::finding::Edit;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
@@ -22,10 +21,7 @@ fn line_starts(text: &str, start: usize, end: usize) -> impl Iterator<Item = usi
 
 /// Renames a key, keeping its quotes.
 pub(crate) fn rename_key(tree: &Tree<'_>, text: &str, key: NodeId, name: &str) -> Option<Edit> {
-    is_scalar(tree, key).then(|| Edit {
-        span: tree.span(key),
-        text: quote_like(tree.raw(key, text), false, name),
-    })
+    is_scalar(tree, key).then(|| SourceLayout::new(text, tree, false).replace_string(key, name))
 }
 
 /// Turns `{a: [b]}` into `[{name: a, values: [b]}]`.

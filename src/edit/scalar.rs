@@ -68,19 +68,10 @@ pub(crate) fn replace_scalar(text: &str, value: Spanned<&str>, new: &str) -> Opt
     let content = content_span(text, value)?;
     let old = text.get(value.span.range())?;
     let rendered = quote_like(old, false, new);
-    Some(
-        if content != value.span && rendered.get(..1) == old.get(..1) {
-            Edit {
-                span: content,
-                text: rendered[1..rendered.len() - 1].to_owned(),
-            }
-        } else {
-            Edit {
-                span: value.span,
-                text: rendered,
-            }
-        },
-    )
+    if content != value.span && rendered.get(..1) == old.get(..1) {
+        return Some(Edit::new(content, &rendered[1..rendered.len() - 1]));
+    }
+    Some(Edit::new(value.span, rendered))
 }
 
 #[cfg(test)]

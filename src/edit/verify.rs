@@ -36,11 +36,11 @@ pub fn is_kept(
     if old.len() != new.len() {
         // Only document separators may have been edited.
         return old.iter().all(|document| {
-            leaf_spans(&document.tree).all(|leaf| patch.inside(leaf).next().is_none())
+            let tree = &document.tree;
+            find_leaves(tree).all(|leaf| patch.inside(tree.span(leaf)).next().is_none())
         });
     }
-    let pairs = || old.iter().zip(&new);
-    pairs().all(|(a, b)| {
+    old.iter().zip(&new).all(|(a, b)| {
         if a.incomplete || !a.readable() {
             // An unparsable document has no reliable structure to compare.
             return true;
@@ -68,17 +68,18 @@ fn count_empty_values(documents: &[YamlDocument<'_>]) -> usize {
         .count()
 }
 
-fn leaf_spans(tree: &Tree<'_>) -> impl Iterator<Item = Span> {
+/// Returns the aliases and the scalars that have source text.
+fn find_leaves(tree: &Tree<'_>) -> impl Iterator<Item = NodeId> {
     tree.ids()
-        .filter(|id| is_leaf(tree, *id))
-        .map(|id| tree.span(id))
+        .filter(|id| !is_collection(tree, *id) && !tree.span(*id).is_empty())
 }
 
-fn is_leaf(tree: &Tree<'_>, id: NodeId) -> bool {
+/// Whether a node is written as a list or a map, rather than as an alias of one.
+fn is_collection(tree: &Tree<'_>, id: NodeId) -> bool {
     matches!(
         tree.node(id).kind,
-        NodeKind::Scalar { .. } | NodeKind::Alias(_)
-    ) && !tree.span(id).is_empty()
+        NodeKind::Sequence(_) | NodeKind::Mapping(_)
+    )
 }
 
 /// Whether all untouched scalars survive. If the old text parsed completely, new scalars must also
@@ -89,30 +90,18 @@ fn leaves_are_preserved(
     new: &[YamlDocument<'_>],
     is_complete: bool,
 ) -> bool {
-    let leaves = |document: &'_ YamlDocument<'_>| {
-        document
-            .tree
-            .ids()
-            .filter(|id| is_leaf(&document.tree, *id))
-            .collect::<Vec<_>>()
-    };
     let mut at: BTreeMap<u32, (&Tree<'_>, NodeId)> = BTreeMap::new();
-    for document in new {
-        at.extend(
-            leaves(document)
-                .into_iter()
-                .map(|id| (document.tree.span(id).start, (&document.tree, id))),
-        );
+    for YamlDocument { tree, .. } in new {
+        at.extend(find_leaves(tree).map(|id| (tree.span(id).start, (tree, id))));
     }
     for document in old {
-        for id in leaves(document) {
+        for id in find_leaves(&document.tree) {
             let span = document.tree.span(id);
             let untouched = patch.inside(span).next().is_none();
             // Reindenting a multi-line scalar must not change its value.
-            if !untouched
-                && !patch
-                    .inside(span)
-                    .all(|edit| is_indentation(edit.span, span, &edit.text))
+            if !patch
+                .inside(span)
+                .all(|edit| is_indentation(edit.span, span, &edit.text))
             {
                 continue;
             }
@@ -134,11 +123,7 @@ fn leaves_are_preserved(
     let written = patch.written();
     let is_new = |span: Span| {
         let from = written.partition_point(|new| new.end <= span.start);
-        written[from..]
-            .iter()
-            .take_while(|new| new.start < span.end)
-            .next()
-            .is_some()
+        written.get(from).is_some_and(|new| new.start < span.end)
     };
     !is_complete || at.values().all(|(tree, id)| is_new(tree.span(*id)))
 }
@@ -149,21 +134,13 @@ fn is_indentation(edit: Span, leaf: Span, text: &str) -> bool {
 }
 
 fn leaves_equal((old, a): (&Tree<'_>, NodeId), (new, b): (&Tree<'_>, NodeId)) -> bool {
-    let kind = match (old.node(a).kind, new.node(b).kind) {
-        (NodeKind::Alias(a), NodeKind::Alias(b)) => return a.is_some() == b.is_some(),
-        (
-            NodeKind::Scalar {
-                text: a,
-                style: left,
-            },
-            NodeKind::Scalar {
-                text: b,
-                style: right,
-            },
-        ) => a == b && left == right,
+    match (old.node(a).kind, new.node(b).kind) {
+        (NodeKind::Alias(a), NodeKind::Alias(b)) => a.is_some() == b.is_some(),
+        (scalar @ NodeKind::Scalar { .. }, other) => {
+            scalar == other && old.value(a) == new.value(b) && old.key(a) == new.key(b)
+        }
         _ => false,
-    };
-    kind && old.value(a) == new.value(b) && old.key(a) == new.key(b)
+    }
 }
 
 /// Returns the innermost collection around each edit in a document.
@@ -173,7 +150,7 @@ fn edited_collections(
     patch: &Patch<'_>,
 ) -> BTreeSet<NodeId> {
     let tree = &document.tree;
-    let mut leaf_ends: Vec<u32> = leaf_spans(tree).map(|leaf| leaf.end).collect();
+    let mut leaf_ends: Vec<u32> = find_leaves(tree).map(|leaf| tree.span(leaf).end).collect();
     leaf_ends.sort_unstable();
     let mut all = BTreeSet::new();
     let Some(root) = tree.root() else { return all };
@@ -213,14 +190,8 @@ fn child_around(tree: &Tree<'_>, text: &str, node: NodeId, span: Span) -> Option
         let at = tree.span(id);
         // An insertion after a bracket is not between the brackets.
         let closed = tree.raw(id, text).starts_with(['[', '{']) && span.start == at.end;
-        (at.start <= span.start
-            && span.end <= at.end
-            && !closed
-            && matches!(
-                tree.node(id).kind,
-                NodeKind::Sequence(_) | NodeKind::Mapping(_)
-            ))
-        .then_some(id)
+        (at.start <= span.start && span.end <= at.end && !closed && is_collection(tree, id))
+            .then_some(id)
     };
     match tree.node(node).kind {
         NodeKind::Sequence(items) => {
@@ -268,12 +239,11 @@ impl TreeComparison<'_, '_, '_, '_> {
     /// Whether two nodes are equal apart from their edited parts.
     fn same(&self, a: NodeId, b: NodeId) -> bool {
         let (old, new) = (self.old, self.new);
-        let edited = |id: NodeId| self.patch.near(old.span(id)).next().is_some();
-        if !edited(a) && (old.tag(a).map(|tag| &tag.name) != new.tag(b).map(|tag| &tag.name)) {
-            return false;
-        }
-        let anchor = |name: Option<&yaml::Anchor>| name.map(|anchor| anchor.name.clone());
-        if anchor(old.anchor(a)) != anchor(new.anchor(b)) && !edited(a) {
+        let is_edited = || self.patch.near(old.span(a)).next().is_some();
+        let has_same_properties = old.tag(a).map(|tag| &tag.name)
+            == new.tag(b).map(|tag| &tag.name)
+            && old.anchor(a).map(|anchor| &anchor.name) == new.anchor(b).map(|anchor| &anchor.name);
+        if !has_same_properties && !is_edited() {
             return false;
         }
         let same = match (old.node(a).kind, new.node(b).kind) {
@@ -295,24 +265,19 @@ impl TreeComparison<'_, '_, '_, '_> {
             {
                 true
             }
-            (NodeKind::Scalar { .. } | NodeKind::Alias(_), _) => return edited(a),
+            (NodeKind::Scalar { .. } | NodeKind::Alias(_), _) => return is_edited(),
             _ => false,
         };
-        same || (self.changed.contains(&a)
-            && self
-                .parts(a)
-                .into_iter()
-                .all(|part| self.is_preserved(part)))
+        same || (self.changed.contains(&a) && self.are_children_preserved(a))
     }
 
-    fn parts(&self, id: NodeId) -> Vec<NodeId> {
+    fn are_children_preserved(&self, id: NodeId) -> bool {
         match self.old.node(id).kind {
-            NodeKind::Sequence(items) => items.to_vec(),
+            NodeKind::Sequence(items) => items.iter().all(|item| self.is_preserved(*item)),
             NodeKind::Mapping(pairs) => pairs
                 .iter()
-                .flat_map(|(key, value)| [*key, *value])
-                .collect(),
-            NodeKind::Scalar { .. } | NodeKind::Alias(_) => Vec::new(),
+                .all(|(key, value)| self.is_preserved(*key) && self.is_preserved(*value)),
+            NodeKind::Scalar { .. } | NodeKind::Alias(_) => true,
         }
     }
 
@@ -330,11 +295,7 @@ impl TreeComparison<'_, '_, '_, '_> {
             }) {
                 return true;
             }
-            return self.old_text.get(span.range()).is_some()
-                && self
-                    .parts(id)
-                    .into_iter()
-                    .all(|part| self.is_preserved(part));
+            return self.old_text.get(span.range()).is_some() && self.are_children_preserved(id);
         }
         let found = self
             .at

@@ -116,14 +116,14 @@ impl FileDependencies {
             };
         }
         let affected = self.dependents(files);
-        let mut required = transitive_closure(&affected, &self.needs);
+        let mut required = self.dependencies(&affected);
         let old: BTreeSet<FileId> = required
             .iter()
             .filter_map(|file| self.replaces.get(file))
             .flatten()
             .copied()
             .collect();
-        let old = transitive_closure(&old, &self.needs);
+        let old = self.dependencies(&old);
         required.extend(&old);
         let select = |inputs: &[InputFile], files: &BTreeSet<FileId>| {
             inputs
@@ -132,14 +132,10 @@ impl FileDependencies {
                 .copied()
                 .collect()
         };
-        let targets: Vec<InputFile> = select(job.judged, &affected);
-        let mut context: Vec<InputFile> = select(
-            job.judged,
-            &required.difference(&affected).copied().collect(),
-        );
+        let mut context: Vec<InputFile> = select(job.judged, &(&required - &affected));
         context.append(&mut select(job.context, &required));
         JobScope {
-            judged: targets,
+            judged: select(job.judged, &affected),
             context,
             old: select(job.old, &old),
         }

@@ -162,14 +162,13 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
         let after = if done.is_empty() { later } else { after };
         known = after.map(|outcome| (part, outcome));
         let changed: BTreeSet<FileId> = done.iter().map(|done| done.file).collect();
-        for FixedFile {
-            file,
-            text,
-            findings,
-        } in done
-        {
-            fixed.sources.replace(file, text);
-            fixed.fixed.entry(file).or_default().extend(findings);
+        for result in done {
+            fixed.sources.replace(result.file, result.text);
+            fixed
+                .fixed
+                .entry(result.file)
+                .or_default()
+                .extend(result.findings);
         }
         // Retry rejected fixes only in files that this round affected.
         open = links
@@ -256,6 +255,19 @@ impl<'a> FixRound<'a> {
         );
     }
 
+    fn select_candidates(&self, rejected: &BTreeSet<FindingKey>) -> Vec<FixCandidate<'a>> {
+        let FixJob {
+            files, with_unsafe, ..
+        } = self.job;
+        select_fixes(
+            &self.before.findings,
+            self.sources,
+            files,
+            with_unsafe,
+            rejected,
+        )
+    }
+
     /// Keeps the fixes that have no side effects on their file.
     fn without_side_effects(
         &self,
@@ -266,25 +278,12 @@ impl<'a> FixRound<'a> {
         for (file, candidates) in by_file(candidates) {
             let text = self.sources.get(file).text();
             let documents = yaml::read(text);
-            let kept = |fixes: &[FixCandidate<'_>]| {
-                Patch::new(fixes.iter().flat_map(|candidate| candidate.edits))
-                    .and_then(|patch| {
-                        patch
-                            .apply(text)
-                            .map(|new| is_kept(text, &documents, &patch, &new))
-                    })
-                    .unwrap_or(false)
+            let verify = |fixes: &[FixCandidate<'_>], _| match self.apply_fixes(file, fixes) {
+                Some((patch, new)) if is_kept(text, &documents, &patch, &new) => Ok(()),
+                _ => Err(Vec::new()),
             };
-            let kept =
-                |fixes: &[FixCandidate<'_>], _| kept(fixes).then_some(()).ok_or_else(Vec::new);
-            all.append(&mut find_passing_subset(
-                candidates,
-                MAX_PARSES,
-                kept,
-                |removed| {
-                    self.reject(removed, rejected);
-                },
-            ));
+            let reject = |candidate: &FixCandidate<'_>| self.reject(candidate, rejected);
+            all.extend(find_passing_subset(candidates, MAX_PARSES, verify, reject));
         }
         all
     }
@@ -293,13 +292,7 @@ impl<'a> FixRound<'a> {
     /// if it covers all of them.
     fn fixes(self, links: &FileDependencies) -> (Vec<FixedFile>, Option<LintOutcome>) {
         let mut rejected = BTreeSet::new();
-        let selected = select_fixes(
-            &self.before.findings,
-            self.sources,
-            self.job.files,
-            self.job.with_unsafe,
-            &rejected,
-        );
+        let selected = self.select_candidates(&rejected);
         let texts: BTreeSet<FileId> = selected.iter().map(|candidate| candidate.file).collect();
         if let (Some(only), 1) = (texts.first(), texts.len()) {
             return FixRound {
@@ -353,21 +346,15 @@ impl<'a> FixRound<'a> {
     fn search(self, file: FileId) -> Option<(FixedFile, LintOutcome)> {
         let mut rejected = BTreeSet::new();
         for _ in 0..MAX_ROUNDS {
-            let candidates = select_fixes(
-                &self.before.findings,
-                self.sources,
-                self.job.files,
-                self.job.with_unsafe,
-                &rejected,
-            );
+            let candidates = self.select_candidates(&rejected);
             if candidates.is_empty() {
                 return None;
             }
             let without_side_effects = self.without_side_effects(candidates, &mut rejected);
             let mut after = None;
             let attempt = |fixes: &[FixCandidate<'_>], new| {
-                let targets = self.attempt(fixes, new).map_err(|blame| blame.fixes);
-                targets.map(|outcome| after = Some(outcome))
+                after = Some(self.attempt(fixes, new).map_err(|failure| failure.fixes)?);
+                Ok(())
             };
             let kept =
                 find_passing_subset(without_side_effects, MAX_LINT_RUNS, attempt, |removed| {
@@ -380,15 +367,26 @@ impl<'a> FixRound<'a> {
         None
     }
 
+    /// Returns the patch and the new text that `fixes` make for one file.
+    fn apply_fixes<'f>(
+        &self,
+        file: FileId,
+        fixes: &[FixCandidate<'f>],
+    ) -> Option<(Patch<'f>, String)> {
+        let patch = Patch::new(fixes.iter().flat_map(|candidate| candidate.edits))?;
+        let text = patch.apply(self.sources.get(file).text())?;
+        Some((patch, text))
+    }
+
     fn done(self, file: FileId, candidates: &[FixCandidate<'_>]) -> Option<FixedFile> {
-        let patch = Patch::new(candidates.iter().flat_map(|candidate| candidate.edits))?;
+        let (_, text) = self.apply_fixes(file, candidates)?;
         let findings = candidates
             .iter()
             .flat_map(|candidate| &candidate.findings)
             .map(|index| self.before.findings[*index].clone());
         Some(FixedFile {
             file,
-            text: patch.apply(self.sources.get(file).text())?,
+            text,
             findings: findings.collect(),
         })
     }
@@ -402,25 +400,14 @@ impl<'a> FixRound<'a> {
         fixes: &[FixCandidate<'_>],
         new: usize,
     ) -> Result<LintOutcome, FailedAttempt> {
-        let mut edits: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
-        for candidate in fixes {
-            edits
-                .entry(candidate.file)
-                .or_default()
-                .extend(candidate.edits);
-        }
         let mut patches = BTreeMap::new();
-        for (file, edits) in edits {
-            patches.insert(file, Patch::new(edits).ok_or_else(FailedAttempt::default)?);
-        }
         let mut sources = self.sources.clone();
-        for (file, patch) in &patches {
-            sources.replace(
-                *file,
-                patch
-                    .apply(self.sources.get(*file).text())
-                    .ok_or_else(FailedAttempt::default)?,
-            );
+        for (file, fixes) in by_file(fixes.to_vec()) {
+            let (patch, text) = self
+                .apply_fixes(file, &fixes)
+                .ok_or_else(FailedAttempt::default)?;
+            patches.insert(file, patch);
+            sources.replace(file, text);
         }
         let outcome = lint_job(&sources, self.job);
         let fixed: BTreeSet<usize> = fixes
@@ -450,7 +437,7 @@ impl<'a> FixRound<'a> {
             fixes,
             texts: regressions
                 .iter()
-                .map(|regressions| regressions.place.file)
+                .map(|finding| finding.place.file)
                 .collect(),
         })
     }
@@ -475,21 +462,15 @@ impl<'a> FixRound<'a> {
         for finding in old() {
             *counts.entry(finding_key(finding)).or_default() += 1;
         }
-        let take = |counts: &mut BTreeMap<FindingKey, usize>, finding: &Finding| {
-            counts
-                .get_mut(&finding_key(finding))
-                .filter(|count| **count > 0)
-                .map(|count| *count -= 1)
-                .is_some()
-        };
+
         let rest: Vec<&Finding> = after
             .findings
             .iter()
-            .filter(|finding| !take(&mut counts, finding))
+            .filter(|finding| !take_one(&mut counts, &finding_key(finding)))
             .collect();
         // Identical findings are matched in order.
         let mut places: BTreeMap<(FileId, &str, u32), usize> = BTreeMap::new();
-        for finding in old().filter(|finding| take(&mut counts, finding)) {
+        for finding in old().filter(|finding| take_one(&mut counts, &finding_key(finding))) {
             let start = finding.place.span.start;
             let start = patches
                 .get(&finding.place.file)
@@ -505,17 +486,18 @@ impl<'a> FixRound<'a> {
             .collect();
         let is_new = |finding: &&Finding| {
             let place = (finding.place.file, finding.rule, finding.place.span.start);
-            let known = places
-                .get_mut(&place)
-                .filter(|count| **count > 0)
-                .map(|count| *count -= 1)
-                .is_some();
-            !known
+            !take_one(&mut places, &place)
                 && (finding.severity == Severity::Error
                     || removed.contains(&(finding.place.file, finding.rule)))
         };
         rest.into_iter().filter(is_new).collect()
     }
+}
+
+/// Decrements the count of `key`. Returns `false` if none is left.
+fn take_one<K: Ord>(counts: &mut BTreeMap<K, usize>, key: &K) -> bool {
+    let count = counts.get_mut(key).filter(|count| **count > 0);
+    count.map(|count| *count -= 1).is_some()
 }
 
 /// Greedily finds a large subset of candidates that passes `try_all`, bisecting if a failure names

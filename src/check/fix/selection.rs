@@ -14,7 +14,7 @@ use crate::edit::patch::{Patch, spans_conflict};
 pub(super) struct FixCandidate<'f> {
     pub file: FileId,
     pub edits: &'f [Edit],
-    /// Positions of the findings that offer it.
+    /// The indices of the findings that have this fix.
     pub findings: Vec<usize>,
 }
 
@@ -189,10 +189,7 @@ fn all_aliases_need_fix(
     let same_rule = by_rule
         .get(&(finding.rule, finding.place.file, finding.subject.document))
         .map_or(&[][..], Vec::as_slice);
-    let places: BTreeSet<(usize, &FieldPath)> = same_rule
-        .iter()
-        .filter(same)
-        .map(|other| (other.subject.document, &other.field))
-        .collect();
-    places.len() > only.aliases.len()
+    let others = same_rule.iter().filter(same);
+    let fields: BTreeSet<&FieldPath> = others.map(|other| &other.field).collect();
+    fields.len() > only.aliases.len()
 }

@@ -68,12 +68,7 @@ pub(super) struct Directive {
 /// Parses the text after the colon, which is at offset `start`. Returns `None` if the comment
 /// merely mentions cpcap.
 pub(super) fn parse_directive(text: &str, start: usize) -> Option<Directive> {
-    let trimmed = text.trim_start();
-    let start = start + text.len() - trimmed.len();
-    let length = trimmed
-        .find(|c: char| !(c.is_ascii_alphanumeric() || c == '-' || c == '_'))
-        .unwrap_or(trimmed.len());
-    let (word, rest) = trimmed.split_at(length);
+    let (word, rest) = split_word(text);
     let mut directive = Directive {
         whole_file: word == FILE,
         ..Directive::default()
@@ -88,7 +83,7 @@ pub(super) fn parse_directive(text: &str, start: usize) -> Option<Directive> {
         return Some(directive);
     }
     let inner = rest.trim_start();
-    let start = start + length + rest.len() - inner.len();
+    let start = start + text.len() - inner.len();
     let Some(inner) = inner.strip_prefix('[') else {
         directive.fault = Some(DirectiveError::NoBracket);
         return Some(directive);
@@ -111,11 +106,14 @@ pub(super) fn parse_directive(text: &str, start: usize) -> Option<Directive> {
 
 /// Whether the text after `cpcap` is a directive with a missing colon.
 pub(super) fn lacks_colon(text: &str) -> bool {
-    let word = text.trim_start();
-    let end = word
-        .find(|c: char| !(c.is_ascii_alphanumeric() || c == '-' || c == '_'))
-        .unwrap_or(word.len());
-    word.len() < text.len() && matches!(&word[..end], LINE | FILE)
+    text.starts_with(char::is_whitespace) && matches!(split_word(text).0, LINE | FILE)
+}
+
+/// Splits off the first word, skipping leading whitespace.
+fn split_word(text: &str) -> (&str, &str) {
+    let text = text.trim_start();
+    let end = text.find(|c: char| !(c.is_ascii_alphanumeric() || c == '-' || c == '_'));
+    text.split_at(end.unwrap_or(text.len()))
 }
 
 /// Splits a comma-separated list that is at offset `start`.

@@ -6,8 +6,7 @@ use std::sync::Arc;
 use super::directive::{self, Directive, DirectiveError, NAME, SelectorState, SuppressionSelector};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::config::selector_specificity;
-use crate::base::finding::SubjectId;
-use crate::base::finding::{Finding, Subject};
+use crate::base::finding::{Finding, Subject, SubjectId};
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::base::yaml::{self, Comment, NodeValue};
 
@@ -109,12 +108,9 @@ impl SuppressionIndex {
             .next_back()
             .map(|(_, index)| *index);
         let inside = |index: &usize| {
-            self.all.get(*index).is_some_and(|silence| {
-                let SuppressionScope::Object { span: object, .. } = &silence.reach else {
-                    return false;
-                };
-                silence.place.file == file && span.start < object.end
-            })
+            let Suppression { place, reach, .. } = &self.all[*index];
+            place.file == file
+                && matches!(reach, SuppressionScope::Object { span: object, .. } if span.start < object.end)
         };
         let listed = self
             .by_line
@@ -127,16 +123,11 @@ impl SuppressionIndex {
         let found: Vec<usize> = listed.chain(object).chain(around.filter(inside)).collect();
         let mut suppressed = false;
         for index in found {
-            let selectors = self
-                .all
-                .get_mut(index)
-                .map_or(&mut [][..], |silence| &mut silence.selectors);
-            for selector in selectors
-                .iter_mut()
-                .filter(|selector| selector_specificity(&selector.text, finding.rule).is_some())
-            {
-                selector.state = SelectorState::Used;
-                suppressed = true;
+            for selector in &mut self.all[index].selectors {
+                if selector_specificity(&selector.text, finding.rule).is_some() {
+                    selector.state = SelectorState::Used;
+                    suppressed = true;
+                }
             }
         }
         suppressed

@@ -11,9 +11,9 @@ mod origins;
 mod rewrite;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
+use std::fmt;
 
-use super::object::merge_adjacent;
-use super::patch::{Patch, spans_conflict};
+use super::patch::{apply_edits, spans_conflict};
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
 use crate::base::source::{FileId, Sources, Span};
@@ -39,6 +39,23 @@ pub(crate) struct UnresolvedChange {
     pub origin: Option<(FileId, u32)>,
 }
 
+impl UnresolvedChange {
+    fn new(path: &str) -> Self {
+        Self {
+            path: path.to_owned(),
+            origin: None,
+        }
+    }
+}
+
+impl fmt::Display for UnresolvedChange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cannot find the source of `{}`", self.path)
+    }
+}
+
+impl std::error::Error for UnresolvedChange {}
+
 /// An object to edit through its source files.
 #[derive(Clone, Copy)]
 pub(crate) struct Transfer<'a> {
@@ -63,15 +80,16 @@ impl Transfer<'_> {
         let mut failures: HashMap<String, usize> = HashMap::new();
         let mut rounds = 0..MAX_ROUNDS;
         while let Some(path) = first_difference(&rendered, self.intended) {
-            let attempt = rounds.next().ok_or(path);
-            let (trial, paths) = attempt
-                .and_then(|_| self.attempt(texts, &rendered, &failures))
-                .map_err(|path| self.locate(path, &original))?;
+            let attempt = match rounds.next() {
+                Some(_) => self.attempt(texts, &rendered, &failures),
+                None => Err(UnresolvedChange::new(&path)),
+            };
+            let (trial, mut failed) =
+                attempt.map_err(|change| self.locate(change.path, &original))?;
             let result = (trial != *texts).then(|| render(&trial)).flatten();
             let remaining = result
                 .as_ref()
                 .map(|text| changed_paths(text, self.intended));
-            let mut failed = paths;
             failed.retain(|path| remaining.as_ref().is_none_or(|all| all.contains(path)));
             // An edit without an effect must not stay in the file, so the others are repeated.
             match result {
@@ -107,14 +125,14 @@ impl Transfer<'_> {
         documents
     }
 
-    /// Makes the outermost changes to one list, each in its best untried origin. Returns the new texts and the
-    /// attempted paths, or else a path that has no origin left.
+    /// Makes the outermost changes to one list, each in its best untried origin. Returns the new
+    /// texts and the attempted paths, or else a change that has no origin left.
     fn attempt(
         &self,
         texts: &FileTexts,
         rendered: &str,
         failures: &HashMap<String, usize>,
-    ) -> Result<(FileTexts, HashSet<String>), String> {
+    ) -> Result<(FileTexts, HashSet<String>), UnresolvedChange> {
         let (current, intended) = (yaml::read(rendered), yaml::read(self.intended));
         let changes = find_changes(&current, (self.intended, &intended));
         let masked = self.mask(texts);
@@ -147,7 +165,8 @@ impl Transfer<'_> {
                 ))
             });
             let candidate = candidates.nth(rank).filter(|_| rank < MAX_ATTEMPTS);
-            let (origin, file, edit) = candidate.ok_or_else(|| change.path.clone())?;
+            let (origin, file, edit) =
+                candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
             let known = edits.entry(file).or_default();
             // A change that overlaps another, or shares its origin, waits for the next round.
             if !known.iter().any(|other| overlap(other.span, edit.span))
@@ -159,9 +178,9 @@ impl Transfer<'_> {
         }
         let mut trial = texts.clone();
         for (file, edits) in edits {
-            let edits = merge_adjacent(&edits);
-            let text = Patch::new(&edits).and_then(|patch| patch.apply(self.text(texts, file)));
-            trial.insert(file, text.ok_or_else(|| changes[0].path.clone())?);
+            let text = apply_edits(self.text(texts, file), edits)
+                .ok_or_else(|| UnresolvedChange::new(&changes[0].path))?;
+            trial.insert(file, text);
         }
         Ok((trial, paths))
     }

@@ -21,14 +21,14 @@ pub(super) fn edit(
         Operation::Set { map, key } => set_entry(layout, origin, (change.intended, map), key)?,
         Operation::Remove(key) => remove_entry(layout, origin, key)?,
         Operation::Rename { from, to } => {
-            replace_string(layout, layout.own_entry(origin, from)?.0, to)
+            layout.replace_string(layout.own_entry(origin, from)?.0, to)
         }
         Operation::Insert { list, index } => insert_item(layout, origin, change, (list, index))?,
         Operation::Delete(name) => match layout.tree.value(origin) {
             NodeValue::Mapping => remove_entry(layout, origin, name.0)?,
             _ => {
                 let (_, item) = *members(layout.tree, origin).get(&name)?;
-                deletion(layout.item_removal_span(origin, item)?)
+                Edit::deletion(layout.item_removal_span(origin, item)?)
             }
         },
         Operation::Replace => return None,
@@ -45,23 +45,9 @@ pub(super) fn edit(
     })
 }
 
-fn deletion(span: Span) -> Edit {
-    Edit {
-        span,
-        text: String::new(),
-    }
-}
-
-fn replace_string(layout: SourceLayout<'_>, node: NodeId, text: &str) -> Edit {
-    Edit {
-        span: layout.tree.span(node),
-        text: quote_like(layout.tree.raw(node, layout.text), layout.json, text),
-    }
-}
-
 fn remove_entry(layout: SourceLayout<'_>, map: NodeId, key: &str) -> Option<Edit> {
     let (key, _) = layout.own_entry(map, key)?;
-    layout.entry_removal_span(map, key).map(deletion)
+    layout.entry_removal_span(map, key).map(Edit::deletion)
 }
 
 /// Gives `map` the entry `key` of the intended map, after the same neighbour.
@@ -78,7 +64,7 @@ fn set_entry(
         && matches!(tree.value(old), NodeValue::String(_))
         && tree.raw(old, layout.text).lines().count() == 1
     {
-        return Some(replace_string(layout, old, text));
+        return Some(layout.replace_string(old, text));
     }
     let mut builder = FragmentBuilder {
         source: layout,
@@ -115,7 +101,7 @@ fn set_entry(
     layout.set_entry(
         map,
         key,
-        builder.build(value),
+        builder.build_item(value).value,
         (previous.unwrap_or_default(), false),
     )
 }
@@ -157,10 +143,6 @@ struct FragmentBuilder<'a> {
 }
 
 impl FragmentBuilder<'_> {
-    fn build(&self, node: NodeId) -> Fragment {
-        self.build_item(node).value
-    }
-
     fn build_item(&self, node: NodeId) -> FragmentItem {
         let tree = self.intended.tree;
         if !is_collection(tree, node) {
@@ -187,7 +169,7 @@ impl FragmentBuilder<'_> {
                 .find(|pair| self.source.tree.key(pair.0) == name && self.is_part_of(**pair, node))
             {
                 Some((key, value)) => FragmentEntry::Kept(*key, *value),
-                None => FragmentEntry::Named(name.to_owned(), self.build(entry.value)),
+                None => FragmentEntry::Named(name.to_owned(), self.build_item(entry.value).value),
             }
         });
         let value = Fragment::Map(entries.collect()).flow_if(is_flow);
@@ -271,7 +253,7 @@ fn insert_item(
     }
     let copy = ItemCopy {
         item: template,
-        edits: vec![replace_string(layout, old_name, name)],
+        edits: vec![layout.replace_string(old_name, name)],
         expected,
     };
     layout.copy_items(origin, position, &[copy])
