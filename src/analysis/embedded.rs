@@ -54,11 +54,11 @@ pub(crate) fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Ve
 
 /// A quick test that avoids parsing ordinary manifests twice.
 fn may_embed(text: &str) -> bool {
-    let is_nested = |at: usize| {
-        let before = text[..at]
+    let is_nested = |offset: usize| {
+        let before = text[..offset]
             .trim_end_matches(['"', '\''])
             .strip_suffix("apiVersion: ");
-        text[at + GROUP.len()..].starts_with("/v")
+        text[offset + GROUP.len()..].starts_with("/v")
             && !before.is_some_and(|before| before.is_empty() || before.ends_with('\n'))
     };
     [MANAGED_PROFILE, "Secret", "binaryData"]

@@ -89,8 +89,8 @@ impl<'a> Snapshot<'a> {
         rules: &ProviderRules,
     ) -> Self {
         let objects: Vec<&DecodedObject<'_>> = input.items.iter().chain(&context.items).collect();
-        let all = input.all().into_iter().chain(context.all());
-        let profiles = all.filter(|object| object.body.profile().is_some());
+        let candidates = input.all().into_iter().chain(context.all());
+        let profiles = candidates.filter(|object| object.body.profile().is_some());
         Self {
             input,
             context,
@@ -199,7 +199,7 @@ impl<'a> Snapshot<'a> {
         self.require_unambiguous(child)?;
         as_namespaced(child)
             .and_then(|spec| self.parents().find(child, spec, self.sources))
-            .map(|found| found.parent)
+            .map(|nearest| nearest.parent)
             .ok_or(Uncertainty::MissingProfile(child))
     }
 

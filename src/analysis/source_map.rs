@@ -19,7 +19,8 @@ pub(crate) struct SourceMap<'s> {
     sources: &'s Sources,
     /// The most recently parsed rendered file. Findings are ordered by file.
     rendered: Option<(FileId, Vec<YamlDocument<'s>>)>,
-    /// One index for each input list, identified by its address, and each kind of object.
+    /// One index for each input list and kind of object. The list can be long and is shared between
+    /// sources, so its address serves as the cache key.
     indexes: HashMap<(usize, String), ScalarIndex<'s>>,
     /// The parsed files that contain inline manifests.
     wrappers: HashMap<FileId, Vec<YamlDocument<'s>>>,
@@ -109,19 +110,19 @@ fn locate_in_wrapper(
     let following = wrapper.partition_point(|document| document.span.start <= object.start);
     let tree = &wrapper.get(following.checked_sub(1)?)?.tree;
     let mut node = tree.root()?;
-    for turn in tree.way_to(object.start) {
+    for step in tree.way_to(object.start) {
         if tree.span(node) == object {
             break;
         }
-        node = match turn {
+        node = match step {
             TreeStep::Key(key) => tree.get(node, tree.key(key))?.value,
             TreeStep::Item(_, item) => item,
         };
     }
     let is_managed = string_field(tree, node, "kind") == Some(MANAGED_PROFILE);
     let mut nearest_key = tree.span(tree.get(node, "kind")?.key);
-    for (depth, turn) in extracted.way_to(span.start).into_iter().enumerate() {
-        let next = match turn {
+    for (depth, step) in extracted.way_to(span.start).into_iter().enumerate() {
+        let next = match step {
             TreeStep::Item(index, _) => tree.items(node).get(index).copied(),
             TreeStep::Key(key) => {
                 let mut entry = tree.get(node, extracted.key(key));
@@ -170,8 +171,8 @@ impl<'t> ScalarContext<'t> {
             items: Vec::new(),
         };
         let mut node = tree.root()?;
-        for turn in tree.way_to(offset) {
-            match turn {
+        for step in tree.way_to(offset) {
+            match step {
                 TreeStep::Key(key) if offset < tree.span(key).end => {
                     (node, context.is_key) = (key, true);
                 }

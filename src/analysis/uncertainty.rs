@@ -114,10 +114,10 @@ impl ParsedFile<'_> {
             } else if self.is_broken_template(document) {
                 problems.push(Uncertainty::UnreadableDocument(place(document.span)));
             }
-            if let Some(lost) = self.lost_manifest(document) {
+            if let Some(separator) = self.lost_manifest(document) {
                 problems.push(Uncertainty::MissingSeparator {
-                    place: place(lost.key),
-                    ignores_second: lost.is_second,
+                    place: place(separator.key),
+                    ignores_second: separator.is_second,
                 });
             }
         }

@@ -84,13 +84,8 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         };
         // The target may become available only after the first window.
         if window.at != forecaster.start && rejections.iter().any(is_inactive) {
-            let profile = forecaster.profile;
-            let catalog = ProfileCatalog::for_release(
-                profile.item.release(),
-                forecaster.maintenance.matcher(),
-                profile.identity(),
-                window.at,
-            );
+            let matcher = forecaster.maintenance.matcher();
+            let catalog = forecaster.profile.admission_catalog(matcher, window.at);
             rejections = self.check_update(&old, (&new, manifest), &catalog);
         }
         // Today's status says nothing about a later date, and deleted Shoots are not maintained.

@@ -30,7 +30,7 @@ impl<'a> PoolComparison<'_, 'a> {
         steps: &[Vec<UpdateStep<'_, 'a>>; 2],
     ) -> Vec<(Option<Time>, Harm<'a>)> {
         let (previous, pool) = (self.previous, self.pool);
-        let mut found: Vec<_> = (self.compare_current_image().into_iter())
+        let mut harms: Vec<_> = (self.compare_current_image().into_iter())
             .map(|harm| (None, harm))
             .collect();
         // A pool's images after the first are the targets of its updates, in order.
@@ -50,14 +50,14 @@ impl<'a> PoolComparison<'_, 'a> {
             .find_map(|(step, image)| Some((*step, image.missing()?)))
             && earlier(step.time()).all(|(_, image)| image.missing().is_none())
         {
-            found.push((
+            harms.push((
                 date(step),
                 Harm::NoArtifact(describe(step), missing.clone()),
             ));
         }
         for (step, image) in new.iter().filter(|(step, _)| !step.fails()) {
             let harm = self.check_architecture(describe(*step), image);
-            found.extend(harm.map(|harm| (date(*step), harm)));
+            harms.extend(harm.map(|harm| (date(*step), harm)));
         }
         let [old_forecaster, forecaster] = self.forecasters;
         if let Some((step, _)) = new
@@ -65,9 +65,9 @@ impl<'a> PoolComparison<'_, 'a> {
             .find(|(step, _)| changes_variant(forecaster, *step))
             && !earlier(step.time()).any(|(known, _)| changes_variant(old_forecaster, *known))
         {
-            found.push((date(*step), Harm::VariantChanged(describe(*step))));
+            harms.push((date(*step), Harm::VariantChanged(describe(*step))));
         }
-        found
+        harms
     }
 
     fn compare_current_image(&self) -> Vec<Harm<'a>> {

@@ -3,10 +3,12 @@
 use std::sync::Arc;
 
 use super::Forecaster;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::model::cloudprofile::{Capabilities, MachineType};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::provider::lookup::MissingArtifact;
 use crate::gardener::provider::lookup::architectures::{self, ArchitectureUse};
+use crate::gardener::provider::lookup::{Artifact, MissingArtifact};
 use crate::gardener::shoot::ImageVersion;
 
 /// The fields that identify a provider image, such as `ami` and its value.
@@ -66,8 +68,8 @@ impl<'a> Forecaster<'_, 'a> {
         let catalog = self.catalog;
         let machine = catalog.machine_at(catalog.machine(pool.machine_type)?);
         let entry = catalog.version_at(catalog.version(image, version)?);
-        let answer = catalog.matcher.answer_for(machine, entry, pool.demand);
-        let (selected, tied) = answer.selected.parts();
+        let compatibility = catalog.matcher.answer_for(machine, entry, pool.demand);
+        let (selected, tied) = compatibility.selected.parts();
         let flavors = self.list_flavors((image, version));
         let indexes = selected.iter().chain(tied);
         Some(
@@ -79,24 +81,12 @@ impl<'a> Forecaster<'_, 'a> {
 
     /// The flavors of an image version, with capabilities and values in sorted order.
     pub(super) fn list_flavors(&self, (image, version): ImageVersion<'a>) -> Vec<FlavorValues<'a>> {
-        let entry =
-            (self.catalog.version(image, version)).map(|index| self.catalog.version_at(index));
-        let flavors = entry
-            .iter()
-            .flat_map(|entry| entry.version.capability_flavors.iter());
-        let mut all = Vec::new();
-        for flavor in flavors {
-            let mut capabilities = FlavorValues::new();
-            for capability in &flavor.capabilities {
-                let mut values: Vec<_> =
-                    capability.values.iter().map(|value| value.value).collect();
-                values.sort_unstable();
-                capabilities.push((*capability.name, values));
-            }
-            capabilities.sort_unstable();
-            all.push(capabilities);
-        }
-        all
+        let Some(index) = self.catalog.version(image, version) else {
+            return Vec::new();
+        };
+        let flavors = &self.catalog.version_at(index).version.capability_flavors;
+        let flavors = flavors.iter().map(|flavor| &flavor.capabilities);
+        flavors.map(sort_capabilities).collect()
     }
 
     /// Whether `machineCapabilities` defines a value.
@@ -122,20 +112,10 @@ impl<'a> Forecaster<'_, 'a> {
             .get_or_init(|| profile.decoded_catalog())
             .as_ref()?;
         let (machine_type, architecture) = (pool.machine_type, pool.architecture);
-        let found = catalog.find_for(version, region, machine_type, architecture, pool.demand);
-        Some(found.map(|artifact| {
-            let mut fields: ArtifactFields<'a> = artifact.names().collect();
-            let inputs = profile
-                .artifacts
-                .as_ref()
-                .zip(self.maintenance.machine(machine_type));
-            if inputs.is_some_and(|(artifacts, machine)| {
-                artifacts.accelerates(&profile.profile, machine.machine_type, &artifact)
-            }) {
-                fields.push(("accelerated networking", "on"));
-            }
-            fields
-        }))
+        let artifact = catalog.find_for(version, region, machine_type, architecture, pool.demand);
+        let machine = self.maintenance.machine(machine_type);
+        let machine_type = machine.map(|machine| machine.machine_type);
+        Some(artifact.map(|artifact| list_artifact_fields(profile, machine_type, &artifact)))
     }
 
     /// The architectures for which `providerConfig` uses a provider image.
@@ -160,4 +140,31 @@ impl<'a> Forecaster<'_, 'a> {
             .map(|entry| entry.architecture)
             .collect()
     }
+}
+
+/// The fields that identify a provider image, plus accelerated networking if the machine type gets it.
+pub(crate) fn list_artifact_fields<'a>(
+    profile: &EffectiveProfile<'a>,
+    machine_type: Option<&MachineType<'a>>,
+    artifact: &Artifact<'a>,
+) -> ArtifactFields<'a> {
+    let mut fields: ArtifactFields<'a> = artifact.names().collect();
+    if let (Some(artifacts), Some(machine_type)) = (&profile.artifacts, machine_type)
+        && artifacts.accelerates(&profile.profile, machine_type, artifact)
+    {
+        fields.push(("accelerated networking", "on"));
+    }
+    fields
+}
+
+/// Returns capabilities and their values in sorted order, so that they can be compared.
+pub(crate) fn sort_capabilities<'a>(capabilities: &Capabilities<'a>) -> FlavorValues<'a> {
+    let mut sorted = FlavorValues::new();
+    for capability in capabilities {
+        let mut values: Vec<_> = capability.values.iter().map(|value| value.value).collect();
+        values.sort_unstable();
+        sorted.push((*capability.name, values));
+    }
+    sorted.sort_unstable();
+    sorted
 }

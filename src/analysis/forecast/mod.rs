@@ -34,7 +34,7 @@ pub(crate) use admission::{UpdateSimulator, build_image_lookup};
 pub(crate) use edits::ProfileEdits;
 pub(crate) use equivalence::equivalence_key;
 pub(crate) use harm::{Harm, Regression, VersionMove};
-pub(crate) use images::{ArtifactFields, FlavorValues};
+pub(crate) use images::{ArtifactFields, FlavorValues, list_artifact_fields, sort_capabilities};
 pub(crate) use steps::Component;
 pub(crate) use windows::ForecastWindow;
 
@@ -51,19 +51,13 @@ pub(crate) struct ForecastSubject<'s, 'a> {
 struct Forecast<'a> {
     /// The current versions.
     cluster: Cluster<'a>,
-    /// Whether an unrelated update, such as a new label, is admitted.
-    updatable: Result<(), Vec<Rejection<'a>>>,
+    /// Why an unrelated update, such as a new label, is rejected.
+    blockers: Vec<Rejection<'a>>,
     /// What the Shoot uses although it could not be created with it.
     unavailable: Vec<Rejection<'a>>,
     /// For each pool, its current image and then the target of each planned update.
     images: Vec<Vec<Arc<SelectedImage<'a>>>>,
     windows: Arc<[ForecastWindow<'a>]>,
-}
-
-impl<'a> Forecast<'a> {
-    fn blockers(&self) -> &[Rejection<'a>] {
-        self.updatable.as_ref().err().map_or(&[], Vec::as_slice)
-    }
 }
 
 /// Computes the forecasts for the Shoots of one profile. Indexes are built on first use.
@@ -144,10 +138,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         let windows = self.admit_schedule(self.plan_schedule(Cluster::new(subject.shoot)), &check);
         let mut forecast = self.select_images(subject.shoot, windows);
         if checks_state {
-            let blockers = simulator.check_unrelated_update();
-            if !blockers.is_empty() {
-                forecast.updatable = Err(blockers);
-            }
+            forecast.blockers = simulator.check_unrelated_update();
             forecast.unavailable = find_unavailable_entries(subject.shoot, self.catalog);
         }
         forecast
@@ -170,7 +161,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         }
         Forecast {
             cluster,
-            updatable: Ok(()),
+            blockers: Vec::new(),
             unavailable: Vec::new(),
             images,
             windows,

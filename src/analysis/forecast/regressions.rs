@@ -95,10 +95,9 @@ impl<'a> ForecastComparison<'_, 'a> {
 
     fn compare_admission(&mut self) {
         let (old, new) = (self.old, self.new);
-        for rejection in new.blockers() {
+        for rejection in &new.blockers {
             // The API server rejects a limit that a Shoot exceeds, so that never takes effect.
-            if self.is_new(rejection, old.blockers())
-                && rejection.cause != RejectionCause::NodeLimit
+            if self.is_new(rejection, &old.blockers) && rejection.cause != RejectionCause::NodeLimit
             {
                 self.add(rejection.pool, None, Harm::Blocked(rejection.cause.clone()));
             }
@@ -116,7 +115,7 @@ impl<'a> ForecastComparison<'_, 'a> {
                 cause => rejection.pool.is_some() && *cause == control_plane,
             };
             if is_covered
-                || new.blockers().contains(rejection)
+                || new.blockers.contains(rejection)
                 || !self.is_new(rejection, &old.unavailable)
             {
                 continue;
@@ -160,7 +159,7 @@ impl<'a> ForecastComparison<'_, 'a> {
         }
         // Blocked updates are reported as such, and so is an update to a missing provider image.
         let is_reported = |rejection: &Rejection<'a>| {
-            new.blockers().contains(rejection) && self.is_new(rejection, old.blockers())
+            new.blockers.contains(rejection) && self.is_new(rejection, &old.blockers)
         };
         let lacks_target = |update: &VersionMove<'a>| {
             (window.rejections.iter()).any(|rejection| {
@@ -182,15 +181,8 @@ impl<'a> ForecastComparison<'_, 'a> {
 
     fn compare_blocked_images(&mut self) {
         let find_fault = |forecast: &Forecast<'a>| {
-            (forecast
-                .windows
-                .first()?
-                .simulated
-                .plan
-                .images
-                .as_ref()
-                .err())
-            .copied()
+            let plan = &forecast.windows.first()?.simulated.plan;
+            plan.images.as_ref().err().copied()
         };
         let (None, Some(fault)) = (find_fault(self.old), find_fault(self.new)) else {
             return;
@@ -206,10 +198,12 @@ impl<'a> ForecastComparison<'_, 'a> {
                 Some(RejectionCause::UnknownImage((image.name, image.version)))
             }
         };
-        let cause = find_cause(faulty);
-        for index in (faulty..pools.len()).filter(|index| find_cause(*index) == cause) {
-            if let Some(cause) = cause.clone() {
-                self.add(Some(index), None, Harm::ImagesBlocked(cause));
+        let Some(cause) = find_cause(faulty) else {
+            return;
+        };
+        for index in faulty..pools.len() {
+            if find_cause(index).as_ref() == Some(&cause) {
+                self.add(Some(index), None, Harm::ImagesBlocked(cause.clone()));
             }
         }
     }

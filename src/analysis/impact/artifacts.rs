@@ -4,19 +4,21 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::forecast::{ArtifactFields, list_artifact_fields};
 use crate::analysis::impact::causes::selection_causes;
 use crate::analysis::impact::compatibility::{MachineTypeGroup, is_own};
 use crate::analysis::impact::revision::{select_flavor, version_key};
 use crate::analysis::impact::{
     ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
 };
-use crate::base::model::cursor::Spanned;
+use crate::analysis::messages::artifacts::format_fields;
 use crate::base::source::{Place, Span};
+use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Catalog, MissingArtifact, NoArtifact, RegionalArtifacts};
 
 /// The fields and location of a provider image, or the reason why there is none.
-type RegionalLookup<'a> = Result<(Vec<(&'static str, Spanned<&'a str>)>, Span), NoArtifact>;
+type RegionalLookup<'a> = Result<(ArtifactFields<'a>, Span), NoArtifact>;
 
 /// The provider image changes of one image version, with their old and new locations.
 struct ArtifactChange<'a> {
@@ -28,7 +30,7 @@ struct ArtifactChange<'a> {
 
 impl ArtifactChange<'_> {
     fn code(&self) -> Option<&'static str> {
-        self.lost.as_ref().map(|lost| lost.why.code())
+        self.lost.as_ref().map(|missing| missing.why.code())
     }
 }
 
@@ -49,57 +51,48 @@ pub(super) fn compare_artifacts<'a>(
     new: &ProfileRevision<'a>,
     machines: &[MachineTypeGroup<'a>],
     vocabulary: &[ImpactCause],
-    found: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Change<'a>>,
 ) {
     let (Some(before), Some(after)) = (&old.catalog, &new.catalog) else {
         return;
     };
-    let known: Vec<&'a str> = old
-        .usable
-        .profile
-        .regions
-        .iter()
-        .map(|region| *region.name)
-        .collect();
     let regional = before.is_regional() || after.is_regional();
-    let in_both = new
-        .usable
-        .profile
-        .regions
-        .iter()
-        .map(|region| *region.name)
-        .filter(|name| known.contains(name));
     let regions: Vec<&'a str> = if regional {
-        in_both.collect()
+        let names = new.spec().regions.iter().map(|region| *region.name);
+        names
+            .filter(|name| old.offer.region(name).is_some())
+            .collect()
     } else {
         vec![""]
     };
     let mut collected = ArtifactImpacts::default();
-    for (&(image, version), at) in &new.versions {
-        let Some(at_before) = old.versions.get(&(image, version)) else {
+    for (&(image, version), index) in &new.versions {
+        let Some(previous) = old.versions.get(&(image, version)) else {
             continue;
         };
         let [available, artifacts] =
             [before, after].map(|catalog| catalog.regional_artifacts(image, version, &regions));
-        let [text, text_before] = [(new, *at), (old, *at_before)]
-            .map(|(side, at)| version_key(side.matcher.versions()[at].version));
-        let own = is_own(new.matcher.versions()[*at].version);
-        let version_at = new.place(new.matcher.versions()[*at].version.version().span);
+        let entry = new.image_version(*index);
+        let is_edited = version_key(entry) != version_key(old.image_version(*previous));
+        let (own, version_at) = (is_own(entry), new.place(entry.version().span));
         // Groups machine types with the same `providerConfig` change.
-        let mut alike: BTreeMap<(Vec<ArtifactReplacement<'a>>, Option<&'static str>, bool), usize> =
-            BTreeMap::new();
+        let mut by_replacement: BTreeMap<
+            (Vec<ArtifactReplacement<'a>>, Option<&'static str>, bool),
+            usize,
+        > = BTreeMap::new();
         for (position, machine) in machines.iter().enumerate() {
             let (a, b) = (
                 &old.matcher.machines()[machine.old],
                 &new.matcher.machines()[machine.new],
             );
-            let compatible = |side: &ProfileRevision<'a>, machine, at: usize| {
-                side.matcher
-                    .answer(machine, &side.matcher.versions()[at])
+            let compatible = |revision: &ProfileRevision<'a>, machine, index: usize| {
+                revision
+                    .matcher
+                    .answer(machine, &revision.matcher.versions()[index])
                     .compatible
             };
             // Compatibility changes are reported separately.
-            if !compatible(old, a, *at_before) || !compatible(new, b, *at) {
+            if !compatible(old, a, *previous) || !compatible(new, b, *index) {
                 continue;
             }
             let (was, is) = (
@@ -107,31 +100,31 @@ pub(super) fn compare_artifacts<'a>(
                 look_up_regions((new, after), &artifacts, b, &regions),
             );
             // Selecting a different flavor also selects its provider image.
-            let mut why = None;
+            let mut causes = None;
             for change in regional_changes((old, &was), (new, &is), &regions, version_at) {
-                let why = why.get_or_insert_with(|| {
-                    let follows = select_flavor(old, machine.old, *at_before)
-                        != select_flavor(new, machine.new, *at);
-                    if follows {
-                        selection_causes(machine.changed, text != text_before, vocabulary)
+                let causes = causes.get_or_insert_with(|| {
+                    let is_other_flavor = select_flavor(old, machine.old, *previous)
+                        != select_flavor(new, machine.new, *index);
+                    if is_other_flavor {
+                        selection_causes(machine.changed, is_edited, vocabulary)
                     } else {
                         Vec::new()
                     }
                 });
                 let key = (change.moves.clone(), change.code(), machine.own);
-                if !why.is_empty() {
+                if !causes.is_empty() {
                     collected.add_flavor_change(
-                        (position, own, change.code(), why.clone()),
+                        (position, own, change.code(), causes.clone()),
                         machine,
                         (image, version),
                         change,
                     );
-                } else if let Some(at) = alike.get(&key) {
-                    collected.by_part[*at]
+                } else if let Some(index) = by_replacement.get(&key) {
+                    collected.by_part[*index]
                         .machine_types
                         .extend(machine.names.iter().copied());
                 } else {
-                    alike.insert(key, collected.by_part.len());
+                    by_replacement.insert(key, collected.by_part.len());
                     collected.by_part.push(artifact_impact(
                         vec![ImpactCause::ChangedProviderPart],
                         machine,
@@ -149,7 +142,7 @@ pub(super) fn compare_artifacts<'a>(
             .copied()
             .filter(|region| regional && affected.contains(region))
             .collect();
-        found.push(impact);
+        changes.push(impact);
     }
 }
 
@@ -163,15 +156,15 @@ impl<'a> ArtifactImpacts<'a> {
     ) {
         match self.by_flavor.entry(key) {
             Entry::Vacant(entry) => {
-                let why = entry.key().3.clone();
-                entry.insert(artifact_impact(why, machine, version, change));
+                let causes = entry.key().3.clone();
+                entry.insert(artifact_impact(causes, machine, version, change));
             }
             Entry::Occupied(mut entry) => {
-                let impact = entry.get_mut();
-                let image = impact.images.len();
-                impact.images.push(version);
+                let edit = entry.get_mut();
+                let image = edit.images.len();
+                edit.images.push(version);
                 let moves = change.moves.into_iter();
-                if let Some(known) = impact.artifact_replacements_mut() {
+                if let Some(known) = edit.artifact_replacements_mut() {
                     known.extend(moves.map(|moved| ArtifactReplacement { image, ..moved }));
                 }
             }
@@ -185,15 +178,15 @@ fn artifact_impact<'a>(
     version: (&'a str, &'a str),
     change: ArtifactChange<'a>,
 ) -> Change<'a> {
-    let what = match change.lost {
-        Some(lost) => ImpactDetail::NoArtifact(lost, change.moves),
+    let detail = match change.lost {
+        Some(missing) => ImpactDetail::NoArtifact(missing, change.moves),
         None => ImpactDetail::Artifact(change.moves),
     };
-    let mut impact = Change::new(what, causes);
-    impact.machine_types.clone_from(&machine.names);
-    impact.images.push(version);
-    (impact.old, impact.new) = change.places;
-    impact
+    let mut result = Change::new(detail, causes);
+    result.machine_types.clone_from(&machine.names);
+    result.images.push(version);
+    (result.old, result.new) = change.places;
+    result
 }
 
 /// Groups the regional differences into replaced provider images, and missing ones by reason.
@@ -205,32 +198,25 @@ fn regional_changes<'a>(
     version: Option<Place>,
 ) -> Vec<ArtifactChange<'a>> {
     let mut changes: BTreeMap<Option<&'static str>, ArtifactChange<'a>> = BTreeMap::new();
-    for ((was, is), region) in was
-        .iter()
-        .zip(is)
-        .zip(regions)
-        .filter(|((was, is), _)| !is_same_artifact(was, is))
-    {
-        let lost = is
+    for ((was, is), region) in was.iter().zip(is).zip(regions) {
+        if is_same_artifact(was, is) {
+            continue;
+        }
+        let missing = is
             .as_ref()
             .err()
-            .filter(|why| was.is_ok() && **why != NoArtifact::Elsewhere);
+            .filter(|reason| was.is_ok() && **reason != NoArtifact::Elsewhere);
         let change = changes
-            .entry(lost.map(NoArtifact::code))
+            .entry(missing.map(NoArtifact::code))
             .or_insert_with(|| ArtifactChange {
                 moves: Vec::new(),
                 places: (None, None),
-                lost: lost
+                lost: missing
                     .cloned()
                     .zip(new.catalog.as_ref())
-                    .map(|(why, catalog)| MissingArtifact::new(why, catalog.provider())),
+                    .map(|(reason, catalog)| MissingArtifact::new(reason, catalog.provider())),
             });
-        let text = |lookup: &RegionalLookup<'a>| {
-            lookup
-                .as_ref()
-                .ok()
-                .map(|lookup| format_artifact(&lookup.0))
-        };
+        let text = |lookup: &RegionalLookup<'a>| Some(format_fields(&lookup.as_ref().ok()?.0));
         change.moves.push(ArtifactReplacement {
             image: 0,
             region,
@@ -238,17 +224,17 @@ fn regional_changes<'a>(
             after: text(is),
         });
         // Keep the first known location.
-        let place = |side: &ProfileRevision<'a>, lookup: &RegionalLookup<'a>| {
-            side.place(
+        let place = |revision: &ProfileRevision<'a>, lookup: &RegionalLookup<'a>| {
+            revision.place(
                 lookup
                     .as_ref()
                     .map_or_else(NoArtifact::place, |lookup| Some(lookup.1))?,
             )
         };
-        let at = place(new, is).or(version.filter(|_| lost.is_some()));
+        let place_in_new = place(new, is).or(version.filter(|_| missing.is_some()));
         change.places = (
             change.places.0.or_else(|| place(old, was)),
-            change.places.1.or(at),
+            change.places.1.or(place_in_new),
         );
     }
     changes.into_values().collect()
@@ -256,43 +242,30 @@ fn regional_changes<'a>(
 
 /// Looks up the provider image in each region.
 fn look_up_regions<'a>(
-    (side, catalog): (&ProfileRevision<'a>, &Catalog<'a, 'a>),
+    (revision, catalog): (&ProfileRevision<'a>, &Catalog<'a, 'a>),
     artifacts: &RegionalArtifacts<'_, 'a, 'a, 'a>,
-    machine: &crate::gardener::matching::IndexedMachineType<'a, 'a>,
+    machine: &IndexedMachineType<'a, 'a>,
     regions: &[&str],
 ) -> Vec<RegionalLookup<'a>> {
-    let mut all = vec![Err(NoArtifact::Elsewhere); regions.len()];
+    let mut lookups = vec![Err(NoArtifact::Elsewhere); regions.len()];
     let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-    artifacts.of(machine.machine_type, architecture, |at, found| {
-        if let Some(answer) = all.get_mut(at) {
-            *answer = found.map(|flavor| {
+    artifacts.of(machine.machine_type, architecture, |index, candidate| {
+        if let Some(lookup) = lookups.get_mut(index) {
+            *lookup = candidate.map(|flavor| {
                 let artifact = catalog.artifact(flavor);
-                (
-                    side.artifact_fields(machine.machine_type, &artifact),
-                    flavor.at,
-                )
+                let fields =
+                    list_artifact_fields(revision.usable, Some(machine.machine_type), &artifact);
+                (fields, flavor.at)
             });
         }
     });
-    all
+    lookups
 }
 
 fn is_same_artifact(a: &RegionalLookup<'_>, b: &RegionalLookup<'_>) -> bool {
     match (a, b) {
-        (Ok((a, _)), Ok((b, _))) => a
-            .iter()
-            .map(|(field, value)| (field, **value))
-            .eq(b.iter().map(|(field, value)| (field, **value))),
+        (Ok((a, _)), Ok((b, _))) => a == b,
         (Err(_), Err(_)) => true,
         _ => false,
     }
-}
-
-/// Formats the fields that identify a provider image.
-pub(super) fn format_artifact(fields: &[(&'static str, Spanned<&str>)]) -> String {
-    fields
-        .iter()
-        .map(|(field, value)| format!("{field} {}", **value))
-        .collect::<Vec<_>>()
-        .join(", ")
 }

@@ -21,20 +21,13 @@ impl ProfileComparison<'_, '_> {
     /// The causes of a different Kubernetes update. `affected` holds the current version and both
     /// targets.
     pub(crate) fn kubernetes_causes(self, affected: &[&str]) -> Vec<ImpactCause> {
-        let mut found = Vec::new();
-        for name in affected {
-            found.extend(self.kubernetes_version_cause(name));
+        let find_cause = |name: &&str| self.kubernetes_version_cause(name);
+        let mut causes: Vec<_> = affected.iter().filter_map(find_cause).collect();
+        if causes.is_empty() {
+            let mut names = self.old.kubernetes.keys().chain(self.new.kubernetes.keys());
+            causes.extend(names.find_map(find_cause));
         }
-        if found.is_empty() {
-            found.extend(
-                self.old
-                    .kubernetes
-                    .keys()
-                    .chain(self.new.kubernetes.keys())
-                    .find_map(|name| self.kubernetes_version_cause(name)),
-            );
-        }
-        finish_causes(found)
+        finish_causes(causes)
     }
 
     fn kubernetes_version_cause(self, name: &str) -> Option<ImpactCause> {
@@ -54,12 +47,12 @@ impl ProfileComparison<'_, '_> {
         machine_type: Option<&str>,
         affected: &[(&str, &str)],
     ) -> Vec<ImpactCause> {
-        let mut found = self.strategy(image);
-        found.extend(self.version_causes(affected.iter().copied(), machine_type, true));
-        if found.is_empty() {
-            found = self.image_causes(image, machine_type, true);
+        let mut causes = self.strategy(image);
+        causes.extend(self.version_causes(affected.iter().copied(), machine_type, true));
+        if causes.is_empty() {
+            causes = self.image_causes(image, machine_type, true);
         }
-        finish_causes(found)
+        finish_causes(causes)
     }
 
     /// The causes of a different default image version.
@@ -69,11 +62,11 @@ impl ProfileComparison<'_, '_> {
         machine_type: Option<&str>,
         affected: &[(&str, &str)],
     ) -> Vec<ImpactCause> {
-        let mut found = self.version_causes(affected.iter().copied(), machine_type, false);
-        if found.is_empty() {
-            found = self.image_causes(image, machine_type, false);
+        let mut causes = self.version_causes(affected.iter().copied(), machine_type, false);
+        if causes.is_empty() {
+            causes = self.image_causes(image, machine_type, false);
         }
-        finish_causes(found)
+        finish_causes(causes)
     }
 
     /// The causes found in any version of an image.
@@ -81,37 +74,33 @@ impl ProfileComparison<'_, '_> {
         self,
         image: &str,
         machine_type: Option<&str>,
-        conditions: bool,
+        checks_requirements: bool,
     ) -> Vec<ImpactCause> {
-        let all = self.old.versions.keys().chain(self.new.versions.keys());
-        let image_versions = all
+        let versions = self.old.versions.keys().chain(self.new.versions.keys());
+        let image_versions = versions
             .filter(|(name, _)| name.eq_ignore_ascii_case(image))
             .copied();
-        self.version_causes(image_versions, machine_type, conditions)
+        self.version_causes(image_versions, machine_type, checks_requirements)
     }
 
     fn version_causes<'v>(
         self,
         versions: impl Iterator<Item = (&'v str, &'v str)>,
         machine_type: Option<&str>,
-        conditions: bool,
+        checks_requirements: bool,
     ) -> Vec<ImpactCause> {
-        let mut found = Vec::new();
+        let mut causes = Vec::new();
         for key in versions {
-            self.add_version_causes(key, machine_type, conditions, &mut found);
+            self.add_version_causes(key, machine_type, checks_requirements, &mut causes);
         }
-        found
+        causes
     }
 
     fn strategy(self, image: &str) -> Vec<ImpactCause> {
-        let strategy_in = |side: &ProfileRevision<'_>| {
-            let found = side
-                .usable
-                .profile
-                .machine_images
-                .iter()
-                .find(|entry| *entry.name == image);
-            found.map(|entry| Strategy::of(entry.update_strategy.value))
+        let strategy_in = |revision: &ProfileRevision<'_>| {
+            let mut images = revision.spec().machine_images.iter();
+            let entry = images.find(|entry| *entry.name == image);
+            entry.map(|entry| Strategy::of(entry.update_strategy.value))
         };
         match (strategy_in(self.old), strategy_in(self.new)) {
             (Some(before), Some(after)) if before != after => vec![ImpactCause::ChangedStrategy],
@@ -123,40 +112,47 @@ impl ProfileComparison<'_, '_> {
         self,
         key: (&str, &str),
         machine_type: Option<&str>,
-        conditions: bool,
-        found: &mut Vec<ImpactCause>,
+        checks_requirements: bool,
+        causes: &mut Vec<ImpactCause>,
     ) {
-        let at = |side: &ProfileRevision<'_>| side.versions.get(&key).copied();
-        let (before, after) = match (at(self.old), at(self.new)) {
+        let index = |revision: &ProfileRevision<'_>| revision.versions.get(&key).copied();
+        let (before, after) = match (index(self.old), index(self.new)) {
             (Some(before), Some(after)) => (before, after),
             (None, None) => return,
-            (Some(at), None) => return found.push(self.old.listed_by(at)),
-            (None, Some(at)) => return found.push(self.new.listed_by(at)),
+            (Some(index), None) => {
+                return causes.push(listed_by(&self.old.image_version(index).expirable));
+            }
+            (None, Some(index)) => {
+                return causes.push(listed_by(&self.new.image_version(index).expirable));
+            }
         };
-        let [was, is] = [(self.old, before), (self.new, after)]
-            .map(|(side, at)| side.matcher.versions()[at].version);
+        let (was, is) = (
+            self.old.image_version(before),
+            self.new.image_version(after),
+        );
         if self.state(&was.expirable) != self.state(&is.expirable) {
-            found.push(ImpactCause::ChangedDates);
+            causes.push(ImpactCause::ChangedDates);
         }
-        if conditions && self::image_requirements(was) != self::image_requirements(is) {
-            found.push(ImpactCause::ChangedConditions);
+        if checks_requirements && image_requirements(was) != image_requirements(is) {
+            causes.push(ImpactCause::ChangedConditions);
         }
-        let machine = |side: &ProfileRevision<'_>| side.machines.get(machine_type?).copied();
+        let machine =
+            |revision: &ProfileRevision<'_>| revision.machines.get(machine_type?).copied();
         let (Some(a), Some(b)) = (machine(self.old), machine(self.new)) else {
             return;
         };
         if select_flavor(self.old, a, before).0 != select_flavor(self.new, b, after).0
             || version_key(was).0 != version_key(is).0
         {
-            let [a, b] = [(self.old, a), (self.new, b)]
-                .map(|(side, at)| machine_key(side.matcher.machines()[at].machine_type));
-            let per_version =
-                selection_causes(a != b, version_key(was) != version_key(is), self.vocabulary);
-            found.extend(
-                per_version
-                    .into_iter()
-                    .map(|cause| self.new.attribute_flavor_change(is, cause)),
+            let machines = [self.old.machine_type(a), self.new.machine_type(b)].map(machine_key);
+            let is_version_changed = version_key(was) != version_key(is);
+            let selection = selection_causes(
+                machines[0] != machines[1],
+                is_version_changed,
+                self.vocabulary,
             );
+            let attribute = |cause| self.new.attribute_flavor_change(is, cause);
+            causes.extend(selection.into_iter().map(attribute));
         }
     }
 
@@ -188,13 +184,13 @@ pub(super) fn image_requirements<'a>(version: &MachineImageVersion<'a>) -> Image
 }
 
 /// Removes duplicates, keeping the order. Falls back to a changed list if there is no cause.
-fn finish_causes(mut found: Vec<ImpactCause>) -> Vec<ImpactCause> {
+fn finish_causes(mut causes: Vec<ImpactCause>) -> Vec<ImpactCause> {
     let mut seen = std::collections::BTreeSet::new();
-    found.retain(|cause| seen.insert(*cause));
-    if found.is_empty() {
-        found.push(ImpactCause::ChangedLists);
+    causes.retain(|cause| seen.insert(*cause));
+    if causes.is_empty() {
+        causes.push(ImpactCause::ChangedLists);
     }
-    found
+    causes
 }
 
 /// The possible causes of a change in compatibility or flavor selection.

@@ -4,6 +4,7 @@ use std::fmt;
 use std::ops::{Deref, DerefMut};
 
 use super::{Impact, ImpactCause, ImpactDetail};
+use crate::analysis::forecast::FlavorValues;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
@@ -76,9 +77,9 @@ pub(crate) struct Lifecycle {
 }
 
 impl<'a> Change<'a> {
-    pub(crate) fn new(what: ImpactDetail<'a>, causes: Vec<ImpactCause>) -> Self {
+    pub(crate) fn new(detail: ImpactDetail<'a>, causes: Vec<ImpactCause>) -> Self {
         Self {
-            impact: Impact::new(what, causes),
+            impact: Impact::new(detail, causes),
             before: None,
             after: None,
             risk: None,
@@ -115,6 +116,14 @@ impl DerefMut for Change<'_> {
 }
 
 impl ChangeValue {
+    pub(super) fn from_flavors(flavors: &[FlavorValues<'_>]) -> Self {
+        let format = |(name, values): &(&str, Vec<&str>)| format!("{name}={}", values.join("|"));
+        let flavors = flavors
+            .iter()
+            .map(|flavor| flavor.iter().map(format).collect());
+        Self::Flavors(flavors.collect())
+    }
+
     /// The version that a maintenance window updates to, unless it fails.
     pub(crate) fn target(&self) -> Option<&str> {
         match self {

@@ -1,16 +1,15 @@
 //! Compares compatibility, flavor selection and default images. Equivalent machine types and image
 //! versions are grouped and compared once.
 
-use std::collections::BTreeMap;
-
 use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
 use crate::analysis::impact::revision::{machine_key, select_flavor, version_key};
 use crate::analysis::impact::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
-    ProfileRevision,
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
+use crate::analysis::messages::group_by_key;
 use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::source::Place;
+use crate::base::model::cursor::Spanned;
+
 use crate::gardener::matching::{self, ImageRequest, default_image};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
@@ -32,157 +31,94 @@ pub(super) struct ImageVersionGroup<'a> {
     pub changed: bool,
 }
 
-/// Adds the impacts to `found`, and returns the groups of machine types that both revisions have.
+/// Adds the impacts to `changes`, and returns the groups of machine types that both revisions have.
 pub(super) fn compare_compatibility<'a>(
-    choice: ProfileComparison<'_, 'a>,
-    found: &mut Vec<Change<'a>>,
+    comparison: ProfileComparison<'_, 'a>,
+    changes: &mut Vec<Change<'a>>,
 ) -> Vec<MachineTypeGroup<'a>> {
-    let ProfileComparison {
-        old,
-        new,
-        vocabulary,
-        ..
-    } = choice;
-    let (machines, versions) = (
-        group_machine_types(old, new),
-        group_image_versions(old, new),
-    );
-    let mut collected = CompatibilityImpacts::default();
+    let machines = group_machine_types(comparison.old, comparison.new);
+    let versions = group_image_versions(comparison.old, comparison.new);
+    // Changes that differ only in their machine types are merged.
+    let mut keyed = Vec::new();
     for machine in &machines {
-        for (at, version) in versions.iter().enumerate() {
-            if let Some(impact) = compare_pair(old, new, machine, version, vocabulary) {
-                collected.add(machine.own, Some(at), impact);
-            }
-        }
-        for impact in compare_defaults(choice, machine) {
-            collected.add(machine.own, None, impact);
+        let pairs = versions.iter().enumerate().filter_map(|(index, version)| {
+            Some((Some(index), compare_pair(comparison, machine, version)?))
+        });
+        let defaults = compare_defaults(comparison, machine).into_iter();
+        for (version, change) in pairs.chain(defaults.map(|change| (None, change))) {
+            let subject = (
+                machine.own,
+                version,
+                change.entry.clone(),
+                change.old,
+                change.new,
+            );
+            let effect = (change.kind(), change.causes.clone());
+            let values = [change.before.clone(), change.after.clone()];
+            keyed.push(((subject, effect, values), change));
         }
     }
-    found.extend(collected.all);
+    for (_, group) in group_by_key(keyed) {
+        changes.extend(group.into_iter().reduce(|mut merged, change| {
+            merged.machine_types.extend(&change.machine_types);
+            merged
+        }));
+    }
     machines
-}
-
-/// Merges impacts that differ only in their machine types.
-#[derive(Default)]
-struct CompatibilityImpacts<'a> {
-    all: Vec<Change<'a>>,
-    by_key: BTreeMap<CompatibilityKey<'a>, usize>,
-}
-
-/// Whether the profile defines the machine types itself, the version group, and the impact's entry,
-/// kind, causes, values and locations.
-type CompatibilityKey<'a> = (
-    bool,
-    Option<usize>,
-    Option<ImpactEntry<'a>>,
-    ImpactKind,
-    Vec<ImpactCause>,
-    [Option<ChangeValue>; 2],
-    [Option<Place>; 2],
-);
-
-impl<'a> CompatibilityImpacts<'a> {
-    fn add(&mut self, own: bool, version: Option<usize>, impact: Change<'a>) {
-        let outcome = [impact.before.clone(), impact.after.clone()];
-        let key = (
-            own,
-            version,
-            impact.entry.clone(),
-            impact.kind(),
-            impact.causes.clone(),
-            outcome,
-            [impact.old, impact.new],
-        );
-        let at = *self.by_key.entry(key).or_insert(self.all.len());
-        match self.all.get_mut(at) {
-            Some(known) => known.machine_types.extend(&impact.machine_types),
-            None => self.all.push(impact),
-        }
-    }
 }
 
 fn group_machine_types<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
 ) -> Vec<MachineTypeGroup<'a>> {
-    let mut groups: Vec<MachineTypeGroup<'a>> = Vec::new();
-    let mut by_key = BTreeMap::new();
-    for (name, at) in &new.machines {
-        let Some(before) = old.machines.get(name) else {
-            continue;
-        };
-        let [(a, row_a), (b, row_b)] = [(old, *before), (new, *at)].map(|(side, at)| {
-            let machine = &side.matcher.machines()[at];
-            let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-            (
-                machine,
-                side.catalog
-                    .as_ref()
-                    .map(|catalog| catalog.machine_row(machine.machine_type, architecture)),
-            )
-        });
-        let texts = [a, b].map(|machine| machine_key(machine.machine_type));
-        let changed = texts[0] != texts[1];
-        let own = !b.machine_type.name.span.is_elsewhere();
-        let key = (
-            a.class,
-            b.class,
-            a.architecture,
-            b.architecture,
-            texts,
-            row_a,
-            row_b,
-            own,
-        );
-        let group = *by_key.entry(key).or_insert_with(|| {
-            groups.push(MachineTypeGroup {
-                names: Vec::new(),
-                old: *before,
-                new: *at,
-                changed,
-                own,
-            });
-            groups.len() - 1
-        });
-        if let Some(group) = groups.get_mut(group) {
-            group.names.push(name);
-        }
-    }
+    let describe = |revision: &ProfileRevision<'a>, index: usize| {
+        let machine = &revision.matcher.machines()[index];
+        let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
+        let catalog = revision.catalog.as_ref();
+        let row = catalog.map(|catalog| catalog.machine_row(machine.machine_type, architecture));
+        (machine.class, machine.architecture, row)
+    };
+    let keyed = new.machines.iter().filter_map(|(&name, &index)| {
+        let previous = *old.machines.get(name)?;
+        let machine_type = new.machine_type(index);
+        let keys = [old.machine_type(previous), machine_type].map(machine_key);
+        let own = !machine_type.name.span.is_elsewhere();
+        let key = (describe(old, previous), describe(new, index), keys, own);
+        Some((key, (name, previous, index)))
+    });
+    let groups = group_by_key(keyed).into_iter();
     groups
+        .map(|((_, _, keys, own), members)| MachineTypeGroup {
+            names: members.iter().map(|(name, ..)| *name).collect(),
+            old: members[0].1,
+            new: members[0].2,
+            changed: keys[0] != keys[1],
+            own,
+        })
+        .collect()
 }
 
 fn group_image_versions<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
 ) -> Vec<ImageVersionGroup<'a>> {
-    let mut groups: Vec<ImageVersionGroup<'a>> = Vec::new();
-    let mut by_key = BTreeMap::new();
-    for (name, at) in &new.versions {
-        let Some(before) = old.versions.get(name) else {
-            continue;
-        };
-        let (a, b) = (
-            &old.matcher.versions()[*before],
-            &new.matcher.versions()[*at],
-        );
-        let texts = [a, b].map(|version| version_key(version.version));
-        let changed = texts[0] != texts[1];
-        let group = *by_key
-            .entry((a.class, b.class, texts, is_own(b.version)))
-            .or_insert_with(|| {
-                groups.push(ImageVersionGroup {
-                    names: Vec::new(),
-                    old: *before,
-                    new: *at,
-                    changed,
-                });
-                groups.len() - 1
-            });
-        if let Some(group) = groups.get_mut(group) {
-            group.names.push(*name);
-        }
-    }
+    let keyed = new.versions.iter().filter_map(|(&name, &index)| {
+        let previous = *old.versions.get(&name)?;
+        let before = &old.matcher.versions()[previous];
+        let after = &new.matcher.versions()[index];
+        let keys = [before.version, after.version].map(version_key);
+        let key = (before.class, after.class, keys, is_own(after.version));
+        Some((key, (name, previous, index)))
+    });
+    let groups = group_by_key(keyed).into_iter();
     groups
+        .map(|((_, _, keys, _), members)| ImageVersionGroup {
+            names: members.iter().map(|(name, ..)| *name).collect(),
+            old: members[0].1,
+            new: members[0].2,
+            changed: keys[0] != keys[1],
+        })
+        .collect()
 }
 
 /// Whether the profile defines a version itself, rather than inheriting it.
@@ -191,17 +127,16 @@ pub(super) fn is_own(version: &MachineImageVersion<'_>) -> bool {
 }
 
 fn compare_pair<'a>(
-    old: &ProfileRevision<'a>,
-    new: &ProfileRevision<'a>,
+    comparison: ProfileComparison<'_, 'a>,
     machine: &MachineTypeGroup<'a>,
     version: &ImageVersionGroup<'a>,
-    vocabulary: &[ImpactCause],
 ) -> Option<Change<'a>> {
-    let ((fitted, before), (compatible, after)) = (
+    let (old, new, vocabulary) = (comparison.old, comparison.new, comparison.vocabulary);
+    let ((was_compatible, before), (is_compatible, after)) = (
         select_flavor(old, machine.old, version.old),
         select_flavor(new, machine.new, version.new),
     );
-    let what = match (fitted, compatible) {
+    let detail = match (was_compatible, is_compatible) {
         (true, false) => ImpactDetail::Incompatible,
         (false, true) => ImpactDetail::Compatible,
         // Getting flavors through a conversion is not a change in itself. Provider images are
@@ -212,83 +147,69 @@ fn compare_pair<'a>(
         (true, true) if before != after => ImpactDetail::Flavor,
         _ => return None,
     };
-    let version_at = |side: &ProfileRevision<'a>, at: usize| side.matcher.versions()[at].version;
-    let (was, is) = (version_at(old, version.old), version_at(new, version.new));
+    let (was, is) = (
+        old.image_version(version.old),
+        new.image_version(version.new),
+    );
     let causes = selection_causes(machine.changed, version.changed, vocabulary)
         .into_iter()
         .map(|cause| new.attribute_flavor_change(is, cause));
-    let mut impact = Change::new(what, causes.collect());
-    impact.machine_types.clone_from(&machine.names);
-    impact.images.clone_from(&version.names);
-    (impact.before, impact.after) = (before, after);
-    let span = |side: &ProfileRevision<'a>,
-                machine_at: usize,
-                (version_at, other): (usize, &MachineImageVersion<'_>)| {
-        let definition = side
-            .usable
-            .profile
-            .machine_capabilities
-            .first()
-            .map(|definition| definition.name.span);
-        let version_of = side.matcher.versions()[version_at].version;
+    let mut change = Change::new(detail, causes.collect());
+    change.machine_types.clone_from(&machine.names);
+    change.images.clone_from(&version.names);
+    (change.before, change.after) = (before, after);
+    let locate = |revision: &ProfileRevision<'a>,
+                  machine_index,
+                  entry: &MachineImageVersion<'a>,
+                  other: &MachineImageVersion<'a>| {
         let span = if version.changed {
-            side.provided_at(version_of, other)
-                .unwrap_or(version_of.version().span)
+            revision.provided_at(entry, other)
         } else if machine.changed {
-            side.matcher.machines()[machine_at].machine_type.name.span
+            Some(revision.machine_type(machine_index).name.span)
         } else {
-            definition.unwrap_or(version_of.version().span)
+            let definition = revision.spec().machine_capabilities.first();
+            definition.map(|definition| definition.name.span)
         };
-        side.place(span)
+        revision.place(span.unwrap_or(entry.version().span))
     };
-    impact.old = span(old, machine.old, (version.old, is));
-    impact.new = span(new, machine.new, (version.new, was));
-    Some(impact)
+    change.old = locate(old, machine.old, was, is);
+    change.new = locate(new, machine.new, is, was);
+    Some(change)
 }
 
 /// Compares the default version of each image, and the default image.
 fn compare_defaults<'a>(
-    choice: ProfileComparison<'_, 'a>,
+    comparison: ProfileComparison<'_, 'a>,
     machine: &MachineTypeGroup<'a>,
 ) -> Vec<Change<'a>> {
-    let ProfileComparison { old, new, now, .. } = choice;
-    let chosen = |side: &ProfileRevision<'a>, at: usize, image: Option<&str>| {
-        let machine = &side.matcher.machines()[at];
+    let ProfileComparison { old, new, now, .. } = comparison;
+    let find_default = |revision: &ProfileRevision<'a>, index: usize, image: Option<&str>| {
+        let machine = &revision.matcher.machines()[index];
         let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-        let wanted = ImageRequest {
+        let request = ImageRequest {
             image,
             version: None,
             architecture,
             in_place: false,
             demand: None,
         };
-        match default_image(side.matcher, Some(machine), wanted, now) {
+        match default_image(revision.matcher, Some(machine), request, now) {
             Ok(matching::DefaultImageVersion::Chosen { version, .. }) => {
                 Some((*version.image.name, version.version.version()))
             }
             Ok(matching::DefaultImageVersion::Kept) | Err(_) => None,
         }
     };
-    let mut found = Vec::new();
-    let names = new
-        .usable
-        .profile
-        .machine_images
-        .iter()
-        .map(|image| *image.name);
-    let both = names.filter(|name| {
-        old.usable
-            .profile
-            .machine_images
-            .iter()
-            .any(|image| image.name.value == *name)
-    });
+    let mut changes = Vec::new();
+    let names = new.spec().machine_images.iter().map(|image| *image.name);
+    let old_images = &old.spec().machine_images;
+    let both = names.filter(|name| old_images.iter().any(|image| *image.name == *name));
     for image in std::iter::once(None).chain(both.map(Some)) {
         let (before, after) = (
-            chosen(old, machine.old, image),
-            chosen(new, machine.new, image),
+            find_default(old, machine.old, image),
+            find_default(new, machine.new, image),
         );
-        let key = |default: &Option<(&'a str, crate::base::model::cursor::Spanned<&'a str>)>| {
+        let key = |default: &Option<(&'a str, Spanned<&'a str>)>| {
             default.map(|(image, version)| (image, version.value))
         };
         if key(&before) == key(&after) {
@@ -298,21 +219,22 @@ fn compare_defaults<'a>(
         let image_name = image
             .or_else(|| affected.first().map(|(image, _)| *image))
             .unwrap_or_default();
-        let causes = choice.default_causes(image_name, machine.names.first().copied(), &affected);
-        let mut impact = Change::new(ImpactDetail::Default, causes);
-        impact.machine_types.clone_from(&machine.names);
-        impact.images = image.map(|name| (name, "")).into_iter().collect();
-        impact.entry = image.map(|name| ImpactEntry::new(ImpactEntryKind::MachineImage, name));
-        let text = |default: &Option<(&str, crate::base::model::cursor::Spanned<&str>)>| {
+        let causes =
+            comparison.default_causes(image_name, machine.names.first().copied(), &affected);
+        let mut change = Change::new(ImpactDetail::Default, causes);
+        change.machine_types.clone_from(&machine.names);
+        change.images = image.map(|name| (name, "")).into_iter().collect();
+        change.entry = image.map(|name| ImpactEntry::new(ImpactEntryKind::MachineImage, name));
+        let text = |default: &Option<(&str, Spanned<&str>)>| {
             default.map(|(image, version)| ChangeValue::Image {
                 name: image.to_owned(),
                 version: version.value.to_owned(),
             })
         };
-        (impact.before, impact.after) = (text(&before), text(&after));
-        impact.old = before.and_then(|(_, version)| old.place(version.span));
-        impact.new = after.and_then(|(_, version)| new.place(version.span));
-        found.push(impact);
+        (change.before, change.after) = (text(&before), text(&after));
+        change.old = before.and_then(|(_, version)| old.place(version.span));
+        change.new = after.and_then(|(_, version)| new.place(version.span));
+        changes.push(change);
     }
-    found
+    changes
 }

@@ -7,7 +7,10 @@ use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, Lifecycle,
     ProfileRevision,
 };
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use crate::base::model::cloudprofile::{
+    Capability, CapabilityDefinition, CloudProfile, ExpirableVersion,
+};
+use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
@@ -21,29 +24,29 @@ pub(super) fn compare_entries<'a>(
     new: &ProfileRevision<'a>,
     vocabulary: &[ImpactCause],
     now: Time,
-    found: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Change<'a>>,
 ) {
-    let regions = new.usable.profile.regions.iter().map(|region| *region.name);
+    let regions = new.spec().regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions
         .filter(|name| old.offer.region(name).is_some())
         .collect();
     let (before, after) = (
-        index_entries(&old.usable.profile, &in_both),
-        index_entries(&new.usable.profile, &in_both),
+        index_entries(old.spec(), &in_both),
+        index_entries(new.spec(), &in_both),
     );
     for (key, (span, _)) in &before {
         if !after.contains_key(key) {
-            let mut impact = entry_impact(ImpactDetail::Removed, *key);
-            impact.old = old.place(*span);
-            found.push(impact);
+            let mut change = entry_impact(ImpactDetail::Removed, *key);
+            change.old = old.place(*span);
+            changes.push(change);
         }
     }
     for (key, (span, version)) in &after {
         let Some((span_before, before)) = before.get(key) else {
-            let mut impact = entry_impact(ImpactDetail::Added, *key);
-            impact.new = new.place(*span);
-            impact.after = version.map(|version| describe_lifecycle(version, now));
-            found.push(impact);
+            let mut change = entry_impact(ImpactDetail::Added, *key);
+            change.new = new.place(*span);
+            change.after = version.map(|version| describe_lifecycle(version, now));
+            changes.push(change);
             continue;
         };
         if let (Some(before), Some(after)) = (before, version) {
@@ -52,107 +55,75 @@ pub(super) fn compare_entries<'a>(
                 describe_lifecycle(after, now),
             );
             if was != is {
-                let mut impact = entry_impact(ImpactDetail::Classification, *key);
-                impact.causes = vec![ImpactCause::ChangedDates];
-                (impact.before, impact.after) = (Some(was), Some(is));
-                (impact.old, impact.new) = (
+                let mut change = entry_impact(ImpactDetail::Classification, *key);
+                change.causes = vec![ImpactCause::ChangedDates];
+                (change.before, change.after) = (Some(was), Some(is));
+                (change.old, change.new) = (
                     old.place(date_span(*span_before, before)),
                     new.place(date_span(*span, after)),
                 );
-                found.push(impact);
+                changes.push(change);
             }
         }
     }
-    self::compare_capabilities(old, new, vocabulary, found);
+    compare_capabilities(old, new, vocabulary, changes);
 }
 
 fn entry_impact<'a>(
-    what: ImpactDetail<'a>,
+    detail: ImpactDetail<'a>,
     (list, (image, name)): (ImpactEntryKind, (&'a str, &'a str)),
 ) -> Change<'a> {
-    let mut impact = Change::new(what, vec![ImpactCause::ChangedLists]);
+    let mut change = Change::new(detail, vec![ImpactCause::ChangedLists]);
     match list {
-        ImpactEntryKind::ImageVersion => impact.images.push((image, name)),
-        ImpactEntryKind::MachineType => impact.machine_types.push(name),
-        ImpactEntryKind::VolumeType => impact.volume_types.push(name),
-        ImpactEntryKind::Region => impact.regions.push(name),
-        ImpactEntryKind::Zone | ImpactEntryKind::AccessRestriction => impact.regions.push(image),
+        ImpactEntryKind::ImageVersion => change.images.push((image, name)),
+        ImpactEntryKind::MachineType => change.machine_types.push(name),
+        ImpactEntryKind::VolumeType => change.volume_types.push(name),
+        ImpactEntryKind::Region => change.regions.push(name),
+        ImpactEntryKind::Zone | ImpactEntryKind::AccessRestriction => change.regions.push(image),
         _ => {}
     }
-    impact.entry = Some(ImpactEntry::nested(list, image, name));
-    impact
+    change.entry = Some(ImpactEntry::nested(list, image, name));
+    change
 }
 
 fn index_entries<'p, 'a>(
     profile: &'p CloudProfile<'a>,
     in_both: &BTreeSet<&str>,
 ) -> BTreeMap<(ImpactEntryKind, (&'a str, &'a str)), ListedEntry<'p, 'a>> {
-    let mut all: BTreeMap<(ImpactEntryKind, (&'a str, &'a str)), ListedEntry<'p, 'a>> =
-        BTreeMap::new();
+    use ImpactEntryKind as Kind;
+
+    let mut entries = BTreeMap::new();
+    let mut add = |kind, owner, name: Spanned<&'a str>, version| {
+        entries.insert((kind, (owner, *name)), (name.span, version));
+    };
     for version in profile.kubernetes_versions.iter() {
-        all.insert(
-            (ImpactEntryKind::KubernetesVersion, ("", *version.version)),
-            (version.version.span, Some(version)),
-        );
+        add(Kind::KubernetesVersion, "", version.version, Some(version));
     }
     for image in profile.machine_images.iter() {
-        all.insert(
-            (ImpactEntryKind::MachineImage, ("", *image.name)),
-            (image.name.span, None),
-        );
-        for version in image.versions.iter() {
-            all.insert(
-                (
-                    ImpactEntryKind::ImageVersion,
-                    (*image.name, *version.version()),
-                ),
-                (version.version().span, Some(&version.expirable)),
-            );
+        add(Kind::MachineImage, "", image.name, None);
+        for entry in image.versions.iter().map(|version| &version.expirable) {
+            add(Kind::ImageVersion, *image.name, entry.version, Some(entry));
         }
     }
     for machine_type in profile.machine_types.iter() {
-        all.insert(
-            (ImpactEntryKind::MachineType, ("", *machine_type.name)),
-            (machine_type.name.span, None),
-        );
+        add(Kind::MachineType, "", machine_type.name, None);
     }
     for volume_type in profile.volume_types.iter() {
-        all.insert(
-            (ImpactEntryKind::VolumeType, ("", *volume_type.name)),
-            (volume_type.name.span, None),
-        );
+        add(Kind::VolumeType, "", volume_type.name, None);
     }
     for region in profile.regions.iter() {
-        all.insert(
-            (ImpactEntryKind::Region, ("", *region.name)),
-            (region.name.span, None),
-        );
+        add(Kind::Region, "", region.name, None);
         // The zones of an added or removed region are not reported separately.
-        for zone in region
-            .zones
-            .iter()
-            .filter(|_| in_both.contains(&*region.name))
-        {
-            all.insert(
-                (ImpactEntryKind::Zone, (*region.name, *zone.name)),
-                (zone.name.span, None),
-            );
-        }
-        for restriction in region
-            .access_restrictions
-            .iter()
-            .filter(|_| in_both.contains(&*region.name))
-        {
-            all.insert(
-                (
-                    ImpactEntryKind::AccessRestriction,
-                    (*region.name, restriction.value),
-                ),
-                (restriction.span, None),
-            );
+        if in_both.contains(&*region.name) {
+            for zone in region.zones.iter() {
+                add(Kind::Zone, *region.name, zone.name, None);
+            }
+            for restriction in region.access_restrictions.iter() {
+                add(Kind::AccessRestriction, *region.name, *restriction, None);
+            }
         }
     }
-    all
+    entries
 }
 
 /// The location of a version's dates. If a NamespacedCloudProfile overrides only the date, that is
@@ -181,11 +152,11 @@ fn compare_capabilities<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-    found: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Change<'a>>,
 ) {
     let (before, after) = (
-        &old.usable.profile.machine_capabilities,
-        &new.usable.profile.machine_capabilities,
+        &old.spec().machine_capabilities,
+        &new.spec().machine_capabilities,
     );
     // Reordering is reported later, when its effects are known.
     let causes: Vec<ImpactCause> = causes
@@ -196,25 +167,19 @@ fn compare_capabilities<'a>(
     if causes.is_empty() {
         return;
     }
-    let mut impact = capabilities_impact(old, new, &causes);
+    let mut change = capabilities_impact(old, new, &causes);
     if causes.contains(&ImpactCause::AddedValue) {
         // A flavor or machine type that omits a capability supports its new values implicitly.
-        let gained: Vec<&str> = after
-            .iter()
-            .filter(|definition| {
-                let known = before
-                    .iter()
-                    .find(|known| known.name.value == definition.name.value);
-                known.is_some_and(|known| {
-                    definition
-                        .values
-                        .iter()
-                        .any(|value| !known.values.iter().any(|old| old.value == value.value))
-                })
+        let gains_value = |definition: &&CapabilityDefinition<'a>| {
+            let known = before.iter().find(|known| *known.name == *definition.name);
+            known.is_some_and(|known| {
+                let mut values = definition.values.iter();
+                values.any(|value| !known.values.iter().any(|old| old.value == value.value))
             })
-            .map(|definition| *definition.name)
-            .collect();
-        let claims = |capabilities: &[crate::base::model::cloudprofile::Capability<'_>]| {
+        };
+        let gained = after.iter().filter(gains_value);
+        let gained: Vec<&str> = gained.map(|definition| *definition.name).collect();
+        let omits_gained = |capabilities: &[Capability<'_>]| {
             gained.iter().any(|name| {
                 !capabilities
                     .iter()
@@ -222,25 +187,24 @@ fn compare_capabilities<'a>(
             })
         };
         let types = new
-            .usable
-            .profile
+            .spec()
             .machine_types
             .iter()
-            .filter(|machine| claims(&machine.capabilities));
-        impact.machine_types = types.map(|machine| *machine.name).collect();
-        for image in new.usable.profile.machine_images.iter() {
+            .filter(|machine| omits_gained(&machine.capabilities));
+        change.machine_types = types.map(|machine| *machine.name).collect();
+        for image in new.spec().machine_images.iter() {
             for version in image.versions.iter() {
                 if version
                     .capability_flavors
                     .iter()
-                    .any(|flavor| claims(&flavor.capabilities))
+                    .any(|flavor| omits_gained(&flavor.capabilities))
                 {
-                    impact.images.push((*image.name, *version.version()));
+                    change.images.push((*image.name, *version.version()));
                 }
             }
         }
     }
-    found.push(impact);
+    changes.push(change);
 }
 
 /// Reports reordered capability definitions, with the affected machine types and images.
@@ -248,23 +212,23 @@ pub(super) fn report_reordering<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-    found: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Change<'a>>,
 ) {
     if !causes.contains(&ImpactCause::ReorderedVocabulary) {
         return;
     }
-    let mut impact = capabilities_impact(old, new, &[ImpactCause::ReorderedVocabulary]);
+    let mut change = capabilities_impact(old, new, &[ImpactCause::ReorderedVocabulary]);
     let (mut machine_types, mut images) = (BTreeSet::new(), BTreeSet::new());
-    for other in found
+    for other in changes
         .iter()
         .filter(|other| other.causes.contains(&ImpactCause::ReorderedVocabulary))
     {
         machine_types.extend(other.machine_types.iter().copied());
         images.extend(other.images.iter().copied());
     }
-    impact.machine_types.extend(machine_types);
-    impact.images.extend(images);
-    found.push(impact);
+    change.machine_types.extend(machine_types);
+    change.images.extend(images);
+    changes.push(change);
 }
 
 fn capabilities_impact<'a>(
@@ -284,7 +248,7 @@ fn capabilities_impact<'a>(
         causes,
         [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]
     );
-    let mut impact = Change::new(
+    let mut change = Change::new(
         if format {
             ImpactDetail::Format
         } else {
@@ -292,15 +256,15 @@ fn capabilities_impact<'a>(
         },
         causes.to_vec(),
     );
-    (impact.before, impact.after) = (text(&old.usable.profile), text(&new.usable.profile));
-    let place = |side: &ProfileRevision<'a>| {
-        let definitions = &side.usable.profile.machine_capabilities;
-        side.place(
+    (change.before, change.after) = (text(old.spec()), text(new.spec()));
+    let place = |revision: &ProfileRevision<'a>| {
+        let definitions = &revision.spec().machine_capabilities;
+        revision.place(
             definitions
                 .first()
-                .map_or(side.usable.profile.at, |definition| definition.name.span),
+                .map_or(revision.spec().at, |definition| definition.name.span),
         )
     };
-    (impact.old, impact.new) = (place(old), place(new));
-    impact
+    (change.old, change.new) = (place(old), place(new));
+    change
 }

@@ -129,24 +129,19 @@ fn compare_changed_shoot<'a>(
         item: items[side],
         shoot: &shoots[side],
     });
-    let all = locate_regressions(
-        find_regressions(forecasters, [old, new], None),
-        new.item,
-        new.shoot,
-        true,
-    );
+    let compare = |subject: ForecastSubject<'_, 'a>| {
+        let regressions = find_regressions(forecasters, [old, subject], None);
+        locate_regressions(regressions, new.item, subject.shoot, true)
+    };
+    let all = compare(new);
     if all.is_empty() || !keeps_profile {
         return [Vec::new(), all];
     }
-    let unchanged = locate_regressions(
-        find_regressions(forecasters, [old, old], None),
-        new.item,
-        old.shoot,
-        true,
-    );
-    let key = |found: &PoolRegression<'a>| (found.regression.harm.kind(), found.affected.pool);
-    let (by_profile, by_shoot) =
-        (all.into_iter()).partition(|found| unchanged.iter().any(|known| key(known) == key(found)));
+    let unchanged = compare(old);
+    let key =
+        |located: &PoolRegression<'a>| (located.regression.harm.kind(), located.affected.pool);
+    let (by_profile, by_shoot) = (all.into_iter())
+        .partition(|located| unchanged.iter().any(|known| key(known) == key(located)));
     [by_profile, by_shoot]
 }
 
@@ -180,17 +175,10 @@ pub(super) fn collect_risks<'a>(
     regressions: &[PoolRegression<'a>],
     profile: &ProfileRevision<'a>,
 ) -> Vec<ShootRisk<'a>> {
-    let described = regressions.iter().map(|found| {
-        let risk = describe_regression(found, profile);
-        (
-            (
-                risk.kind,
-                risk.date,
-                risk.effect.clone(),
-                risk.entries.first().cloned(),
-            ),
-            risk,
-        )
+    let described = regressions.iter().map(|located| {
+        let risk = describe_regression(located, profile);
+        let entry = risk.entries.first().cloned();
+        ((risk.kind, risk.date, risk.effect.clone(), entry), risk)
     });
     let merge = |(_, risks): (_, Vec<ShootRisk<'a>>)| {
         risks.into_iter().reduce(|mut merged, risk| {

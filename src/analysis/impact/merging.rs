@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::{
-    ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactEntry, ImpactKind,
+    AffectedPool, ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactEntry, ImpactKind,
     MissingUpgradePath, RejectionScope,
 };
 use crate::base::model::natural::{compare_naturally, natural_all};
@@ -23,39 +23,39 @@ struct ImpactMergeKey<'a> {
     artifacts: Vec<ArtifactReplacement<'a>>,
 }
 
-fn merge_key<'a>(impact: &Change<'a>) -> ImpactMergeKey<'a> {
-    let is_merged = is_per_pool(impact);
-    let mut artifacts = impact.moves().to_vec();
+fn merge_key<'a>(change: &Change<'a>) -> ImpactMergeKey<'a> {
+    let is_merged = is_per_pool(change);
+    let mut artifacts = change.moves().to_vec();
     artifacts.sort_unstable();
     ImpactMergeKey {
-        kind: impact.kind(),
-        causes: impact.causes.clone(),
-        entry: impact.entry.clone(),
-        outcome: (impact.before.clone(), impact.after.clone()),
-        stuck: impact.missing_upgrade_path().cloned(),
+        kind: change.kind(),
+        causes: change.causes.clone(),
+        entry: change.entry.clone(),
+        outcome: (change.before.clone(), change.after.clone()),
+        stuck: change.missing_upgrade_path().cloned(),
         refusal: (
-            impact.rejection_scope(),
-            impact.missing().map(|missing| missing.why.code()),
+            change.rejection_scope(),
+            change.missing().map(|missing| missing.why.code()),
         ),
         machine_types: if is_merged {
             Vec::new()
         } else {
-            impact.machine_types.clone()
+            change.machine_types.clone()
         },
         // A removed entry is one impact for all images, whereas incompatibility is per version.
-        images: if is_merged && impact.entry.is_some() {
+        images: if is_merged && change.entry.is_some() {
             Vec::new()
         } else {
-            impact.images.clone()
+            change.images.clone()
         },
         artifacts,
     }
 }
 
 /// Whether the impact is computed per worker pool and merged afterwards.
-fn is_per_pool(impact: &Change<'_>) -> bool {
+fn is_per_pool(change: &Change<'_>) -> bool {
     matches!(
-        impact.kind(),
+        change.kind(),
         ImpactKind::Impossible | ImpactKind::Maintenance
     )
 }
@@ -77,13 +77,13 @@ pub(crate) struct ChangeMerger<'a> {
 
 impl<'a> ChangeMerger<'a> {
     /// Starts with the impacts of a parent profile.
-    pub(crate) fn from_parent(all: Vec<Change<'a>>) -> Self {
+    pub(crate) fn from_parent(changes: Vec<Change<'a>>) -> Self {
         let mut by_key = BTreeMap::new();
-        for (at, impact) in all.iter().enumerate() {
-            by_key.entry(merge_key(impact)).or_insert(at);
+        for (index, change) in changes.iter().enumerate() {
+            by_key.entry(merge_key(change)).or_insert(index);
         }
         Self {
-            all,
+            all: changes,
             by_key,
             ..Self::default()
         }
@@ -92,184 +92,188 @@ impl<'a> ChangeMerger<'a> {
     /// Moves the impacts of an unchanged NamespacedCloudProfile to its parent. Those that concern
     /// its `own` entries remain in `child`.
     pub(crate) fn take(&mut self, child: &mut Vec<Change<'a>>, own: impl Fn(&Change<'a>) -> bool) {
-        for impact in std::mem::take(child) {
-            let Some(impact) = self.add_if(impact, is_per_pool) else {
+        for change in std::mem::take(child) {
+            let Some(change) = self.add_if(change, is_per_pool) else {
                 continue;
             };
-            let own = own(&impact);
-            if own && impact.causes.contains(&ImpactCause::ReorderedVocabulary) {
+            let own = own(&change);
+            if own && change.causes.contains(&ImpactCause::ReorderedVocabulary) {
                 self.machine_types
-                    .extend(impact.machine_types.iter().copied());
-                self.images.extend(impact.images.iter().copied());
+                    .extend(change.machine_types.iter().copied());
+                self.images.extend(change.images.iter().copied());
             }
-            if own || !impact.pools.is_empty() {
-                child.push(impact);
+            if own || !change.pools.is_empty() {
+                child.push(change);
             }
         }
     }
 
-    pub(super) fn add(&mut self, impact: Change<'a>) {
-        self.add_if(impact, |_| true);
+    pub(super) fn add(&mut self, change: Change<'a>) {
+        self.add_if(change, |_| true);
     }
 
-    /// Merges an impact into one with the same key, or adds it if `may` allows. Otherwise returns
+    /// Merges an impact into one with the same key, or adds it if `may_add` allows. Otherwise returns
     /// it.
     fn add_if(
         &mut self,
-        impact: Change<'a>,
-        may: impl Fn(&Change<'a>) -> bool,
+        change: Change<'a>,
+        may_add: impl Fn(&Change<'a>) -> bool,
     ) -> Option<Change<'a>> {
-        let key = merge_key(&impact);
-        match self.by_key.get(&key).and_then(|at| self.all.get_mut(*at)) {
+        let key = merge_key(&change);
+        match self
+            .by_key
+            .get(&key)
+            .and_then(|index| self.all.get_mut(*index))
+        {
             Some(known) => {
                 if is_per_pool(known) {
-                    known.machine_types.extend(&impact.machine_types);
-                    known.images.extend(&impact.images);
-                    known.volume_types.extend(&impact.volume_types);
-                    known.regions.extend(&impact.regions);
+                    known.machine_types.extend(&change.machine_types);
+                    known.images.extend(&change.images);
+                    known.volume_types.extend(&change.volume_types);
+                    known.regions.extend(&change.regions);
                 }
-                known.pools.extend(&impact.pools);
+                known.pools.extend(&change.pools);
                 None
             }
-            None if may(&impact) => {
+            None if may_add(&change) => {
                 self.by_key.insert(key, self.all.len());
-                self.all.push(impact);
+                self.all.push(change);
                 None
             }
-            None => Some(impact),
+            None => Some(change),
         }
     }
 
     /// Returns the merged impacts in report order.
     pub(crate) fn done(mut self) -> Vec<Change<'a>> {
-        for impact in &mut self.all {
-            if is_per_pool(impact) {
-                deduplicate_names(impact);
-            } else if impact.kind() == ImpactKind::Vocabulary
-                && impact.causes == [ImpactCause::ReorderedVocabulary]
+        for change in &mut self.all {
+            if is_per_pool(change) {
+                deduplicate_names(change);
+            } else if change.kind() == ImpactKind::Vocabulary
+                && change.causes == [ImpactCause::ReorderedVocabulary]
             {
                 self.machine_types
-                    .extend(std::mem::take(&mut impact.machine_types));
-                self.images.extend(std::mem::take(&mut impact.images));
-                impact.machine_types.extend(&self.machine_types);
-                impact.images.extend(&self.images);
+                    .extend(std::mem::take(&mut change.machine_types));
+                self.images.extend(std::mem::take(&mut change.images));
+                change.machine_types.extend(&self.machine_types);
+                change.images.extend(&self.images);
             }
         }
-        let mut all: Vec<Change<'a>> = Vec::with_capacity(self.all.len());
+        let mut changes: Vec<Change<'a>> = Vec::with_capacity(self.all.len());
         // Groups image versions that become incompatible with the same machine types.
-        let mut alike: BTreeMap<IncompatibilityKey<'a>, usize> = BTreeMap::new();
-        for impact in self.all {
-            if impact.kind() == ImpactKind::Impossible && impact.entry.is_none() {
-                let at = *alike
+        let mut by_incompatibility: BTreeMap<IncompatibilityKey<'a>, usize> = BTreeMap::new();
+        for change in self.all {
+            if change.kind() == ImpactKind::Impossible && change.entry.is_none() {
+                let index = *by_incompatibility
                     .entry((
-                        impact.causes.clone(),
-                        impact.rejection_scope(),
-                        impact.machine_types.clone(),
+                        change.causes.clone(),
+                        change.rejection_scope(),
+                        change.machine_types.clone(),
                     ))
-                    .or_insert(all.len());
-                if let Some(known) = all.get_mut(at) {
-                    known.images.extend(&impact.images);
-                    known.pools.extend(&impact.pools);
+                    .or_insert(changes.len());
+                if let Some(known) = changes.get_mut(index) {
+                    known.images.extend(&change.images);
+                    known.pools.extend(&change.pools);
                     deduplicate_names(known);
                     continue;
                 }
             }
-            all.push(impact);
+            changes.push(change);
         }
-        merge_removals(&mut all);
-        sort_impacts(&mut all);
-        all
+        merge_removals(&mut changes);
+        sort_impacts(&mut changes);
+        changes
     }
 }
 
 /// Sorts and deduplicates the names in an impact.
-fn deduplicate_names(impact: &mut Change<'_>) {
-    sort_names(impact);
-    impact.machine_types.dedup();
-    impact.volume_types.sort_unstable();
-    impact.volume_types.dedup();
-    impact.regions.sort_by(|a, b| compare_naturally(a, b));
-    impact.regions.dedup();
-    impact.images.dedup();
+fn deduplicate_names(change: &mut Change<'_>) {
+    sort_names(change);
+    change.machine_types.dedup();
+    change.volume_types.sort_unstable();
+    change.volume_types.dedup();
+    change.regions.sort_by(|a, b| compare_naturally(a, b));
+    change.regions.dedup();
+    change.images.dedup();
 }
 
-fn sort_names(impact: &mut Change<'_>) {
-    impact.machine_types.sort_by(|a, b| compare_naturally(a, b));
+fn sort_names(change: &mut Change<'_>) {
+    change.machine_types.sort_by(|a, b| compare_naturally(a, b));
     // Provider image changes refer to `images` by index.
-    if impact.moves().is_empty() {
-        impact
+    if change.moves().is_empty() {
+        change
             .images
             .sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
     }
 }
 
 /// Lists the regions of affected worker pools first.
-fn in_use_first(impact: &mut Change<'_>) {
-    let used: BTreeSet<&str> = impact.pools.iter().map(|pool| pool.region).collect();
-    if impact.regions.len() > 1 && !used.is_empty() {
-        impact.regions.sort_by_key(|region| !used.contains(region));
-        if let Some(moves) = impact.artifact_replacements_mut() {
+fn in_use_first(change: &mut Change<'_>) {
+    let used: BTreeSet<&str> = change.pools.iter().map(|pool| pool.region).collect();
+    if change.regions.len() > 1 && !used.is_empty() {
+        change.regions.sort_by_key(|region| !used.contains(region));
+        if let Some(moves) = change.artifact_replacements_mut() {
             moves.sort_by_key(|moved| (moved.image, !used.contains(moved.region)));
         }
     }
 }
 
 /// Merges the removal of an entry into the impact for the worker pools that it invalidates.
-pub(super) fn merge_removals(all: &mut Vec<Change<'_>>) {
+pub(super) fn merge_removals(changes: &mut Vec<Change<'_>>) {
     let mut removed: BTreeMap<ImpactEntry<'_>, usize> = BTreeMap::new();
-    for (at, impact) in all.iter().enumerate() {
-        if let (true, Some(entry)) = (impact.is_removed(), &impact.entry) {
-            removed.entry(entry.clone()).or_insert(at);
+    for (index, change) in changes.iter().enumerate() {
+        if let (true, Some(entry)) = (change.is_removed(), &change.entry) {
+            removed.entry(entry.clone()).or_insert(index);
         }
     }
     let mut reported = BTreeSet::new();
-    for at in 0..all.len() {
-        let impact = &all[at];
-        let known = impact.entry.as_ref().and_then(|entry| removed.get(entry));
-        if let (ImpactKind::Removed, Some(known)) = (impact.kind(), known.copied()) {
-            let pools = std::mem::take(&mut all[at].pools);
-            all[known].pools.extend(pools);
-            reported.insert(at);
+    for index in 0..changes.len() {
+        let change = &changes[index];
+        let known = change.entry.as_ref().and_then(|entry| removed.get(entry));
+        if let (ImpactKind::Removed, Some(known)) = (change.kind(), known.copied()) {
+            let pools = std::mem::take(&mut changes[index].pools);
+            changes[known].pools.extend(pools);
+            reported.insert(index);
         }
     }
-    let mut at = 0..;
-    all.retain(|_| at.next().is_none_or(|at| !reported.contains(&at)));
-    drop_covered_changes(all);
+    let mut index = 0..;
+    changes.retain(|_| index.next().is_none_or(|index| !reported.contains(&index)));
+    drop_covered_changes(changes);
 }
 
 /// Drops property changes that an impact on invalidated worker pools already covers.
-fn drop_covered_changes(all: &mut Vec<Change<'_>>) {
+fn drop_covered_changes(changes: &mut Vec<Change<'_>>) {
     let mut reported: BTreeMap<(ImpactEntry<'_>, ImpactCause), TypeNames<'_>> = BTreeMap::new();
-    for impact in all
+    for change in changes
         .iter()
-        .filter(|impact| impact.kind() == ImpactKind::Impossible)
+        .filter(|change| change.kind() == ImpactKind::Impossible)
     {
-        if let (Some(entry), Some(cause)) = (&impact.entry, impact.causes.first()) {
+        if let (Some(entry), Some(cause)) = (&change.entry, change.causes.first()) {
             let (machine_types, volume_types) =
                 reported.entry((entry.clone(), *cause)).or_default();
-            machine_types.extend(&impact.machine_types);
-            volume_types.extend(&impact.volume_types);
+            machine_types.extend(&change.machine_types);
+            volume_types.extend(&change.volume_types);
         }
     }
-    all.retain(|impact| {
+    changes.retain(|change| {
         let (ImpactKind::Changed, Some(entry), Some(cause)) =
-            (impact.kind(), &impact.entry, impact.causes.first())
+            (change.kind(), &change.entry, change.causes.first())
         else {
             return true;
         };
         let Some((machine_types, volume_types)) = reported.get(&(entry.clone(), *cause)) else {
             return true;
         };
-        let covered = |all: &[&str], reported: &BTreeSet<&str>| {
-            all.iter().all(|name| reported.contains(name))
+        let covered = |names: &[&str], reported: &BTreeSet<&str>| {
+            names.iter().all(|name| reported.contains(name))
         };
-        !(covered(&impact.machine_types, machine_types)
-            && covered(&impact.volume_types, volume_types))
+        !(covered(&change.machine_types, machine_types)
+            && covered(&change.volume_types, volume_types))
     });
 }
 
 /// Sorts impacts by severity and entry, and their lists by name.
-pub(super) fn sort_impacts(all: &mut [Change<'_>]) {
+pub(super) fn sort_impacts(changes: &mut [Change<'_>]) {
     let by_entry = |a: &Change<'_>, b: &Change<'_>| match (&a.entry, &b.entry) {
         (Some(a), Some(b)) => a
             .list
@@ -277,22 +281,16 @@ pub(super) fn sort_impacts(all: &mut [Change<'_>]) {
             .then_with(|| natural_all([a.of, &a.name], [b.of, &b.name])),
         (a, b) => a.is_some().cmp(&b.is_some()),
     };
-    all.sort_by(|a, b| {
+    changes.sort_by(|a, b| {
         (a.kind(), &a.causes)
             .cmp(&(b.kind(), &b.causes))
             .then_with(|| by_entry(a, b))
     });
-    for impact in all {
-        sort_names(impact);
-        in_use_first(impact);
-        impact.pools.sort_by(|a, b| {
-            natural_all(
-                [a.namespace, a.shoot, a.pool],
-                [b.namespace, b.shoot, b.pool],
-            )
-            .then_with(|| a.at.cmp(&b.at))
-        });
+    for change in changes {
+        sort_names(change);
+        in_use_first(change);
+        change.pools.sort_by(AffectedPool::compare_by_name);
         // A pool can be affected through both its machine type and its volume type.
-        impact.pools.dedup();
+        change.pools.dedup();
     }
 }

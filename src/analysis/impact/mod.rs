@@ -304,9 +304,9 @@ impl fmt::Display for ImpactEntry<'_> {
 }
 
 impl<'a> Impact<'a> {
-    fn new(what: ImpactDetail<'a>, causes: Vec<ImpactCause>) -> Self {
+    fn new(detail: ImpactDetail<'a>, causes: Vec<ImpactCause>) -> Self {
         Self {
-            what,
+            what: detail,
             causes,
             entry: None,
             machine_types: Vec::new(),
@@ -425,24 +425,24 @@ pub(crate) fn profile_changes<'a>(
     users: &[ReferencingShoot<'a>],
     now: Time,
 ) -> (Vec<Change<'a>>, Vec<ShootRisk<'a>>) {
-    let mut found = Vec::new();
+    let mut changes = Vec::new();
     let vocabulary = revision::vocabulary_causes(old, new);
-    let choice = causes::ProfileComparison {
+    let comparison = causes::ProfileComparison {
         old,
         new,
         vocabulary: &vocabulary,
         now,
     };
-    entries::compare_entries(old, new, &vocabulary, now, &mut found);
-    properties::compare_properties(old, new, &mut found);
-    let machines = compatibility::compare_compatibility(choice, &mut found);
-    artifacts::compare_artifacts(old, new, &machines, &vocabulary, &mut found);
-    upgrade_paths::compare_upgrade_paths(choice, &mut found);
-    let risks = pools::compare_pools(choice, users, &mut found);
-    entries::report_reordering(old, new, &vocabulary, &mut found);
-    merging::merge_removals(&mut found);
-    merging::sort_impacts(&mut found);
-    (found, risks)
+    entries::compare_entries(old, new, &vocabulary, now, &mut changes);
+    properties::compare_properties(old, new, &mut changes);
+    let machines = compatibility::compare_compatibility(comparison, &mut changes);
+    artifacts::compare_artifacts(old, new, &machines, &vocabulary, &mut changes);
+    upgrade_paths::compare_upgrade_paths(comparison, &mut changes);
+    let risks = pools::compare_pools(comparison, users, &mut changes);
+    entries::report_reordering(old, new, &vocabulary, &mut changes);
+    merging::merge_removals(&mut changes);
+    merging::sort_impacts(&mut changes);
+    (changes, risks)
 }
 
 // Names from earlier releases.

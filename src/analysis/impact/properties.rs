@@ -2,13 +2,13 @@
 //! and limits.
 
 use std::collections::BTreeSet;
+use std::fmt::Display;
 
 use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
 use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
 use crate::base::model::cursor::Spanned;
-use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 
 /// The entry name for `spec.type`.
@@ -16,311 +16,217 @@ pub(super) const PROVIDER_TYPE: &str = "type";
 /// The entry name for `controlPlane.allowZonePinning`.
 pub(super) const ZONE_PINNING: &str = "allowZonePinning";
 
+/// The old and the new revision.
+type Revisions<'r, 'a> = [&'r ProfileRevision<'a>; 2];
+
 /// The old and the new value of a property, with their locations.
 struct ChangedProperty {
     cause: ImpactCause,
     sides: [(String, Span); 2],
 }
 
+impl ChangedProperty {
+    fn into_change<'a>(self, [old, new]: Revisions<'_, 'a>, entry: ImpactEntry<'a>) -> Change<'a> {
+        let mut change = Change::new(ImpactDetail::Changed, vec![self.cause]);
+        let [(before, old_span), (after, new_span)] = self.sides;
+        [change.before, change.after] = [before, after].map(ChangeValue::Text).map(Some);
+        (change.old, change.new) = (old.place(old_span), new.place(new_span));
+        change.entry = Some(entry);
+        change
+    }
+}
+
 pub(super) fn compare_properties<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
-    found: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Change<'a>>,
 ) {
-    for (name, at) in &new.machines {
-        let Some(before) = old.machines.get(name) else {
+    for (&name, &index) in &new.machines {
+        let Some(&previous) = old.machines.get(name) else {
             continue;
         };
-        let types =
-            [(old, *before), (new, *at)].map(|(side, at)| side.matcher.machines()[at].machine_type);
-        for property in machine_type_changes(types) {
-            let mut impact = property_impact(
-                (old, new),
-                property,
-                ImpactEntry::new(ImpactEntryKind::MachineType, *name),
-            );
-            impact.machine_types.push(name);
-            found.push(impact);
-        }
-    }
-    for (&(image, version), at) in &new.versions {
-        let Some(before) = old.versions.get(&(image, version)) else {
-            continue;
-        };
-        let versions =
-            [(old, *before), (new, *at)].map(|(side, at)| side.matcher.versions()[at].version);
-        let constraints = versions.map(|entry| entry.kubelet_version_constraint);
-        if *constraints[0] != *constraints[1] {
-            let sides = versions.map(|entry| {
-                let constraint = entry.kubelet_version_constraint;
-                (
-                    constraint_text(*constraint),
-                    if constraint.is_some() {
-                        constraint.span
-                    } else {
-                        entry.version().span
-                    },
-                )
-            });
-            let property = ChangedProperty {
-                cause: ImpactCause::KubeletConstraint,
-                sides,
-            };
-            let mut impact = property_impact(
-                (old, new),
-                property,
-                ImpactEntry::nested(ImpactEntryKind::ImageVersion, image, version),
-            );
-            impact.images.push((image, version));
-            found.push(impact);
-        }
-    }
-    for after in new.usable.profile.volume_types.iter() {
-        let name = *after.name;
-        let Some(before) = old.offer.volume_type(name) else {
-            continue;
-        };
-        // If a name is duplicated, the API server uses the first entry.
-        if new
-            .offer
-            .volume_type(name)
-            .is_some_and(|first| std::ptr::eq(first, after))
+        for property in compare_machine_types([old.machine_type(previous), new.machine_type(index)])
         {
-            for property in volume_type_changes([before, after]) {
-                let mut impact = property_impact(
-                    (old, new),
-                    property,
-                    ImpactEntry::new(ImpactEntryKind::VolumeType, name),
-                );
-                impact.volume_types.push(name);
-                found.push(impact);
-            }
+            let entry = ImpactEntry::new(ImpactEntryKind::MachineType, name);
+            let mut change = property.into_change([old, new], entry);
+            change.machine_types.push(name);
+            changes.push(change);
         }
     }
-    for region in new.usable.profile.regions.iter() {
+    for (&(image, version), &index) in &new.versions {
+        let Some(&previous) = old.versions.get(&(image, version)) else {
+            continue;
+        };
+        let versions = [old.image_version(previous), new.image_version(index)];
+        let mut properties = PropertyChanges::new(versions.map(|entry| entry.version().span));
+        properties.compare(
+            ImpactCause::KubeletConstraint,
+            "kubeletVersionConstraint",
+            versions.map(|entry| if_set(&entry.kubelet_version_constraint)),
+        );
+        for property in properties.changed {
+            let entry = ImpactEntry::nested(ImpactEntryKind::ImageVersion, image, version);
+            let mut change = property.into_change([old, new], entry);
+            change.images.push((image, version));
+            changes.push(change);
+        }
+    }
+    // If a name is duplicated, the API server uses the first entry.
+    let mut seen = BTreeSet::new();
+    for after in new.spec().volume_types.iter() {
+        let name = *after.name;
+        let Some(before) = old.offer.volume_type(name).filter(|_| seen.insert(name)) else {
+            continue;
+        };
+        for property in compare_volume_types([before, after]) {
+            let entry = ImpactEntry::new(ImpactEntryKind::VolumeType, name);
+            let mut change = property.into_change([old, new], entry);
+            change.volume_types.push(name);
+            changes.push(change);
+        }
+    }
+    for region in new.spec().regions.iter() {
         let Some(before) = old.offer.region(*region.name) else {
             continue;
         };
         for zone in region.zones.iter() {
-            if let Some(zone_before) = before.zones.iter().find(|entry| *entry.name == *zone.name) {
-                compare_availability((old, zone_before), (new, zone), *region.name, found);
+            if let Some(previous) = before.zones.iter().find(|entry| *entry.name == *zone.name) {
+                compare_availability([old, new], [previous, zone], *region.name, changes);
             }
         }
     }
-    compare_provider_type(old, new, found);
-    compare_zone_pinning(old, new, found);
-    let limits = [old, new].map(|side| side.usable.profile.max_nodes_total);
-    if *limits[0] != *limits[1] {
-        let place = |side: &ProfileRevision<'a>, limit: Spanned<Option<i64>>| {
-            limit.value.and_then(|_| side.place(limit.span))
-        };
-        let mut impact = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
-        impact.entry = Some(ImpactEntry::new(ImpactEntryKind::Limit, "maxNodesTotal"));
-        (impact.before, impact.after) = (
-            limits[0].map(|limit| ChangeValue::Text(limit.to_string())),
-            limits[1].map(|limit| ChangeValue::Text(limit.to_string())),
-        );
-        (impact.old, impact.new) = (place(old, limits[0]), place(new, limits[1]));
-        found.push(impact);
-    }
+    compare_settings([old, new], changes);
 }
 
-/// Compares the provider type, which admission checks on every Shoot update
+/// Compares the profile-wide settings that admission checks on Shoot updates
 /// (`docs/gardener/shoot.md#admission-of-updates`).
-fn compare_provider_type<'a>(
-    old: &ProfileRevision<'a>,
-    new: &ProfileRevision<'a>,
-    found: &mut Vec<Change<'a>>,
-) {
-    let types = [old, new].map(|side| side.usable.profile.provider_type);
-    if *types[0] == *types[1] {
-        return;
+fn compare_settings<'a>(revisions: Revisions<'_, 'a>, changes: &mut Vec<Change<'a>>) {
+    let provider_types = revisions.map(|revision| {
+        let name = revision.spec().provider_type;
+        let value = (!name.is_empty()).then(|| ChangeValue::Text((*name).to_owned()));
+        (value, revision.place(name.span))
+    });
+    let zone_pinning = revisions.map(|revision| {
+        let setting = revision.spec().allow_zone_pinning;
+        let value = ChangeValue::Enabled(*setting == Some(true));
+        (
+            Some(value),
+            setting.and_then(|_| revision.place(setting.span)),
+        )
+    });
+    let limits = revisions.map(|revision| {
+        let limit = revision.spec().max_nodes_total;
+        let value = limit
+            .value
+            .map(|limit| ChangeValue::Text(limit.to_string()));
+        (value, limit.value.and_then(|_| revision.place(limit.span)))
+    });
+    for (kind, name, [(before, old), (after, new)]) in [
+        (ImpactEntryKind::Setting, PROVIDER_TYPE, provider_types),
+        (ImpactEntryKind::Setting, ZONE_PINNING, zone_pinning),
+        (ImpactEntryKind::Limit, "maxNodesTotal", limits),
+    ] {
+        if before != after {
+            let mut change = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+            change.entry = Some(ImpactEntry::new(kind, name));
+            (change.before, change.after) = (before, after);
+            (change.old, change.new) = (old, new);
+            changes.push(change);
+        }
     }
-    let text =
-        |name: Spanned<&'a str>| (!name.is_empty()).then(|| ChangeValue::Text((*name).to_owned()));
-    let mut impact = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
-    impact.entry = Some(ImpactEntry::new(ImpactEntryKind::Setting, PROVIDER_TYPE));
-    (impact.before, impact.after) = (text(types[0]), text(types[1]));
-    (impact.old, impact.new) = (old.place(types[0].span), new.place(types[1].span));
-    found.push(impact);
 }
 
-/// Compares `controlPlane.allowZonePinning`.
-fn compare_zone_pinning<'a>(
-    old: &ProfileRevision<'a>,
-    new: &ProfileRevision<'a>,
-    found: &mut Vec<Change<'a>>,
-) {
-    let settings = [old, new].map(|side| side.usable.profile.allow_zone_pinning);
-    let allowed = settings.map(|setting| *setting == Some(true));
-    if allowed[0] == allowed[1] {
-        return;
-    }
-    let place = |side: &ProfileRevision<'a>, setting: Spanned<Option<bool>>| {
-        setting.and_then(|_| side.place(setting.span))
-    };
-    let mut impact = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
-    impact.entry = Some(ImpactEntry::new(ImpactEntryKind::Setting, ZONE_PINNING));
-    [impact.before, impact.after] = allowed.map(ChangeValue::Enabled).map(Some);
-    (impact.old, impact.new) = (place(old, settings[0]), place(new, settings[1]));
-    found.push(impact);
-}
-
-fn property_impact<'a>(
-    (old, new): (&ProfileRevision<'a>, &ProfileRevision<'a>),
-    property: ChangedProperty,
-    entry: ImpactEntry<'a>,
-) -> Change<'a> {
-    let mut impact = Change::new(ImpactDetail::Changed, vec![property.cause]);
-    let [(before, old_at), (after, new_at)] = property.sides;
-    [impact.before, impact.after] = [before, after].map(ChangeValue::Text).map(Some);
-    (impact.old, impact.new) = (old.place(old_at), new.place(new_at));
-    impact.entry = Some(entry);
-    impact
-}
-
-/// Collects the properties that differ.
+/// Collects the properties of one entry that differ.
 struct PropertyChanges {
     /// The locations of the entry's name, used for properties that are not set.
     names: [Span; 2],
-    all: Vec<ChangedProperty>,
+    changed: Vec<ChangedProperty>,
 }
 
 impl PropertyChanges {
-    fn quantity(
+    fn new(names: [Span; 2]) -> Self {
+        let changed = Vec::new();
+        Self { names, changed }
+    }
+
+    fn compare<T: Copy + PartialEq + Display>(
         &mut self,
         cause: ImpactCause,
         field: &str,
-        sides: [Option<&Spanned<Option<Quantity>>>; 2],
+        values: [Option<Spanned<T>>; 2],
     ) {
-        let values = sides.map(|quantity| quantity.and_then(|quantity| quantity.value.as_ref()));
-        if values[0] == values[1] {
-            return;
-        }
-        let mut names = self.names.iter();
-        let sides = sides.map(|quantity| {
-            let name = names.next().copied().unwrap_or_default();
-            let set = quantity.and_then(|quantity| Some((quantity.value.as_ref()?, quantity.span)));
-            set.map_or_else(
-                || (format!("no {field}"), name),
-                |(value, at)| (format!("{field} {value}"), at),
-            )
-        });
-        self.all.push(ChangedProperty { cause, sides });
-    }
-
-    fn text(&mut self, field: &str, sides: [Option<Spanned<&str>>; 2]) {
-        let texts = sides.map(|text| text.map_or("", |text| *text));
-        if texts[0] != texts[1] {
-            let mut names = self.names.iter();
-            let sides = sides.map(|text| {
-                let name = names.next().copied().unwrap_or_default();
-                let set = text.filter(|text| !text.is_empty());
-                set.map_or_else(
-                    || (format!("no {field}"), name),
-                    |text| (format!("{field} {}", *text), text.span),
-                )
+        let [before, after] = values.map(|value| Some(value?.value));
+        if before != after {
+            let sides = [0, 1].map(|revision| match values[revision] {
+                Some(Spanned { value, span }) => (format!("{field} {value}"), span),
+                None => (format!("no {field}"), self.names[revision]),
             });
-            self.all.push(ChangedProperty {
-                cause: ImpactCause::ChangedEntry,
-                sides,
-            });
+            self.changed.push(ChangedProperty { cause, sides });
         }
     }
 
-    fn usable(&mut self, sides: [Spanned<Option<bool>>; 2]) {
-        let usable = sides.map(|flag| *flag != Some(false));
-        if usable[0] != usable[1] {
-            let cause = if usable[0] {
-                ImpactCause::NotUsable
+    fn compare_usable(&mut self, flags: [Spanned<Option<bool>>; 2]) {
+        let usable = flags.map(|flag| *flag != Some(false));
+        let cause = match usable {
+            [true, false] => ImpactCause::NotUsable,
+            [false, true] => ImpactCause::ChangedEntry,
+            _ => return,
+        };
+        let sides = [0, 1].map(|revision| {
+            let text = if usable[revision] {
+                "usable"
             } else {
-                ImpactCause::ChangedEntry
+                "not usable"
             };
-            let mut names = self.names.iter();
-            let sides = sides.map(|flag| {
-                let name = names.next().copied().unwrap_or_default();
-                (
-                    usable_text(*flag != Some(false)).to_owned(),
-                    if flag.is_some() { flag.span } else { name },
-                )
-            });
-            self.all.push(ChangedProperty { cause, sides });
-        }
+            let span = if_set(&flags[revision]).map_or(self.names[revision], |flag| flag.span);
+            (text.to_owned(), span)
+        });
+        self.changed.push(ChangedProperty { cause, sides });
     }
 }
 
-fn usable_text(usable: bool) -> &'static str {
-    if usable { "usable" } else { "not usable" }
+fn if_set<T>(field: &Spanned<Option<T>>) -> Option<Spanned<&T>> {
+    Some(Spanned::new(field.value.as_ref()?, field.span))
 }
 
-/// Formats a `kubeletVersionConstraint`.
-fn constraint_text(constraint: Option<&str>) -> String {
-    constraint.map_or_else(
-        || "no kubeletVersionConstraint".to_owned(),
-        |text| format!("kubeletVersionConstraint {text}"),
-    )
+fn compare_machine_types(machines: [&MachineType<'_>; 2]) -> Vec<ChangedProperty> {
+    let mut properties = PropertyChanges::new(machines.map(|machine| machine.name.span));
+    properties.compare_usable(machines.map(|machine| machine.usable));
+    let storage = machines.map(|machine| machine.storage.as_ref());
+    let min_sizes = storage.map(|storage| if_set(&storage?.min_size));
+    properties.compare(ImpactCause::MinimumVolumeSize, "minSize", min_sizes);
+    for (field, quantities) in [
+        ("cpu", machines.map(|machine| if_set(&machine.cpu))),
+        ("gpu", machines.map(|machine| if_set(&machine.gpu))),
+        ("memory", machines.map(|machine| if_set(&machine.memory))),
+        (
+            "storage size",
+            storage.map(|storage| if_set(&storage?.size)),
+        ),
+    ] {
+        properties.compare(ImpactCause::ChangedEntry, field, quantities);
+    }
+    let types = storage.map(|storage| Some(storage?.storage_type).filter(|name| !name.is_empty()));
+    properties.compare(ImpactCause::ChangedEntry, "storage type", types);
+    properties.changed
 }
 
-fn machine_type_changes(sides: [&MachineType<'_>; 2]) -> Vec<ChangedProperty> {
-    let mut differing = PropertyChanges {
-        names: sides.map(|machine| machine.name.span),
-        all: Vec::new(),
-    };
-    differing.usable(sides.map(|machine| machine.usable));
-    let storage = sides.map(|machine| machine.storage.as_ref());
-    differing.quantity(
-        ImpactCause::MinimumVolumeSize,
-        "minSize",
-        storage.map(|storage| storage.map(|storage| &storage.min_size)),
-    );
-    differing.quantity(
-        ImpactCause::ChangedEntry,
-        "cpu",
-        sides.map(|machine| Some(&machine.cpu)),
-    );
-    differing.quantity(
-        ImpactCause::ChangedEntry,
-        "gpu",
-        sides.map(|machine| Some(&machine.gpu)),
-    );
-    differing.quantity(
-        ImpactCause::ChangedEntry,
-        "memory",
-        sides.map(|machine| Some(&machine.memory)),
-    );
-    differing.quantity(
-        ImpactCause::ChangedEntry,
-        "storage size",
-        storage.map(|storage| storage.map(|storage| &storage.size)),
-    );
-    differing.text(
-        "storage type",
-        storage.map(|storage| storage.map(|storage| storage.storage_type)),
-    );
-    differing.all
-}
-
-fn volume_type_changes(sides: [&VolumeType<'_>; 2]) -> Vec<ChangedProperty> {
-    let mut differing = PropertyChanges {
-        names: sides.map(|volume| volume.name.span),
-        all: Vec::new(),
-    };
-    differing.usable(sides.map(|volume| volume.usable));
-    differing.quantity(
-        ImpactCause::MinimumVolumeSize,
-        "minSize",
-        sides.map(|volume| Some(&volume.min_size)),
-    );
-    differing.text("class", sides.map(|volume| Some(volume.class)));
-    differing.all
+fn compare_volume_types(volumes: [&VolumeType<'_>; 2]) -> Vec<ChangedProperty> {
+    let mut properties = PropertyChanges::new(volumes.map(|volume| volume.name.span));
+    properties.compare_usable(volumes.map(|volume| volume.usable));
+    let min_sizes = volumes.map(|volume| if_set(&volume.min_size));
+    properties.compare(ImpactCause::MinimumVolumeSize, "minSize", min_sizes);
+    let classes = volumes.map(|volume| Some(volume.class).filter(|class| !class.is_empty()));
+    properties.compare(ImpactCause::ChangedEntry, "class", classes);
+    properties.changed
 }
 
 /// Reports machine types and volume types that become available or unavailable in a zone.
 fn compare_availability<'a>(
-    (old, before): (&ProfileRevision<'a>, &Zone<'a>),
-    (new, after): (&ProfileRevision<'a>, &Zone<'a>),
+    [old, new]: Revisions<'_, 'a>,
+    [before, after]: [&Zone<'a>; 2],
     region: &'a str,
-    found: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Change<'a>>,
 ) {
     // A type that is added or removed does not become available or unavailable.
     let lists = |zone: &Zone<'a>| {
@@ -335,11 +241,17 @@ fn compare_availability<'a>(
         [machines, volumes]
     };
     let ([types_before, volumes_before], [types, volumes]) = (lists(before), lists(after));
-    let less = |a: &BTreeSet<&'a str>, b: &BTreeSet<&'a str>| -> Vec<&'a str> {
+    let subtract = |a: &BTreeSet<&'a str>, b: &BTreeSet<&'a str>| -> Vec<&'a str> {
         a.difference(b).copied().collect()
     };
-    let lost = (less(&types, &types_before), less(&volumes, &volumes_before));
-    let gained = (less(&types_before, &types), less(&volumes_before, &volumes));
+    let lost = (
+        subtract(&types, &types_before),
+        subtract(&volumes, &volumes_before),
+    );
+    let gained = (
+        subtract(&types_before, &types),
+        subtract(&volumes_before, &volumes),
+    );
     for (cause, (machine_types, volume_types), texts) in [
         (
             ImpactCause::UnavailableInZone,
@@ -355,12 +267,12 @@ fn compare_availability<'a>(
         if machine_types.is_empty() && volume_types.is_empty() {
             continue;
         }
-        let at = |zone: &Zone<'a>| {
-            let all = zone
+        let locate = |zone: &Zone<'a>| {
+            let entries = zone
                 .unavailable_machine_types
                 .iter()
                 .chain(zone.unavailable_volume_types.iter());
-            let mut named = all.filter(|name| {
+            let mut named = entries.filter(|name| {
                 machine_types.contains(&name.value) || volume_types.contains(&name.value)
             });
             named.next().map_or(zone.name.span, |name| name.span)
@@ -368,15 +280,12 @@ fn compare_availability<'a>(
         let [was, is] = texts.map(str::to_owned);
         let property = ChangedProperty {
             cause,
-            sides: [(was, at(before)), (is, at(after))],
+            sides: [(was, locate(before)), (is, locate(after))],
         };
-        let mut impact = property_impact(
-            (old, new),
-            property,
-            ImpactEntry::nested(ImpactEntryKind::Zone, region, *after.name),
-        );
-        (impact.machine_types, impact.volume_types) = (machine_types, volume_types);
-        found.push(impact);
+        let entry = ImpactEntry::nested(ImpactEntryKind::Zone, region, *after.name);
+        let mut change = property.into_change([old, new], entry);
+        (change.machine_types, change.volume_types) = (machine_types, volume_types);
+        changes.push(change);
     }
 }
 

@@ -36,11 +36,8 @@ pub(super) fn find_version(
     profile.place(match entry.list {
         ImpactEntryKind::KubernetesVersion => catalog.kubernetes(&entry.name)?.version.span,
         ImpactEntryKind::ImageVersion => {
-            catalog
-                .version_at(catalog.version(entry.of, &entry.name)?)
-                .version
-                .version()
-                .span
+            let index = catalog.version(entry.of, &entry.name)?;
+            profile.image_version(index).version().span
         }
         _ => return None,
     })
@@ -101,8 +98,8 @@ pub(super) fn add_invalid_pools<'a>(
     edits: &[Change<'a>],
     merger: &mut ChangeMerger<'a>,
 ) {
-    let rejected = regressions.iter().filter_map(|found| {
-        let (Harm::Blocked(cause) | Harm::Unavailable(cause)) = &found.regression.harm else {
+    let rejected = regressions.iter().filter_map(|located| {
+        let (Harm::Blocked(cause) | Harm::Unavailable(cause)) = &located.regression.harm else {
             return None;
         };
         // The changes of an edited Shoot include the pools whose machine and image no longer fit.
@@ -112,17 +109,17 @@ pub(super) fn add_invalid_pools<'a>(
                 | RejectionCause::UnknownType(TypeName::Machine(_))
                 | RejectionCause::Incompatible(..)
         );
-        if found.is_edited && is_about_image {
+        if located.is_edited && is_about_image {
             return None;
         }
-        let machine = found.pool().map(|pool| (pool.machine_type, pool.image));
+        let machine = located.pool().map(|pool| (pool.machine_type, pool.image));
         let key = (
-            found.regression.harm.kind(),
+            located.regression.harm.kind(),
             describe_rejection(cause),
-            found.affected.region,
+            located.affected.region,
             machine,
         );
-        Some((key, (found, cause)))
+        Some((key, (located, cause)))
     });
     let mut by_entry = BTreeMap::new();
     for edit in edits
@@ -134,8 +131,8 @@ pub(super) fn add_invalid_pools<'a>(
             .or_insert(edit);
     }
     for (_, group) in group_by_key(rejected) {
-        let (found, cause) = group[0];
-        let Some(mut change) = describe_invalid_pool(comparison, found, cause) else {
+        let (located, cause) = group[0];
+        let Some(mut change) = describe_invalid_pool(comparison, located, cause) else {
             continue;
         };
         let kind = if change.is_removed() {
@@ -149,7 +146,7 @@ pub(super) fn add_invalid_pools<'a>(
         }
         change
             .pools
-            .extend(group.iter().map(|(found, _)| found.affected));
+            .extend(group.iter().map(|(located, _)| located.affected));
         merger.add(change);
     }
 }
@@ -157,15 +154,15 @@ pub(super) fn add_invalid_pools<'a>(
 /// Returns `None` for a rejection that the edit itself, or a missing provider image, stands for.
 fn describe_invalid_pool<'a>(
     comparison: ProfileComparison<'_, 'a>,
-    found: &PoolRegression<'a>,
+    located: &PoolRegression<'a>,
     cause: &RejectionCause<'a>,
 ) -> Option<Change<'a>> {
     use RejectionCause as Cause;
 
-    let (old, new, region) = (comparison.old, comparison.new, found.affected.region);
+    let (old, new, region) = (comparison.old, comparison.new, located.affected.region);
     let (entry, edit) = find_rejected_entry(cause, region)?;
     let removed = matches!(edit, ImpactCause::ChangedLists | ImpactCause::RemovedZone);
-    let rejection = match (&found.regression.harm, cause) {
+    let rejection = match (&located.regression.harm, cause) {
         (
             _,
             Cause::UnknownKubernetesVersion(_)
@@ -190,7 +187,7 @@ fn describe_invalid_pool<'a>(
         vec![edit],
     );
     let text = |text: String| Some(ChangeValue::Text(text));
-    if let Some(pool) = found.pool()
+    if let Some(pool) = located.pool()
         && (entry.list == ImpactEntryKind::ImageVersion
             || matches!(cause, Cause::UnknownType(TypeName::Machine(_))))
     {
@@ -207,7 +204,7 @@ fn describe_invalid_pool<'a>(
     match *cause {
         Cause::UnknownType(TypeName::Machine(name)) if old.offer.machine(name).is_none() => {
             change.causes = vec![ImpactCause::FirstMigration];
-            change.new = new.place(new.usable.profile.machine_capabilities.span);
+            change.new = new.place(new.spec().machine_capabilities.span);
         }
         Cause::UnknownType(TypeName::Machine(_)) => {}
         Cause::UnknownType(name)
@@ -217,7 +214,7 @@ fn describe_invalid_pool<'a>(
             TypeName::Machine(name) => change.machine_types.push(name),
             TypeName::Volume(name) => change.volume_types.push(name),
         },
-        Cause::UnknownRegion(_) => change.new = new.place(new.usable.profile.regions.span),
+        Cause::UnknownRegion(_) => change.new = new.place(new.spec().regions.span),
         Cause::UnknownZone(_) => {
             change.new = new
                 .offer
@@ -227,26 +224,22 @@ fn describe_invalid_pool<'a>(
         Cause::ReservedResources(name, resource) => {
             change.machine_types.push(name);
             let [before, after] =
-                [old, new].map(|side| find_capacity(side, name, resource).unzip());
+                [old, new].map(|revision| find_capacity(revision, name, resource).unzip());
             (change.before, change.old) = (before.0.and_then(text), before.1);
             (change.after, change.new) = (after.0.and_then(text), after.1);
         }
         Cause::Incompatible(name, (image, version)) => {
-            let [before, after] = [old, new].map(|side| {
-                let catalog = &side.offer;
-                let machine = catalog
-                    .machine(name)
-                    .map(|index| machine_key(catalog.machine_at(index).machine_type));
-                (
-                    machine,
-                    catalog
-                        .version(image, version)
-                        .map(|index| version_key(catalog.version_at(index).version)),
-                )
+            let machines = [old, new].map(|revision| {
+                let index = revision.offer.machine(name)?;
+                Some(machine_key(revision.machine_type(index)))
+            });
+            let versions = [old, new].map(|revision| {
+                let index = revision.offer.version(image, version)?;
+                Some(version_key(revision.image_version(index)))
             });
             change.causes = selection_causes(
-                before.0 != after.0,
-                before.1 != after.1,
+                machines[0] != machines[1],
+                versions[0] != versions[1],
                 comparison.vocabulary,
             );
             (change.entry, change.new) = (None, None);
@@ -266,10 +259,7 @@ fn find_capacity(
     name: &str,
     resource: &str,
 ) -> Option<(String, Place)> {
-    let machine = profile
-        .offer
-        .machine_at(profile.offer.machine(name)?)
-        .machine_type;
+    let machine = profile.machine_type(profile.offer.machine(name)?);
     let capacity = if resource == "cpu" {
         &machine.cpu
     } else {
@@ -289,10 +279,10 @@ pub(super) fn add_failing_updates<'a>(
     merger: &mut ChangeMerger<'a>,
 ) -> HashSet<(Place, &'a str)> {
     let (mut failing, mut updates) = (HashSet::new(), Vec::new());
-    for found in regressions.iter().filter(|found| !found.is_edited) {
+    for located in regressions.iter().filter(|located| !located.is_edited) {
         let is_next = |update: &VersionMove<'a>| {
-            found.regression.date.is_none()
-                && update.component.find_version(&found.cluster) == Some(update.from)
+            located.regression.date.is_none()
+                && update.component.find_version(&located.cluster) == Some(update.from)
         };
         let mut add = |update: VersionMove<'a>,
                        missing: Option<MissingArtifact>,
@@ -300,10 +290,10 @@ pub(super) fn add_failing_updates<'a>(
             let pool = update
                 .component
                 .pool()
-                .and_then(|index| found.cluster.pools.get(index));
+                .and_then(|index| located.cluster.pools.get(index));
             let affected = AffectedPool {
                 pool: pool.map_or("", |pool| pool.name),
-                ..found.affected
+                ..located.affected
             };
             let machine_type = pool.map(|pool| pool.machine_type);
             let target = update.to.filter(|_| missing.is_some());
@@ -313,7 +303,7 @@ pub(super) fn add_failing_updates<'a>(
             ));
             (affected.at, affected.pool)
         };
-        match &found.regression.harm {
+        match &located.regression.harm {
             Harm::NoArtifact(update, missing) if update.to.is_some() && !is_next(update) => {
                 add(*update, Some(missing.clone()), None);
             }
@@ -326,7 +316,7 @@ pub(super) fn add_failing_updates<'a>(
                     });
                 let follows_control_plane = |update: &VersionMove<'a>| {
                     matches!(update.component, Component::Kubelet(_))
-                        && update.from.1 == found.cluster.kubernetes
+                        && update.from.1 == located.cluster.kubernetes
                 };
                 for update in moves
                     .iter()
@@ -374,11 +364,11 @@ pub(super) fn add_later_dead_ends<'a>(
 ) {
     let arrivals = regressions
         .iter()
-        .filter_map(|found| match found.regression.harm {
+        .filter_map(|located| match located.regression.harm {
             Harm::NoUpgradePath(update, _)
-                if update.component.find_version(&found.cluster) != Some(update.from) =>
+                if update.component.find_version(&located.cluster) != Some(update.from) =>
             {
-                Some((version_entry(update.from), found))
+                Some((version_entry(update.from), located))
             }
             _ => None,
         });
@@ -387,8 +377,8 @@ pub(super) fn add_later_dead_ends<'a>(
         let (Some(dead_end), Some(entry)) = (change.missing_upgrade_path(), &change.entry) else {
             continue;
         };
-        let is_stuck = |found: &&&PoolRegression<'a>| {
-            found
+        let is_affected = |located: &&&PoolRegression<'a>| {
+            located
                 .pool()
                 .filter(|_| entry.list == ImpactEntryKind::ImageVersion)
                 .is_none_or(|pool| {
@@ -396,8 +386,12 @@ pub(super) fn add_later_dead_ends<'a>(
                         && (pool.in_place || !dead_end.in_place)
                 })
         };
-        let stuck_pools = arrivals.get(entry).into_iter().flatten().filter(is_stuck);
-        let pools: Vec<_> = stuck_pools.map(|found| found.affected).collect();
+        let affected_pools = arrivals
+            .get(entry)
+            .into_iter()
+            .flatten()
+            .filter(is_affected);
+        let pools: Vec<_> = affected_pools.map(|located| located.affected).collect();
         change.pools.extend(pools);
     }
 }

@@ -37,9 +37,9 @@ pub struct ImpactMerger<'a>(ChangeMerger<'a>);
 impl<'a> ImpactMerger<'a> {
     /// Starts with the impacts of a parent profile.
     #[must_use]
-    pub fn from_parent(all: Vec<Impact<'a>>) -> Self {
+    pub fn from_parent(impacts: Vec<Impact<'a>>) -> Self {
         Self(ChangeMerger::from_parent(
-            all.into_iter().map(Change::from).collect(),
+            impacts.into_iter().map(Change::from).collect(),
         ))
     }
 

@@ -2,21 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::impact::ChangeValue;
-use crate::analysis::impact::ImpactCause;
+use crate::analysis::forecast::{FlavorValues, sort_capabilities};
+use crate::analysis::impact::{ChangeValue, ImpactCause};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::{
-    Capabilities, ExpirableVersion, MachineImageVersion, MachineType,
+    CloudProfile, ExpirableVersion, MachineImageVersion, MachineType,
 };
-use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Span};
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::maintenance::Maintenance;
+use crate::gardener::maintenance::{MaintainedPool, Maintenance};
 use crate::gardener::matching::Matcher;
-use crate::gardener::provider::lookup::MissingArtifact;
-use crate::gardener::provider::lookup::{Artifact, Catalog};
+use crate::gardener::provider::lookup::{Catalog, MissingArtifact};
 use crate::gardener::shoot::ProfileCatalog;
 
 /// One revision of a profile, with indexes for lookups by name.
@@ -40,55 +36,43 @@ pub struct ProfileRevision<'a> {
 impl<'a> ProfileRevision<'a> {
     /// Prepares a profile for comparison as of `now`.
     #[must_use]
-    pub fn new(usable: &'a EffectiveProfile<'a>, matcher: &'a Matcher<'a, 'a>, now: Time) -> Self {
+    pub fn new(profile: &'a EffectiveProfile<'a>, matcher: &'a Matcher<'a, 'a>, now: Time) -> Self {
         let (mut machines, mut versions) = (BTreeMap::new(), BTreeMap::new());
-        for (at, machine) in matcher.machines().iter().enumerate() {
-            machines.entry(*machine.machine_type.name).or_insert(at);
+        for (index, machine) in matcher.machines().iter().enumerate() {
+            machines.entry(*machine.machine_type.name).or_insert(index);
         }
-        for (at, version) in matcher.versions().iter().enumerate() {
+        for (index, version) in matcher.versions().iter().enumerate() {
             versions
                 .entry((*version.image.name, *version.version.version()))
-                .or_insert(at);
+                .or_insert(index);
         }
         let mut kubernetes = BTreeMap::new();
-        for version in usable.profile.kubernetes_versions.iter() {
+        for version in profile.profile.kubernetes_versions.iter() {
             kubernetes.entry(*version.version).or_insert(version);
         }
-        let catalog = usable.decoded_catalog();
-        let profile_catalog =
-            ProfileCatalog::for_release(usable.item.release(), matcher, usable.identity(), now);
         Self {
-            usable,
+            usable: profile,
             matcher,
-            catalog,
+            catalog: profile.decoded_catalog(),
             maintenance: Maintenance::new(matcher),
-            offer: profile_catalog,
+            offer: profile.admission_catalog(matcher, now),
             kubernetes,
             machines,
             versions,
         }
     }
 
-    /// The fields that identify a provider image, plus accelerated networking if the machine type
-    /// gets it.
-    pub(super) fn artifact_fields(
-        &self,
-        machine_type: &MachineType<'a>,
-        artifact: &Artifact<'a>,
-    ) -> Vec<(&'static str, Spanned<&'a str>)> {
-        let mut fields = artifact.fields.clone();
-        let accelerated = self.usable.artifacts.as_ref().is_some_and(|artifacts| {
-            artifacts.accelerates(&self.usable.profile, machine_type, artifact)
-        });
-        if accelerated {
-            fields.push(("accelerated networking", Spanned::new("on", artifact.at)));
-        }
-        fields
+    /// The effective spec.
+    pub(super) fn spec(&self) -> &'a CloudProfile<'a> {
+        &self.usable.profile
     }
 
-    /// Attributes an added or removed image version to the profile or to its parent.
-    pub(super) fn listed_by(&self, version: usize) -> ImpactCause {
-        listed_by(&self.matcher.versions()[version].version.expirable)
+    pub(super) fn machine_type(&self, index: usize) -> &'a MachineType<'a> {
+        self.matcher.machines()[index].machine_type
+    }
+
+    pub(super) fn image_version(&self, index: usize) -> &'a MachineImageVersion<'a> {
+        self.matcher.versions()[index].version
     }
 
     /// If a webhook derives flavors from `providerConfig`, locates the first flavor that `other`
@@ -101,7 +85,8 @@ impl<'a> ProfileRevision<'a> {
         self.usable.artifacts.as_ref()?.provider.derive?;
         let (_, others) = version_key(other);
         let mut flavors = version.capability_flavors.iter();
-        let differs = flavors.find(|flavor| !others.contains(&flavor_key(&flavor.capabilities)));
+        let differs =
+            flavors.find(|flavor| !others.contains(&sort_capabilities(&flavor.capabilities)));
         let flavor = differs.or_else(|| version.capability_flavors.first())?;
         Some(flavor.capabilities.first()?.name.span)
     }
@@ -143,53 +128,22 @@ pub(super) fn listed_by(version: &ExpirableVersion<'_>) -> ImpactCause {
     }
 }
 
-/// Capabilities and their values in sorted order.
-pub(super) type FlavorKey<'a> = Vec<(&'a str, Vec<&'a str>)>;
-
-pub(super) fn flavor_key<'a>(capabilities: &Capabilities<'a>) -> FlavorKey<'a> {
-    let mut entries: FlavorKey<'a> = capabilities
-        .iter()
-        .map(|entry| {
-            let mut values: Vec<&str> = entry.values.iter().map(|value| value.value).collect();
-            values.sort_unstable();
-            (*entry.name, values)
-        })
-        .collect();
-    entries.sort_unstable();
-    entries
-}
-
-/// Formats capabilities for display.
-fn describe_flavor(capabilities: &Capabilities<'_>) -> Vec<String> {
-    flavor_key(capabilities)
-        .into_iter()
-        .map(|(name, values)| format!("{name}={}", values.join("|")))
-        .collect()
-}
-
 /// The properties of a machine type that determine compatibility.
-pub(super) fn machine_key<'a>(machine_type: &MachineType<'a>) -> (Option<&'a str>, FlavorKey<'a>) {
+pub(super) fn machine_key<'a>(machine: &MachineType<'a>) -> (Option<&'a str>, FlavorValues<'a>) {
     (
-        *machine_type.architecture,
-        flavor_key(&machine_type.capabilities),
+        *machine.architecture,
+        sort_capabilities(&machine.capabilities),
     )
 }
 
 /// The properties of an image version that determine compatibility: architectures and flavors.
 pub(super) fn version_key<'a>(
     version: &MachineImageVersion<'a>,
-) -> (BTreeSet<&'a str>, Vec<FlavorKey<'a>>) {
+) -> (BTreeSet<&'a str>, Vec<FlavorValues<'a>>) {
+    let architectures = version.architectures.iter().map(|name| name.value);
     let flavors = version.capability_flavors.iter();
-    (
-        version
-            .architectures
-            .iter()
-            .map(|name| name.value)
-            .collect(),
-        flavors
-            .map(|flavor| flavor_key(&flavor.capabilities))
-            .collect(),
-    )
+    let flavors = flavors.map(|flavor| sort_capabilities(&flavor.capabilities));
+    (architectures.collect(), flavors.collect())
 }
 
 /// Classifies the changes to `machineCapabilities`.
@@ -197,7 +151,7 @@ pub(super) fn vocabulary_causes(
     old: &ProfileRevision<'_>,
     new: &ProfileRevision<'_>,
 ) -> Vec<ImpactCause> {
-    let [before, after] = [old, new].map(|side| &side.usable.profile.machine_capabilities);
+    let [before, after] = [old, new].map(|revision| &revision.usable.profile.machine_capabilities);
     match (before.is_empty(), after.is_empty()) {
         (true, true) => return Vec::new(),
         (true, false) => return vec![ImpactCause::FirstMigration],
@@ -231,39 +185,30 @@ pub(super) fn vocabulary_causes(
 
 /// Whether a machine type and an image version are compatible, and which flavor is selected.
 pub(super) fn select_flavor(
-    side: &ProfileRevision<'_>,
+    revision: &ProfileRevision<'_>,
     machine: usize,
     version: usize,
 ) -> (bool, Option<ChangeValue>) {
-    let (machine, version) = (
-        &side.matcher.machines()[machine],
-        &side.matcher.versions()[version],
-    );
-    let answer = side.matcher.answer(machine, version);
-    let text = |at: &usize| {
-        version
-            .version
-            .capability_flavors
-            .get(*at)
-            .map(|flavor| describe_flavor(&flavor.capabilities))
-    };
-    let flavor = match &answer.selected {
-        SelectionOutcome::Nothing => None,
-        SelectionOutcome::One(at) => text(at).map(|flavor| vec![flavor]),
-        SelectionOutcome::Ambiguous(several) => Some(several.iter().filter_map(text).collect()),
-    };
-    (answer.compatible, flavor.map(ChangeValue::Flavors))
+    let (matcher, version) = (revision.matcher, &revision.matcher.versions()[version]);
+    let compatibility = matcher.answer(&matcher.machines()[machine], version);
+    let (selected, tied) = compatibility.selected.parts();
+    let flavors: Vec<_> = (selected.iter().chain(tied))
+        .filter_map(|index| version.version.capability_flavors.get(*index))
+        .map(|flavor| sort_capabilities(&flavor.capabilities))
+        .collect();
+    let flavors = (!flavors.is_empty()).then(|| ChangeValue::from_flavors(&flavors));
+    (compatibility.compatible, flavors)
 }
 
 /// Why there is no provider image for the `target` version of a pool, if that is certain.
 pub(super) fn missing_artifact<'a>(
-    side: &ProfileRevision<'a>,
+    revision: &ProfileRevision<'a>,
     pool: &MaintainedPool<'a>,
     target: Option<&str>,
     region: &'a str,
 ) -> Option<MissingArtifact> {
     let image = (pool.image?.name, target?);
-    let artifact = side.catalog.as_ref()?.find_for(
+    let artifact = revision.catalog.as_ref()?.find_for(
         image,
         region,
         pool.machine_type,

@@ -2,38 +2,40 @@
 
 use super::rejections::{find_rejected_entry, find_version, version_entry};
 use super::risk::PoolRegression;
-use super::{ImpactEntry, ProfileRevision, ShootRisk};
-use crate::analysis::forecast::{ArtifactFields, FlavorValues, Harm, VersionMove};
+use super::{ChangeValue, ImpactEntry, ProfileRevision, ShootRisk};
+use crate::analysis::forecast::{Harm, VersionMove};
 use crate::analysis::messages::QuoteStyle;
-use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
+use crate::analysis::messages::artifacts::{
+    describe_consequence, describe_lookup_failure, format_fields,
+};
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::rejections::{describe_rejection, format_version};
 use crate::gardener::shoot::RejectionCause;
 
 pub(super) fn describe_regression<'a>(
-    found: &PoolRegression<'a>,
+    located: &PoolRegression<'a>,
     profile: &ProfileRevision<'a>,
 ) -> ShootRisk<'a> {
-    let (effect, reason) = describe_harm(&found.regression.harm, found);
-    let mut entries = list_entries(found);
+    let (effect, reason) = describe_harm(located);
+    let mut entries = list_entries(located);
     entries.dedup();
     ShootRisk {
-        kind: found.regression.harm.kind(),
-        date: found.regression.date,
+        kind: located.regression.harm.kind(),
+        date: located.regression.date,
         effect,
         reason,
         place: entries
             .first()
             .and_then(|entry| find_version(profile, entry)),
         entries,
-        pools: vec![found.affected],
+        pools: vec![located.affected],
     }
 }
 
 /// Returns what happens, and why.
-fn describe_harm(harm: &Harm<'_>, found: &PoolRegression<'_>) -> (String, Option<String>) {
+fn describe_harm(located: &PoolRegression<'_>) -> (String, Option<String>) {
     let no_path = |fault| Some(describe_missing_upgrade_path(fault, QuoteStyle::Plain));
-    match harm {
+    match &located.regression.harm {
         Harm::Blocked(cause) => (
             format!("every update is rejected: {}", describe_rejection(cause)),
             None,
@@ -54,7 +56,7 @@ fn describe_harm(harm: &Harm<'_>, found: &PoolRegression<'_>) -> (String, Option
             )),
         ),
         Harm::WrongArchitecture(update, fields, other) => {
-            let own = found.pool().map_or("", |pool| pool.architecture);
+            let own = located.pool().map_or("", |pool| pool.architecture);
             (
                 format!("{} may not boot on {own}", describe_target(*update)),
                 Some(format!(
@@ -110,7 +112,7 @@ fn describe_harm(harm: &Harm<'_>, found: &PoolRegression<'_>) -> (String, Option
                 .map(|version| format!("{version} has expired by then, or does within a day")),
         ),
         Harm::ForcedUpgrade(update) => {
-            let time = if found.regression.date.is_none() {
+            let time = if located.regression.date.is_none() {
                 " in the next maintenance window"
             } else {
                 ""
@@ -128,7 +130,9 @@ fn describe_harm(harm: &Harm<'_>, found: &PoolRegression<'_>) -> (String, Option
             Some("Gardener treats the suffix as a pre-release of an ordinary version".to_owned()),
         ),
         Harm::FlavorChanged(version, flavors) => {
-            let [old, new] = flavors.each_ref().map(|flavors| format_flavors(flavors));
+            let [old, new] = flavors
+                .each_ref()
+                .map(|flavors| ChangeValue::from_flavors(flavors));
             (
                 format!(
                     "flavor changed for {}: {old} → {new}",
@@ -139,14 +143,14 @@ fn describe_harm(harm: &Harm<'_>, found: &PoolRegression<'_>) -> (String, Option
         }
         Harm::ArtifactChanged(version, old, new) => {
             let new = new
-                .as_ref()
+                .as_deref()
                 .map_or_else(|| "none".to_owned(), format_fields);
             (
                 format!("provider image changed for {}", format_version(*version)),
                 Some(format!(
                     "{} → {new} in {}",
                     format_fields(old),
-                    found.affected.region
+                    located.affected.region
                 )),
             )
         }
@@ -169,46 +173,24 @@ fn describe_target(update: VersionMove<'_>) -> String {
     }
 }
 
-fn format_fields(fields: &ArtifactFields<'_>) -> String {
-    let fields: Vec<_> = (fields
-        .iter()
-        .map(|(field, value)| format!("{field} {value}")))
-    .collect();
-    fields.join(", ")
-}
-
-fn format_flavors(flavors: &[FlavorValues<'_>]) -> String {
-    let format_flavor = |flavor: &FlavorValues<'_>| {
-        let capabilities = flavor
-            .iter()
-            .map(|(name, values)| format!("{name}={}", values.join("|")));
-        capabilities.collect::<Vec<_>>().join(" ")
-    };
-    flavors
-        .iter()
-        .map(format_flavor)
-        .collect::<Vec<_>>()
-        .join(" or ")
-}
-
 /// Lists the entries whose edit can cause the regression, most likely first.
-fn list_entries<'a>(found: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
+fn list_entries<'a>(located: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
     let rejected = |cause: &RejectionCause<'a>| {
-        find_rejected_entry(cause, found.affected.region).map(|(entry, _)| entry)
+        find_rejected_entry(cause, located.affected.region).map(|(entry, _)| entry)
     };
     let versions = |update: &VersionMove<'a>, is_about_target: bool| {
         let target = update.to.map(|to| (update.from.0, to));
         let mut versions = [
             Some(update.from),
             target,
-            update.component.find_version(&found.cluster),
+            update.component.find_version(&located.cluster),
         ];
         if is_about_target {
             versions.swap(0, 1);
         }
         versions.into_iter().flatten().map(version_entry)
     };
-    match &found.regression.harm {
+    match &located.regression.harm {
         Harm::Blocked(cause) | Harm::Unavailable(cause) | Harm::ImagesBlocked(cause) => {
             rejected(cause).into_iter().collect()
         }

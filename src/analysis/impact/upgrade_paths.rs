@@ -24,6 +24,7 @@ struct DeadEnd<'a> {
 }
 
 /// Selects worker pools by Kubernetes version (empty means all) and machine type.
+#[derive(Default)]
 struct PoolSelector<'a> {
     kubernetes: BTreeSet<&'a str>,
     machines: BTreeSet<&'a str>,
@@ -31,15 +32,13 @@ struct PoolSelector<'a> {
 
 impl<'a> DeadEnd<'a> {
     /// The indexes of the selectors that match a Kubernetes version.
-    fn with(&self, kubernetes: &str) -> Vec<usize> {
-        let has = |pools: &PoolSelector<'_>| {
+    fn match_selectors(&self, kubernetes: &str) -> Vec<usize> {
+        let matches_version = |pools: &PoolSelector<'_>| {
             pools.kubernetes.is_empty() || pools.kubernetes.contains(kubernetes)
         };
-        self.pools
-            .iter()
-            .enumerate()
-            .filter(|(_, pools)| has(pools))
-            .map(|(at, _)| at)
+        let indexes = 0..self.pools.len();
+        indexes
+            .filter(|index| matches_version(&self.pools[*index]))
             .collect()
     }
 }
@@ -52,7 +51,7 @@ fn group_kubernetes_versions<'a>(
     shared: &[&'a str],
     sides: [Option<&DeadEnd<'a>>; 2],
 ) -> Vec<KubernetesVersionGroup<'a>> {
-    let all = |dead_ends: Option<&DeadEnd<'a>>| {
+    let all_selectors = |dead_ends: Option<&DeadEnd<'a>>| {
         dead_ends.map_or_else(Vec::new, |dead_ends| (0..dead_ends.pools.len()).collect())
     };
     if sides
@@ -61,18 +60,14 @@ fn group_kubernetes_versions<'a>(
         .flat_map(|dead_ends| &dead_ends.pools)
         .all(|pools| pools.kubernetes.is_empty())
     {
-        return vec![(Vec::new(), sides.map(all))];
+        return vec![(Vec::new(), sides.map(all_selectors))];
     }
     let mut parts: BTreeMap<[Vec<usize>; 2], Vec<&'a str>> = BTreeMap::new();
     for name in shared {
-        parts
-            .entry(
-                sides.map(|dead_ends| {
-                    dead_ends.map_or_else(Vec::new, |dead_ends| dead_ends.with(name))
-                }),
-            )
-            .or_default()
-            .push(name);
+        let selectors = sides.map(|dead_end| {
+            dead_end.map_or_else(Vec::new, |dead_end| dead_end.match_selectors(name))
+        });
+        parts.entry(selectors).or_default().push(name);
     }
     let named = parts.len() > 1;
     parts
@@ -82,14 +77,17 @@ fn group_kubernetes_versions<'a>(
 }
 
 pub(super) fn compare_upgrade_paths<'a>(
-    choice: ProfileComparison<'_, 'a>,
-    found: &mut Vec<Change<'a>>,
+    comparison: ProfileComparison<'_, 'a>,
+    changes: &mut Vec<Change<'a>>,
 ) {
-    let (old, new) = (choice.old, choice.new);
-    if is_maintenance_unchanged(choice) {
+    let (old, new) = (comparison.old, comparison.new);
+    if is_maintenance_unchanged(comparison) {
         return;
     }
-    let (before, after) = (dead_ends(old, choice.now), dead_ends(new, choice.now));
+    let (before, after) = (
+        dead_ends(old, comparison.now),
+        dead_ends(new, comparison.now),
+    );
     let shared: Vec<&'a str> = new
         .kubernetes
         .keys()
@@ -97,8 +95,10 @@ pub(super) fn compare_upgrade_paths<'a>(
         .copied()
         .collect();
     let keys: BTreeSet<&DeadEndKey<'a>> = before.keys().chain(after.keys()).collect();
-    let mut others: BTreeMap<(ImpactEntryKind, &'a str, Option<&'a str>), Vec<ImpactCause>> =
-        BTreeMap::new();
+    let mut causes_by_group: BTreeMap<
+        (ImpactEntryKind, &'a str, Option<&'a str>),
+        Vec<ImpactCause>,
+    > = BTreeMap::new();
     for key in keys {
         let (list, image, version, fault, in_place) = *key;
         let (listed_before, listed) = (
@@ -114,7 +114,7 @@ pub(super) fn compare_upgrade_paths<'a>(
             new_version || (old.machines.contains_key(name) && new.machines.contains_key(name))
         };
         let machines = |dead_end: Option<&DeadEnd<'a>>, pools: &[usize]| -> BTreeSet<&'a str> {
-            let pools = pools.iter().filter_map(|at| dead_end?.pools.get(*at));
+            let pools = pools.iter().filter_map(|index| dead_end?.pools.get(*index));
             pools
                 .flat_map(|pools| pools.machines.iter().copied())
                 .filter(in_both)
@@ -123,9 +123,9 @@ pub(super) fn compare_upgrade_paths<'a>(
         for (kubernetes, [pools_before, pools]) in group_kubernetes_versions(&shared, [was, is]) {
             let (types_before, types) = (machines(was, &pools_before), machines(is, &pools));
             let date = |dead_end: Option<&DeadEnd<'a>>, types: &BTreeSet<&'a str>| {
-                let concerns = list == ImpactEntryKind::KubernetesVersion || !types.is_empty();
+                let applies = list == ImpactEntryKind::KubernetesVersion || !types.is_empty();
                 dead_end
-                    .filter(|_| concerns)
+                    .filter(|_| applies)
                     .map(|dead_end| ChangeValue::Expiration(dead_end.date.unwrap_or(Time::MIN)))
             };
             let (date_before, date_after) = (date(was, &types_before), date(is, &types));
@@ -149,61 +149,61 @@ pub(super) fn compare_upgrade_paths<'a>(
             } else {
                 // Finding causes is expensive, so the first machine type represents the rest.
                 let group = (list, image, affected.first().copied());
-                others
+                causes_by_group
                     .entry(group)
                     .or_insert_with(|| match list {
                         ImpactEntryKind::ImageVersion => {
-                            choice.maintenance_causes(image, group.2, &[])
+                            comparison.maintenance_causes(image, group.2, &[])
                         }
-                        _ => choice.kubernetes_causes(&[]),
+                        _ => comparison.kubernetes_causes(&[]),
                     })
                     .clone()
             };
-            let what = ImpactDetail::Stuck(MissingUpgradePath {
+            let detail = ImpactDetail::Stuck(MissingUpgradePath {
                 fault,
                 in_place,
                 kubernetes,
             });
-            let mut impact = Change::new(what, causes);
-            impact.machine_types = affected;
+            let mut change = Change::new(detail, causes);
+            change.machine_types = affected;
             if list == ImpactEntryKind::ImageVersion {
-                impact.images.push((image, version));
+                change.images.push((image, version));
             }
-            impact.entry = Some(ImpactEntry::nested(list, image, version));
-            (impact.before, impact.after) = (date_before, date_after);
-            (impact.old, impact.new) = (
+            change.entry = Some(ImpactEntry::nested(list, image, version));
+            (change.before, change.after) = (date_before, date_after);
+            (change.old, change.new) = (
                 listed_before.and_then(|version| old.place(version.version.span)),
                 new.place(listed.version.span),
             );
-            found.push(impact);
+            changes.push(change);
         }
     }
 }
 
 /// Whether all inputs of maintenance are unchanged. This is much cheaper than computing upgrade
 /// paths.
-fn is_maintenance_unchanged<'a>(choice: ProfileComparison<'_, 'a>) -> bool {
-    let (old, new) = (choice.old, choice.new);
-    let kubernetes = |side: &ProfileRevision<'a>| -> Vec<(&'a str, LifecycleTimeline<'a>)> {
-        side.usable
-            .profile
+fn is_maintenance_unchanged<'a>(comparison: ProfileComparison<'_, 'a>) -> bool {
+    let (old, new) = (comparison.old, comparison.new);
+    let kubernetes = |revision: &ProfileRevision<'a>| -> Vec<(&'a str, LifecycleTimeline<'a>)> {
+        revision
+            .spec()
             .kubernetes_versions
             .iter()
             .map(|version| (*version.version, lifecycle_timeline(version)))
             .collect()
     };
-    let machines = |side: &ProfileRevision<'a>, other: &ProfileRevision<'a>| -> Vec<_> {
-        let in_both = side
+    let machines = |revision: &ProfileRevision<'a>, other: &ProfileRevision<'a>| -> Vec<_> {
+        let in_both = revision
             .machines
             .iter()
             .filter(|(name, _)| other.machines.contains_key(*name));
-        let types = in_both.map(|(_, at)| side.matcher.machines()[*at].machine_type);
+        let types = in_both.map(|(_, index)| revision.machine_type(*index));
         types
             .map(|machine| (machine.usable.value, machine_key(machine)))
             .collect()
     };
-    let images = |side: &ProfileRevision<'a>| -> Vec<_> {
-        let versions = side.matcher.versions().iter().map(|entry| {
+    let images = |revision: &ProfileRevision<'a>| -> Vec<_> {
+        let versions = revision.matcher.versions().iter().map(|entry| {
             let (image, version) = (entry.image, entry.version);
             (
                 (*image.name, image.update_strategy.value),
@@ -216,22 +216,22 @@ fn is_maintenance_unchanged<'a>(choice: ProfileComparison<'_, 'a>) -> bool {
         versions.collect()
     };
     let lists = kubernetes(old) == kubernetes(new) && images(old) == images(new);
-    lists && choice.vocabulary.is_empty() && machines(old, new) == machines(new, old)
+    lists && comparison.vocabulary.is_empty() && machines(old, new) == machines(new, old)
 }
 
 /// Looks up a version in one revision.
 fn find_version<'a>(
-    side: &ProfileRevision<'a>,
+    revision: &ProfileRevision<'a>,
     list: ImpactEntryKind,
     image: &'a str,
     version: &'a str,
 ) -> Option<&'a ExpirableVersion<'a>> {
     match list {
-        ImpactEntryKind::ImageVersion => side
+        ImpactEntryKind::ImageVersion => revision
             .versions
             .get(&(image, version))
-            .map(|at| &side.matcher.versions()[*at].version.expirable),
-        _ => side.kubernetes.get(version).copied(),
+            .map(|index| &revision.image_version(*index).expirable),
+        _ => revision.kubernetes.get(version).copied(),
     }
 }
 
@@ -245,27 +245,20 @@ fn lifecycle_timeline<'t>(version: &ExpirableVersion<'t>) -> LifecycleTimeline<'
     (version.classification_at(Time::MIN), version.transitions())
 }
 
-fn dead_ends<'a>(side: &ProfileRevision<'a>, now: Time) -> BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> {
-    let mut all: BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> = BTreeMap::new();
-    for dead_end in side.maintenance.dead_ends(now, Time::MAX) {
-        let (key, pools) = match dead_end.on {
-            StuckOn::Kubernetes(at) => {
-                let Some(version) = side.usable.profile.kubernetes_versions.get(at) else {
+fn dead_ends<'a>(
+    revision: &ProfileRevision<'a>,
+    now: Time,
+) -> BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> {
+    let mut by_version: BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> = BTreeMap::new();
+    for dead_end in revision.maintenance.dead_ends(now, Time::MAX) {
+        let (key, selector) = match dead_end.on {
+            StuckOn::Kubernetes(index) => {
+                let Some(entry) = revision.spec().kubernetes_versions.get(index) else {
                     continue;
                 };
-                (
-                    (
-                        ImpactEntryKind::KubernetesVersion,
-                        "",
-                        *version.version,
-                        dead_end.fault,
-                        false,
-                    ),
-                    PoolSelector {
-                        kubernetes: BTreeSet::new(),
-                        machines: BTreeSet::new(),
-                    },
-                )
+                let list = ImpactEntryKind::KubernetesVersion;
+                let key = (list, "", *entry.version, dead_end.fault, false);
+                (key, PoolSelector::default())
             }
             StuckOn::Image {
                 version,
@@ -273,34 +266,20 @@ fn dead_ends<'a>(side: &ProfileRevision<'a>, now: Time) -> BTreeMap<DeadEndKey<'
                 kubernetes,
                 in_place,
             } => {
-                let version = &side.matcher.versions()[version];
-                let machines = machines
-                    .into_iter()
-                    .map(|at| *side.matcher.machines()[at].machine_type.name)
-                    .collect();
-                let pools = PoolSelector {
+                let entry = &revision.matcher.versions()[version];
+                let (image, version) = (*entry.image.name, *entry.version.version());
+                let list = ImpactEntryKind::ImageVersion;
+                let name = |index| *revision.machine_type(index).name;
+                let selector = PoolSelector {
                     kubernetes: kubernetes.into_iter().collect(),
-                    machines,
+                    machines: machines.into_iter().map(name).collect(),
                 };
-                (
-                    (
-                        ImpactEntryKind::ImageVersion,
-                        *version.image.name,
-                        *version.version.version(),
-                        dead_end.fault,
-                        in_place,
-                    ),
-                    pools,
-                )
+                ((list, image, version, dead_end.fault, in_place), selector)
             }
         };
-        all.entry(key)
-            .or_insert_with(|| DeadEnd {
-                date: dead_end.date,
-                pools: Vec::new(),
-            })
-            .pools
-            .push(pools);
+        let (date, pools) = (dead_end.date, Vec::new());
+        let known = by_version.entry(key).or_insert(DeadEnd { date, pools });
+        known.pools.push(selector);
     }
-    all
+    by_version
 }

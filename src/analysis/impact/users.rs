@@ -1,10 +1,13 @@
 //! The Shoots and worker pools that use a profile.
 
+use std::cmp::Ordering;
+
 use crate::analysis::impact::ProfileRevision;
 use crate::analysis::landscape::DecodedObject;
+use crate::base::model::natural::natural_all;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Place;
-use crate::gardener::shoot::{ProfileAvailability, StoredShoot, default_shoot};
+use crate::gardener::shoot::{ProfileAvailability, default_shoot};
 
 /// A worker pool, or the whole Shoot if `pool` is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,6 +36,12 @@ impl<'a> AffectedPool<'a> {
             at: shoot.name_at(),
         }
     }
+
+    /// Orders pools for a report: by name, then by location.
+    pub(crate) fn compare_by_name(&self, other: &Self) -> Ordering {
+        let [left, right] = [self, other].map(|pool| [pool.namespace, pool.shoot, pool.pool]);
+        natural_all(left, right).then_with(|| self.at.cmp(&other.at))
+    }
 }
 
 /// A Shoot that references the same profile in both revisions.
@@ -53,21 +62,11 @@ impl<'a> ReferencingShoot<'a> {
         &self,
         old: &ProfileRevision<'a>,
         new: &ProfileRevision<'a>,
-    ) -> Option<(StoredShoot<'a>, Option<StoredShoot<'a>>)> {
-        let defaulted = |item: &'a DecodedObject<'a>, side: &ProfileRevision<'a>| {
-            Some(default_shoot(
-                &item.shoot()?,
-                ProfileAvailability::Offer(&side.offer),
-            ))
+    ) -> Option<(Shoot<'a>, Option<Shoot<'a>>)> {
+        let apply_defaults = |item: &'a DecodedObject<'a>, revision: &ProfileRevision<'a>| {
+            Some(default_shoot(&item.shoot()?, ProfileAvailability::Offer(&revision.offer)).shoot)
         };
-        let before = defaulted(self.old, old)?;
-        Some((
-            before,
-            if self.changed {
-                defaulted(self.new, new)
-            } else {
-                None
-            },
-        ))
+        let changed = self.changed.then(|| apply_defaults(self.new, new));
+        Some((apply_defaults(self.old, old)?, changed.flatten()))
     }
 }

@@ -31,22 +31,22 @@ impl<'t> Landscape<'t> {
             }
         }
         let mut context_by_key: BTreeMap<ObjectKey<'_>, Vec<usize>> = BTreeMap::new();
-        for (at, item) in self.items.iter().enumerate() {
+        for (position, item) in self.items.iter().enumerate() {
             if by_key.contains_key(&item.key()) {
-                context_by_key.entry(item.key()).or_default().push(at);
+                context_by_key.entry(item.key()).or_default().push(position);
             }
         }
         // Deduplicate by file, since one file can contain many Shoots.
         let users: BTreeMap<FileId, &Source> =
             self.users().map(|user| (user.file, user.source)).collect();
         let (mut replaced, mut origins) = (BTreeSet::new(), HomeFiles::new());
-        for (key, at) in &context_by_key {
+        for (key, position) in &context_by_key {
             let Some(sides) = by_key.get(key) else {
                 continue;
             };
             let matching = |matches: &dyn Fn(&Source) -> bool| -> Vec<usize> {
-                let matches = |at: &usize| matches(self.items[*at].source);
-                at.iter().copied().filter(matches).collect()
+                let matches = |position: &usize| matches(self.items[*position].source);
+                position.iter().copied().filter(matches).collect()
             };
             let mut same = matching(&|source| has_same_path(source, sides));
             if same.is_empty() {
@@ -54,7 +54,7 @@ impl<'t> Landscape<'t> {
             }
             if !same.is_empty() {
                 replaced.extend(same);
-            } else if let Some(only) = self.copy_of(sides, at, &users) {
+            } else if let Some(only) = self.copy_of(sides, position, &users) {
                 replaced.insert(only);
                 let file = self.items[only].file;
                 for item in sides.iter().flatten() {
@@ -69,7 +69,7 @@ impl<'t> Landscape<'t> {
         {
             origins.extend(self.common_origin(old, new));
         }
-        self.retain(|at, _| !replaced.contains(&at));
+        self.retain(|position, _| !replaced.contains(&position));
         origins
     }
 
@@ -77,15 +77,15 @@ impl<'t> Landscape<'t> {
     fn copy_of(
         &self,
         sides: &ComparedObjects<'_, '_>,
-        among: &[usize],
+        candidates: &[usize],
         users: &BTreeMap<FileId, &Source>,
     ) -> Option<usize> {
         if sides.iter().any(|side| side.len() > 1) {
             return None;
         }
         let others = || sides.iter().flatten();
-        let mut copies = among.iter().copied().filter(|at| {
-            let item = &self.items[*at];
+        let mut copies = candidates.iter().copied().filter(|position| {
+            let item = &self.items[*position];
             others().any(|other| other.is_equivalent(item))
         });
         let only = copies.next().filter(|_| copies.next().is_none())?;
@@ -93,8 +93,8 @@ impl<'t> Landscape<'t> {
         let is_separate = others().any(|other| source.is_searched_with(other.source));
         let is_elsewhere = || {
             users.values().any(|user| {
-                let there = user.nearness(source);
-                others().any(|other| user.nearness(other.source) > there)
+                let nearness = user.nearness(source);
+                others().any(|other| user.nearness(other.source) > nearness)
             })
         };
         (!is_separate && !is_elsewhere()).then_some(only)
@@ -106,9 +106,10 @@ impl<'t> Landscape<'t> {
         old: (FileId, &Source),
         new: (FileId, &Source),
     ) -> Option<(FileId, FileId)> {
-        let nearer = |one: &Source, other: &Source| {
-            let is_nearer =
-                |user: &&DecodedObject<'_>| user.source.nearness(one) > user.source.nearness(other);
+        let nearer = |source: &Source, other: &Source| {
+            let is_nearer = |user: &&DecodedObject<'_>| {
+                user.source.nearness(source) > user.source.nearness(other)
+            };
             self.users().filter(is_nearer).count()
         };
         match nearer(old.1, new.1).cmp(&nearer(new.1, old.1)) {
@@ -128,8 +129,8 @@ impl<'t> Landscape<'t> {
     /// The file that contains all objects, if there is one and it was listed explicitly.
     fn single_listed_file(&self) -> Option<(FileId, &Source)> {
         let first = self.items.first()?;
-        let all = self.items.iter().all(|item| item.file == first.file);
-        (all && !first.source.was_searched()).then_some((first.file, first.source))
+        let is_single = self.items.iter().all(|item| item.file == first.file);
+        (is_single && !first.source.was_searched()).then_some((first.file, first.source))
     }
 
     /// Sets the home file of each object.
@@ -150,9 +151,9 @@ fn has_same_path(source: &Source, sides: &ComparedObjects<'_, '_>) -> bool {
 /// Explicitly listed files have no relative path.
 fn has_same_relative_path(source: &Source, sides: &ComparedObjects<'_, '_>) -> bool {
     let others = || sides.iter().flatten();
-    let is_alike = |other: &Source| other.was_searched() && other.place() == source.place();
+    let has_same_place = |other: &Source| other.was_searched() && other.place() == source.place();
     source.was_searched()
-        && others().any(|other| is_alike(other.source))
+        && others().any(|other| has_same_place(other.source))
         && !others().any(|other| source.is_searched_with(other.source))
 }
 

@@ -7,15 +7,15 @@ use crate::base::yaml::{NodeId, NodeValue, ProblemKind, Tree, YamlDocument};
 /// The fields that appear only in an overwritten value.
 #[must_use]
 pub fn overwritten_fields(document: &YamlDocument<'_>, object: NodeId) -> Vec<FieldPath> {
-    let mut found = Vec::new();
+    let mut fields = Vec::new();
     if document
         .problems
         .iter()
         .any(|problem| matches!(problem.kind, ProblemKind::DuplicateKey { .. }))
     {
-        visit(&document.tree, object, &Path::ROOT, &mut found);
+        visit(&document.tree, object, &Path::ROOT, &mut fields);
     }
-    found
+    fields
 }
 
 /// Aliases are skipped because their value is checked at the anchor.
@@ -23,12 +23,12 @@ fn is_alias(tree: &Tree<'_>, node: NodeId) -> bool {
     tree.target(node) != node
 }
 
-fn visit(tree: &Tree<'_>, node: NodeId, path: &Path<'_>, found: &mut Vec<FieldPath>) {
+fn visit(tree: &Tree<'_>, node: NodeId, path: &Path<'_>, fields: &mut Vec<FieldPath>) {
     if is_alias(tree, node) {
         return;
     }
     for (index, item) in tree.items(node).iter().enumerate() {
-        visit(tree, *item, &path.index(index), found);
+        visit(tree, *item, &path.index(index), fields);
     }
     for overwritten in tree.replaced(node) {
         if let Some(kept) = tree.get(node, tree.key(overwritten.key)) {
@@ -37,12 +37,12 @@ fn visit(tree: &Tree<'_>, node: NodeId, path: &Path<'_>, found: &mut Vec<FieldPa
                 overwritten.value,
                 kept.value,
                 &path.field(tree.key(overwritten.key)),
-                found,
+                fields,
             );
         }
     }
     for entry in tree.entries(node) {
-        visit(tree, entry.value, &path.field(tree.key(entry.key)), found);
+        visit(tree, entry.value, &path.field(tree.key(entry.key)), fields);
     }
 }
 
@@ -52,7 +52,7 @@ fn collect_lost_fields(
     overwritten: NodeId,
     kept: NodeId,
     path: &Path<'_>,
-    found: &mut Vec<FieldPath>,
+    fields: &mut Vec<FieldPath>,
 ) {
     let is_empty = tree.value(kept) == NodeValue::Null
         || tree.value(kept) == NodeValue::Sequence && tree.items(kept).is_empty();
@@ -61,13 +61,13 @@ fn collect_lost_fields(
             for entry in tree.entries(overwritten) {
                 let path = path.field(tree.key(entry.key));
                 match tree.get(kept, tree.key(entry.key)) {
-                    Some(kept) => collect_lost_fields(tree, entry.value, kept.value, &path, found),
-                    None => found.push(path.into()),
+                    Some(kept) => collect_lost_fields(tree, entry.value, kept.value, &path, fields),
+                    None => fields.push(path.into()),
                 }
             }
         }
         NodeValue::Null => {}
-        _ if is_empty => found.push(path.into()),
+        _ if is_empty => fields.push(path.into()),
         _ => {}
     }
 }

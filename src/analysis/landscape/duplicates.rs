@@ -50,11 +50,11 @@ impl<'t> Landscape<'t> {
     pub fn unclear(&self) -> Vec<DuplicateObjects> {
         let mut by_key: BTreeMap<(FileId, ObjectKey<'_>), Vec<&DecodedObject<'t>>> =
             BTreeMap::new();
-        let texts = self.items.chunk_by(|a, b| a.file == b.file);
-        let several = texts.filter(|items| items.len() > 1).flatten();
+        let by_file = self.items.chunk_by(|a, b| a.file == b.file);
+        let several = by_file.filter(|items| items.len() > 1).flatten();
         for item in several.filter(|item| !item.object.meta.name.is_empty() && !item.hides_key()) {
-            let all = by_key.entry((item.file, item.key())).or_default();
-            all.push(item);
+            let objects = by_key.entry((item.file, item.key())).or_default();
+            objects.push(item);
         }
         let groups = by_key.into_values().filter(|items| items.len() > 1);
         groups
@@ -68,24 +68,25 @@ impl<'t> Landscape<'t> {
     /// The unresolved duplicates that include `item`, if any.
     #[must_use]
     pub fn unclear_with(&self, item: &DecodedObject<'_>) -> Option<DuplicateObjects> {
-        let mut all = self.unclear().into_iter();
-        all.find(|copies| copies.places.contains(&item.name_at()))
+        let mut duplicates = self.unclear().into_iter();
+        duplicates.find(|copies| copies.places.contains(&item.name_at()))
     }
 
     /// All objects in input order, including superseded duplicates.
     #[must_use]
     pub fn all(&self) -> Vec<&DecodedObject<'t>> {
-        let mut all: Vec<&DecodedObject<'t>> = self.items.iter().chain(&self.superseded).collect();
+        let mut objects: Vec<&DecodedObject<'t>> =
+            self.items.iter().chain(&self.superseded).collect();
         if !self.superseded.is_empty() {
             // File IDs need not follow input order, so rank files by first appearance.
-            let texts: Vec<FileId> = self.items.iter().map(|item| item.file).collect();
+            let by_file: Vec<FileId> = self.items.iter().map(|item| item.file).collect();
             let mut order = BTreeMap::new();
-            for (at, file) in texts.into_iter().enumerate() {
-                order.entry(file).or_insert(at);
+            for (index, file) in by_file.into_iter().enumerate() {
+                order.entry(file).or_insert(index);
             }
-            all.sort_by_key(|item| (order.get(&item.file), item.object_id()));
+            objects.sort_by_key(|item| (order.get(&item.file), item.object_id()));
         }
-        all
+        objects
     }
 
     /// Each superseded duplicate, paired with the definition that replaces it.
@@ -93,11 +94,12 @@ impl<'t> Landscape<'t> {
         &self,
     ) -> impl Iterator<Item = (&DecodedObject<'t>, &DecodedObject<'t>)> {
         let files: BTreeSet<FileId> = self.superseded.iter().map(|item| item.file).collect();
-        let here = |item: &&DecodedObject<'t>| !files.is_empty() && files.contains(&item.file);
+        let is_in_files =
+            |item: &&DecodedObject<'t>| !files.is_empty() && files.contains(&item.file);
         let last: BTreeMap<(FileId, ObjectKey<'_>), &DecodedObject<'t>> = self
             .items
             .iter()
-            .filter(here)
+            .filter(is_in_files)
             .map(|item| ((item.file, item.key()), item))
             .collect();
         self.superseded
@@ -109,37 +111,37 @@ impl<'t> Landscape<'t> {
     /// unreadable name, and templates, which may render only one of the definitions.
     #[must_use]
     pub fn repeated(&self) -> Vec<(&DecodedObject<'t>, &DecodedObject<'t>)> {
-        let mut found: Vec<_> = self.superseded().collect();
-        let texts = self.items.chunk_by(|a, b| a.file == b.file);
+        let mut pairs: Vec<_> = self.superseded().collect();
+        let by_file = self.items.chunk_by(|a, b| a.file == b.file);
         let is_plain = |items: &&[DecodedObject<'_>]| !may_be_template(items[0].text);
-        for items in texts.filter(|items| items.len() > 1).filter(is_plain) {
+        for items in by_file.filter(|items| items.len() > 1).filter(is_plain) {
             let mut last: BTreeMap<ObjectKey<'_>, &DecodedObject<'t>> = BTreeMap::new();
             for item in items.iter().rev().filter(|item| item.has_known_key()) {
                 match last.entry(item.key()) {
                     Entry::Vacant(free) => drop(free.insert(item)),
-                    Entry::Occupied(last) => found.push((item, *last.get())),
+                    Entry::Occupied(last) => pairs.push((item, *last.get())),
                 }
             }
         }
-        found
+        pairs
     }
 
     /// Moves the superseded duplicates among `items[from..]` to `superseded`. Keeps them all if the
     /// file is a template or kubectl might not send one of them.
-    pub(super) fn remove_superseded(&mut self, read: &ParsedFile<'t>, from: usize) {
+    pub(super) fn remove_superseded(&mut self, file: &ParsedFile<'t>, from: usize) {
         let duplicates = superseded_indices(&self.items[from..]);
         if duplicates.is_empty()
-            || may_be_template(read.text)
-            || !read.documents.iter().all(YamlDocument::readable)
+            || may_be_template(file.text)
+            || !file.documents.iter().all(YamlDocument::readable)
         {
             return;
         }
         let items = self.items.split_off(from);
         self.by_kind
             .values_mut()
-            .for_each(|all| all.retain(|at| *at < from));
-        for (at, item) in items.into_iter().enumerate() {
-            if duplicates.contains(&at) {
+            .for_each(|indexes| indexes.retain(|index| *index < from));
+        for (index, item) in items.into_iter().enumerate() {
+            if duplicates.contains(&index) {
                 self.superseded.push(item);
             } else {
                 self.push(item);
@@ -152,17 +154,17 @@ impl<'t> Landscape<'t> {
 fn superseded_indices(items: &[DecodedObject<'_>]) -> BTreeSet<usize> {
     let mut by_key: BTreeMap<ObjectKey<'_>, Vec<usize>> = BTreeMap::new();
     if items.len() > 1 {
-        for (at, item) in items.iter().enumerate() {
-            by_key.entry(item.key()).or_default().push(at);
+        for (index, item) in items.iter().enumerate() {
+            by_key.entry(item.key()).or_default().push(index);
         }
     }
-    let is_sent = |at: &usize| items[*at].has_known_key() && items[*at].is_decoded();
+    let is_sent = |index: &usize| items[*index].has_known_key() && items[*index].is_decoded();
     by_key
         .into_values()
-        .filter(|all| all.len() > 1 && all.iter().all(is_sent))
-        .flat_map(|mut all| {
-            all.pop();
-            all
+        .filter(|indexes| indexes.len() > 1 && indexes.iter().all(is_sent))
+        .flat_map(|mut indexes| {
+            indexes.pop();
+            indexes
         })
         .collect()
 }

@@ -58,12 +58,12 @@ fn may_be_gardener_manifest(text: &str, document: &YamlDocument<'_>) -> bool {
             .to_owned()
     };
     // In a complete document only top-level keys count. In a broken one the kind can be anywhere.
-    let whole = !document.incomplete
+    let is_complete = !document.incomplete
         && document
             .tree
             .root()
             .is_some_and(|root| is_structured(&document.tree, root));
-    if mentions_kind(&text, whole, is_supported_kind) {
+    if mentions_kind(&text, is_complete, is_supported_kind) {
         return true;
     }
     // Other Gardener kinds use the group too, but may be followed by a manifest without `---`.
@@ -71,29 +71,31 @@ fn may_be_gardener_manifest(text: &str, document: &YamlDocument<'_>) -> bool {
     if is_other {
         return mentions_kind(&text, false, is_supported_kind);
     }
-    mentions_group(&text, whole)
+    mentions_group(&text, is_complete)
 }
 
-/// Whether the text mentions a version of the API group. With `top`, only in a top-level
+/// Whether the text mentions a version of the API group. With `top_level_only`, only in a top-level
 /// `apiVersion`.
-fn mentions_group(text: &str, top: bool) -> bool {
+fn mentions_group(text: &str, top_level_only: bool) -> bool {
     let (mut checked, mut first) = (0, false);
-    memmem::find_iter(text.as_bytes(), GROUP).any(|at| {
-        let own = !text[..at].ends_with(|before: char| {
+    memmem::find_iter(text.as_bytes(), GROUP).any(|offset| {
+        let own = !text[..offset].ends_with(|before: char| {
             before.is_ascii_alphanumeric() || matches!(before, '.' | '-')
         });
-        if !own || !text[at + GROUP.len()..].starts_with("/v") {
+        if !own || !text[offset + GROUP.len()..].starts_with("/v") {
             return false;
         }
         // Check each line once, to stay linear when it mentions the group many times.
-        let line = text[checked..at].rfind('\n').map(|end| checked + end + 1);
+        let line = text[checked..offset]
+            .rfind('\n')
+            .map(|end| checked + end + 1);
         if let Some(line) = line.or((checked == 0).then_some(0)) {
             first = text[line..]
                 .trim_start_matches(['"', '\'', '{'])
                 .starts_with("apiVersion");
         }
-        checked = at;
-        first || !top
+        checked = offset;
+        first || !top_level_only
     })
 }
 
@@ -101,15 +103,15 @@ fn is_supported_kind(kind: &str) -> bool {
     ObjectKind::from_name(kind).is_some()
 }
 
-/// Whether the text has a `kind` key with a matching kind or its list. With `top`, only at the top
+/// Whether the text has a `kind` key with a matching kind or its list. With `top_level_only`, only at the top
 /// level.
-fn mentions_kind(text: &str, top: bool, is_one: impl Fn(&str) -> bool) -> bool {
-    memmem::find_iter(text.as_bytes(), "kind").any(|at| {
-        let before = text[..at].trim_end_matches(['"', '\'', '{']);
+fn mentions_kind(text: &str, top_level_only: bool, is_match: impl Fn(&str) -> bool) -> bool {
+    memmem::find_iter(text.as_bytes(), "kind").any(|offset| {
+        let before = text[..offset].trim_end_matches(['"', '\'', '{']);
         let own = !before.ends_with(|before: char| before.is_ascii_alphanumeric());
         let first = before.is_empty() || before.ends_with(['\n', '\r']);
         let blank = [' ', '\t'];
-        let rest = text[at + "kind".len()..]
+        let rest = text[offset + "kind".len()..]
             .trim_start_matches(['"', '\''])
             .trim_start_matches(blank);
         let Some(value) = rest.strip_prefix(':') else {
@@ -121,7 +123,7 @@ fn mentions_kind(text: &str, top: bool, is_one: impl Fn(&str) -> bool) -> bool {
         let word = &value[..value
             .find(|c: char| !c.is_ascii_alphanumeric())
             .unwrap_or(value.len())];
-        own && (first || !top) && is_one(word.strip_suffix("List").unwrap_or(word))
+        own && (first || !top_level_only) && is_match(word.strip_suffix("List").unwrap_or(word))
     })
 }
 

@@ -44,12 +44,13 @@ pub fn listed_patches(path: &str, text: &str, documents: &[YamlDocument<'_>]) ->
             .field("patchesStrategicMerge")
             .list(|entry| *entry.string())
             .value;
-        let all = ["patches", "patchesJson6902"]
+        let entries = ["patches", "patchesJson6902"]
             .into_iter()
             .flat_map(paths)
             .chain(texts);
         files.extend(
-            all.filter(|path| !path.is_empty() && !path.contains('\n'))
+            entries
+                .filter(|path| !path.is_empty() && !path.contains('\n'))
                 .map(|path| join_paths(directory, path)),
         );
     }
@@ -143,24 +144,24 @@ mod tests {
         let text = "patches:\n- path: ./a.yaml\n- patch: |-\n    b: c\n- \
             {path: ../base/../b.yaml}\npatchesStrategicMerge:\n- c/d.yaml\n- |\n  e: \
             f\npatchesJson6902:\n- path: g.json\n  target: {kind: Shoot}\nresources:\n- ../base\n";
-        let found = |name: &str| {
+        let patches = |name: &str| {
             listed_patches(name, text, &crate::base::yaml::read(text))
                 .into_iter()
                 .collect::<Vec<_>>()
         };
         assert_eq!(
-            found("x/y/kustomization.yaml"),
+            patches("x/y/kustomization.yaml"),
             ["x/b.yaml", "x/y/a.yaml", "x/y/c/d.yaml", "x/y/g.json"]
         );
         assert_eq!(
-            found("kustomization.yml"),
+            patches("kustomization.yml"),
             ["../b.yaml", "a.yaml", "c/d.yaml", "g.json"]
         );
         assert_eq!(
-            found("/x/Kustomization"),
+            patches("/x/Kustomization"),
             ["/b.yaml", "/x/a.yaml", "/x/c/d.yaml", "/x/g.json"]
         );
-        assert_eq!(found("x/y/other.yaml"), [""; 0]);
+        assert_eq!(patches("x/y/other.yaml"), [""; 0]);
         assert_eq!(normalize_path("x/./a.yaml"), "x/a.yaml");
         assert_eq!(normalize_path("/a.yaml"), "/a.yaml");
     }
@@ -181,18 +182,18 @@ mod tests {
             "file:///x/",
             "C:/x/",
         ] {
-            let found = listed_patches(
+            let patches = listed_patches(
                 &format!("{directory}kustomization.yaml"),
                 text,
                 &crate::base::yaml::read(text),
             );
             assert!(
-                found.contains(&normalize_path(&format!("{directory}a.yaml"))),
-                "{directory}: {found:?}"
+                patches.contains(&normalize_path(&format!("{directory}a.yaml"))),
+                "{directory}: {patches:?}"
             );
             assert!(
-                found.contains(&normalize_path(&format!("{directory}../b/a.yaml"))),
-                "{directory}: {found:?}"
+                patches.contains(&normalize_path(&format!("{directory}../b/a.yaml"))),
+                "{directory}: {patches:?}"
             );
         }
     }

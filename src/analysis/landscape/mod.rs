@@ -319,29 +319,20 @@ pub fn parse_files<'s>(sources: &'s Sources, inputs: &[InputFile]) -> Vec<Parsed
         .map(|input| sources.get(input.file).text().len())
         .sum();
     let threads = (bytes / BYTES_PER_THREAD).min(threads::MOST);
-    let mut files: Vec<ParsedFile<'s>> = threads::parallel_map(
-        inputs,
-        threads,
-        1,
-        |inputs| {
-            inputs
-                .iter()
-                .map(|input| parse_file(sources, *input))
-                .collect::<Vec<_>>()
-        },
-        &mut |_, _| {},
-    )
-    .into_iter()
-    .flatten()
-    .collect();
+    let parse = |inputs: &[InputFile]| -> Vec<_> {
+        let inputs = inputs.iter();
+        inputs.map(|input| parse_file(sources, *input)).collect()
+    };
+    let batches = threads::parallel_map(inputs, threads, 1, parse, &mut |_, _| {});
+    let mut files: Vec<ParsedFile<'s>> = batches.into_iter().flatten().collect();
     let mut patches = BTreeMap::new();
-    for read in &files {
-        let listed = kustomize::listed_patches(read.source.path(), read.text, &read.documents);
-        patches.extend(listed.into_iter().map(|patch| (patch, read.source.name())));
+    for file in &files {
+        let listed = kustomize::listed_patches(file.source.path(), file.text, &file.documents);
+        patches.extend(listed.into_iter().map(|patch| (patch, file.source.name())));
     }
-    for read in files.iter_mut().filter(|_| !patches.is_empty()) {
-        if let Some(by) = patches.get(&kustomize::normalize_path(read.source.path())) {
-            read.patch_of = Some((*by).to_owned());
+    for file in files.iter_mut().filter(|_| !patches.is_empty()) {
+        if let Some(by) = patches.get(&kustomize::normalize_path(file.source.path())) {
+            file.patch_of = Some((*by).to_owned());
         }
     }
     files
@@ -383,8 +374,8 @@ impl ParsedFile<'_> {
         if self.strangers.contains(&document.index) {
             return None;
         }
-        let lost = separators::find_missing_separator(document, self.text)?;
-        (!self.is_broken_template(document)).then_some(lost)
+        let separator = separators::find_missing_separator(document, self.text)?;
+        (!self.is_broken_template(document)).then_some(separator)
     }
 
     /// Whether unrendered template syntax makes a document impossible to validate.
@@ -411,11 +402,11 @@ impl<'t> Landscape<'t> {
         preview: Preview,
     ) -> Self {
         let files: Vec<&ParsedFile<'_>> = files.into_iter().collect();
-        let bytes: usize = files.iter().map(|read| read.text.len()).sum();
+        let bytes: usize = files.iter().map(|file| file.text.len()).sum();
         let decode = |files: &[&'t ParsedFile<'t>]| {
             let mut part = Self::default();
-            for read in files {
-                part.add_file(read, preview);
+            for file in files {
+                part.add_file(file, preview);
             }
             part
         };
@@ -447,38 +438,40 @@ impl<'t> Landscape<'t> {
 
     /// Concatenates the results of parallel decoding.
     fn concat(parts: Vec<Self>) -> Self {
-        let mut all = Self::default();
-        all.items
+        let mut landscape = Self::default();
+        landscape
+            .items
             .reserve_exact(parts.iter().map(|part| part.items.len()).sum());
         for mut part in parts {
-            let before = all.items.len();
+            let before = landscape.items.len();
             for (kind, positions) in part.by_kind {
-                all.by_kind
+                landscape
+                    .by_kind
                     .entry(kind)
                     .or_default()
-                    .extend(positions.iter().map(|at| before + at));
+                    .extend(positions.iter().map(|index| before + index));
             }
-            all.items.append(&mut part.items);
-            all.superseded.append(&mut part.superseded);
-            all.others.append(&mut part.others);
-            all.lists.append(&mut part.lists);
-            all.patches.append(&mut part.patches);
-            all.hides_objects |= part.hides_objects;
-            all.hides_texts |= part.hides_texts;
-            all.hides_documents |= part.hides_documents;
-            all.hides_shoot_names |= part.hides_shoot_names;
+            landscape.items.append(&mut part.items);
+            landscape.superseded.append(&mut part.superseded);
+            landscape.others.append(&mut part.others);
+            landscape.lists.append(&mut part.lists);
+            landscape.patches.append(&mut part.patches);
+            landscape.hides_objects |= part.hides_objects;
+            landscape.hides_texts |= part.hides_texts;
+            landscape.hides_documents |= part.hides_documents;
+            landscape.hides_shoot_names |= part.hides_shoot_names;
         }
-        all
+        landscape
     }
 
-    fn add_file(&mut self, read: &'t ParsedFile<'t>, preview: Preview) {
+    fn add_file(&mut self, file: &'t ParsedFile<'t>, preview: Preview) {
         let (items, others) = (self.items.len(), self.others.len());
         let hid_objects = std::mem::take(&mut self.hides_objects);
-        for document in &read.documents {
-            self.add_document(read, document, preview);
+        for document in &file.documents {
+            self.add_document(file, document, preview);
         }
         if !self.hides_objects {
-            self.remove_superseded(read, items);
+            self.remove_superseded(file, items);
         }
         self.hides_objects |= hid_objects;
         let is_unknown = |other: &OtherDocument<'_>| matches!(other.what, OtherKind::Unknown(_));
@@ -510,43 +503,43 @@ impl<'t> Landscape<'t> {
 
     fn add_document(
         &mut self,
-        read: &'t ParsedFile<'t>,
+        file: &'t ParsedFile<'t>,
         document: &'t YamlDocument<'t>,
         preview: Preview,
     ) {
-        let other = |what| OtherDocument {
-            file: read.file,
-            text: read.text,
+        let other = |kind| OtherDocument {
+            file: file.file,
+            text: file.text,
             document,
-            what,
-            is_stranger: read.strangers.contains(&document.index) || read.patch_of.is_some(),
+            what: kind,
+            is_stranger: file.strangers.contains(&document.index) || file.patch_of.is_some(),
         };
-        if document.tree.root().is_none() && read.strangers.contains(&document.index) {
+        if document.tree.root().is_none() && file.strangers.contains(&document.index) {
             let unread = ForeignObject::unread(document.span);
             self.others.push(other(OtherKind::Foreign(unread)));
         }
-        let units = object::classify_document(&document.tree, read.text);
-        self.hides_texts |= has_unknown_content(document, read, &units);
+        let units = object::classify_document(&document.tree, file.text);
+        self.hides_texts |= has_unknown_content(document, file, &units);
         let is_hidden =
-            hides_object(document, read, &units) || read.lost_manifest(document).is_some();
+            hides_object(document, file, &units) || file.lost_manifest(document).is_some();
         self.hides_objects |= is_hidden;
         self.hides_documents |= is_hidden;
         for unit in units {
             match unit {
                 DocumentContent::Object(object)
-                    if read.source.is_superseded(|| object.owned_key()) => {}
+                    if file.source.is_superseded(|| object.owned_key()) => {}
                 DocumentContent::Object(object) => {
-                    let listed = read.patch_of.clone().map(PatchEvidence::Listed);
+                    let listed = file.patch_of.clone().map(PatchEvidence::Listed);
                     let patch = listed.or_else(|| {
-                        kustomize::find_directive(&document.tree, read.text, &object)
+                        kustomize::find_directive(&document.tree, file.text, &object)
                             .map(PatchEvidence::Directive)
                     });
                     if patch.is_some() {
                         self.patches
-                            .push(decode_object(read, document, object, patch, preview));
+                            .push(decode_object(file, document, object, patch, preview));
                         continue;
                     }
-                    let item = decode_object(read, document, object, None, preview);
+                    let item = decode_object(file, document, object, None, preview);
                     if item.hides_key()
                         || item.unread.is_incomplete() && item.object.meta.name.is_empty()
                     {
@@ -560,13 +553,13 @@ impl<'t> Landscape<'t> {
                 }
                 DocumentContent::List(span) => self.lists.push(other(OtherKind::List(span))),
                 DocumentContent::Unknown(unknown) => {
-                    let is_newer = unknown.may_be_newer_kind(read.source.release());
+                    let is_newer = unknown.may_be_newer_kind(file.source.release());
                     let mut other = other(OtherKind::Unknown(unknown));
                     other.is_stranger |= is_newer;
                     self.others.push(other);
                 }
                 DocumentContent::Foreign(foreign) => {
-                    let foreign = foreign.in_patch(read.patch_of.is_some());
+                    let foreign = foreign.in_patch(file.patch_of.is_some());
                     self.others.push(other(OtherKind::Foreign(foreign)));
                 }
             }
@@ -586,7 +579,7 @@ impl<'t> Landscape<'t> {
         items
             .into_iter()
             .enumerate()
-            .filter(|(at, item)| is_kept(*at, item))
+            .filter(|(index, item)| is_kept(*index, item))
             .for_each(|(_, item)| self.push(item));
     }
 
@@ -596,21 +589,21 @@ impl<'t> Landscape<'t> {
         let [only] = self.by_kind.get(&kind)?.as_slice() else {
             return None;
         };
-        let one_text =
+        let is_single_file =
             self.items.first().map(|item| item.file) == self.items.last().map(|item| item.file);
-        self.items.get(*only).filter(|_| one_text)
+        self.items.get(*only).filter(|_| is_single_file)
     }
 }
 
 /// Whether a document is unreadable and has no kind, so that it may contain anything.
 fn has_unknown_content(
     document: &YamlDocument<'_>,
-    read: &ParsedFile<'_>,
+    file: &ParsedFile<'_>,
     units: &[DocumentContent<'_>],
 ) -> bool {
     let has_no_kind = |unit: &DocumentContent<'_>| matches!(unit, DocumentContent::Foreign(foreign) if foreign.kind.is_none());
-    let is_marker = || yaml::template(&read.text[document.span.range()]).is_some();
-    !read.strangers.contains(&document.index)
+    let is_marker = || yaml::template(&file.text[document.span.range()]).is_some();
+    !file.strangers.contains(&document.index)
         && units.iter().all(has_no_kind)
         && (!document.readable() || is_broken(document) && is_marker())
 }
@@ -618,14 +611,14 @@ fn has_unknown_content(
 /// Whether a document mentions Gardener but is too broken to yield an object.
 fn hides_object(
     document: &YamlDocument<'_>,
-    read: &ParsedFile<'_>,
+    file: &ParsedFile<'_>,
     units: &[DocumentContent<'_>],
 ) -> bool {
-    let is_patch = read.patch_of.is_some() && document.readable();
-    let is_ignored = is_patch || read.strangers.contains(&document.index);
-    let text = &read.text[document.span.range()];
+    let is_patch = file.patch_of.is_some() && document.readable();
+    let is_ignored = is_patch || file.strangers.contains(&document.index);
+    let text = &file.text[document.span.range()];
     let mentions = |word: &str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
-    let is_ours = |unit: &DocumentContent<'_>| match unit {
+    let may_be_manifest = |unit: &DocumentContent<'_>| match unit {
         DocumentContent::Object(_) | DocumentContent::List(_) => false,
         DocumentContent::Unknown(unknown) => unknown.kind.is_empty(),
         DocumentContent::Foreign(foreign) => foreign.looks_like_ours,
@@ -646,8 +639,9 @@ fn hides_object(
             || !units.iter().all(has_literal_kind) && yaml::template(text).is_some()
     };
     // One suspicious list item is enough, even if the others decode.
-    let is_suspicious =
-        units.is_empty() || units.iter().any(is_ours) || units.iter().all(is_other) && is_unread();
+    let is_suspicious = units.is_empty()
+        || units.iter().any(may_be_manifest)
+        || units.iter().all(is_other) && is_unread();
     !is_ignored
         && is_suspicious
         && (mentions(object::GROUP) || mentions(ObjectKind::CloudProfile.as_str()))
@@ -674,7 +668,7 @@ fn may_be_newer_field(kind: ObjectKind, problem: &ShapeProblem) -> bool {
 }
 
 fn decode_object<'t>(
-    read: &'t ParsedFile<'t>,
+    file: &'t ParsedFile<'t>,
     document: &'t YamlDocument<'t>,
     object: RecognizedObject<'t>,
     patch: Option<PatchEvidence>,
@@ -684,27 +678,27 @@ fn decode_object<'t>(
     if patch.is_some() {
         kustomize::without_directives(&mut shape);
     }
-    let cursor = Cursor::new(&document.tree, read.text, object.node);
+    let cursor = Cursor::new(&document.tree, file.text, object.node);
     release_fields::adjust_problems(
-        read.source.release(),
+        file.source.release(),
         object.kind.as_str(),
         cursor,
         &mut shape,
     );
     // The server that stored the object may be newer than cpcap.
-    if read.source.is_stored() {
+    if file.source.is_stored() {
         shape.retain(|problem| !matches!(problem.kind, ShapeKind::UnknownField { .. }));
-    } else if read.source.release().is_newer_than_known() {
+    } else if file.source.release().is_newer_than_known() {
         shape.retain(|problem| !may_be_newer_field(object.kind, problem));
     }
     let body = ObjectSpec::read(object.kind, cursor);
     let rejected = RejectedFields::of(&shape);
-    let unread = UnreadableFields::new(document, object.node, &shape, read.template.is_some());
+    let unread = UnreadableFields::new(document, object.node, &shape, file.template.is_some());
     DecodedObject {
-        file: read.file,
-        home: read.home,
-        source: read.source,
-        text: read.text,
+        file: file.file,
+        home: file.home,
+        source: file.source,
+        text: file.text,
         document,
         object,
         shape,

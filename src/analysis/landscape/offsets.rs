@@ -7,22 +7,22 @@ use crate::base::yaml::{TreeStep, YamlDocument};
 impl<'s> ParsedFile<'s> {
     /// The document that contains an offset, or else the preceding document.
     #[must_use]
-    pub fn document_at(&self, at: u32) -> Option<&YamlDocument<'s>> {
-        let behind = self
+    pub fn document_at(&self, offset: u32) -> Option<&YamlDocument<'s>> {
+        let following = self
             .documents
-            .partition_point(|document| document.span.start <= at);
-        self.documents.get(behind.checked_sub(1)?)
+            .partition_point(|document| document.span.start <= offset);
+        self.documents.get(following.checked_sub(1)?)
     }
 
     /// The path of the field at an offset, relative to the document root.
     #[must_use]
-    pub fn path_at(&self, at: u32) -> FieldPath {
-        let Some(document) = self.document_at(at) else {
+    pub fn path_at(&self, offset: u32) -> FieldPath {
+        let Some(document) = self.document_at(offset) else {
             return FieldPath::ROOT;
         };
         let tree = &document.tree;
-        let way = tree.way_to(at).into_iter();
-        way.fold(FieldPath::ROOT, |path, turn| match turn {
+        let steps = tree.way_to(offset).into_iter();
+        steps.fold(FieldPath::ROOT, |path, step| match step {
             TreeStep::Key(key) => path.field(tree.key(key)),
             TreeStep::Item(index, _) => path.index(index),
         })

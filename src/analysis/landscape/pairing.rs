@@ -172,17 +172,14 @@ impl<'a> RevisionPairing<'a> {
         for item in &new.items {
             groups.entry(item.key()).or_default().new.push(item);
         }
-        let mut all = Self::default();
+        let mut pairing = Self::default();
         for mut group in groups.into_values() {
-            group
-                .old
-                .sort_by_key(|item| (item.source.place(), item.object_id()));
-            group
-                .new
-                .sort_by_key(|item| (item.source.place(), item.object_id()));
-            all.add(group);
+            for items in [&mut group.old, &mut group.new] {
+                items.sort_by_key(|item| (item.source.place(), item.object_id()));
+            }
+            pairing.add(group);
         }
-        all
+        pairing
     }
 
     fn add(&mut self, mut group: AmbiguousGroup<'a>) {
@@ -239,7 +236,7 @@ impl<'a> RevisionPairing<'a> {
             .iter()
             .filter_map(|(old, new)| (*old).zip(*new))
             .collect();
-        let mut unclear: BTreeMap<ObjectId<'a>, AmbiguousGroup<'a>> = BTreeMap::new();
+        let mut ambiguous: BTreeMap<ObjectId<'a>, AmbiguousGroup<'a>> = BTreeMap::new();
         let mut take = |items: &mut Vec<&'a DecodedObject<'a>>, is_new: bool| {
             items.retain(|item| {
                 let oriented = |pair: &(&'a DecodedObject<'a>, &'a DecodedObject<'a>)| match is_new
@@ -254,7 +251,7 @@ impl<'a> RevisionPairing<'a> {
                     return true;
                 };
                 if !item.is_equivalent(beside) {
-                    let group = unclear.entry(beside.object_id()).or_default();
+                    let group = ambiguous.entry(beside.object_id()).or_default();
                     group.beside = Some(beside);
                     match is_new {
                         true => group.new.push(item),
@@ -268,7 +265,7 @@ impl<'a> RevisionPairing<'a> {
         };
         take(&mut group.old, false);
         take(&mut group.new, true);
-        self.ambiguous.extend(unclear.into_values());
+        self.ambiguous.extend(ambiguous.into_values());
     }
 }
 

@@ -33,8 +33,8 @@ impl RejectedFields {
 
     /// Returns a copy with additional paths.
     #[must_use]
-    pub fn and(&self, more: impl Iterator<Item = FieldPath>) -> Self {
-        Self(self.0.iter().cloned().chain(more).collect())
+    pub fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
+        Self(self.0.iter().cloned().chain(paths).collect())
     }
 
     /// Whether exactly this field is rejected. If so, it is present but unreadable.

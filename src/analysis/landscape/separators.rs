@@ -48,13 +48,13 @@ fn find_manifest_key(text: &str, from: usize, to: usize, column_at_most: usize) 
         let before =
             line[indent..].len() - line[indent..].trim_start_matches(['{', '"', '\'']).len();
         let key = &line[indent + before..];
-        let found = ["apiVersion", "kind"].into_iter().find(|name| {
+        let name_in_line = ["apiVersion", "kind"].into_iter().find(|name| {
             key.strip_prefix(name)
                 .is_some_and(|rest| rest.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
         });
-        let at = start + indent + before;
-        if let Some(name) = found.filter(|_| indent <= column_at_most && at >= from) {
-            return Some(Span::new(at, at + name.len()));
+        let offset = start + indent + before;
+        if let Some(name) = name_in_line.filter(|_| indent <= column_at_most && offset >= from) {
+            return Some(Span::new(offset, offset + name.len()));
         }
         start += line.len();
     }
@@ -62,9 +62,9 @@ fn find_manifest_key(text: &str, from: usize, to: usize, column_at_most: usize) 
 }
 
 /// The column of an offset.
-fn column(text: &str, at: usize) -> usize {
-    let before = text.get(..at).unwrap_or_default();
-    at - before.rfind(['\n', '\r']).map_or(0, |end| end + 1)
+fn column(text: &str, offset: usize) -> usize {
+    let before = text.get(..offset).unwrap_or_default();
+    offset - before.rfind(['\n', '\r']).map_or(0, |end| end + 1)
 }
 
 /// A manifest that starts in the middle of a document.
@@ -126,11 +126,11 @@ pub fn unseparated_manifests(document: &YamlDocument<'_>, text: &str) -> Vec<Uns
         }
     }
     // A separator can only be inserted if each manifest starts a line.
-    let begins_line = |at: usize| {
-        at == 0
+    let begins_line = |offset: usize| {
+        offset == 0
             || text
                 .as_bytes()
-                .get(at - 1)
+                .get(offset - 1)
                 .is_some_and(|byte| matches!(byte, b'\n' | b'\r'))
     };
     if manifests.iter().all(|manifest| begins_line(manifest.start)) {

@@ -34,12 +34,12 @@ impl UnreadableFields {
         shape: &[ShapeProblem],
         templated: bool,
     ) -> Self {
-        let mut found = Self {
+        let mut fields = Self {
             values: RejectedFields::of(shape.iter().filter(|problem| is_unreadable(problem))),
             ..Self::default()
         };
         if document.readable() && !templated {
-            return found;
+            return fields;
         }
         let rejecting = document
             .problems
@@ -56,17 +56,17 @@ impl UnreadableFields {
         };
         walk.visit(object, document.tree.span(object).start, &Path::ROOT);
         // An unreadable top-level key could be any field.
-        found.incomplete = document.incomplete || walk.values.iter().any(FieldPath::is_root);
-        found.values = found.values.and(walk.values.into_iter());
-        found.open = walk.open;
-        found
+        fields.incomplete = document.incomplete || walk.values.iter().any(FieldPath::is_root);
+        fields.values = fields.values.and(walk.values.into_iter());
+        fields.open = walk.open;
+        fields
     }
 
     /// Returns a copy with additional unreadable fields.
     #[must_use]
-    pub fn and(&self, more: impl Iterator<Item = FieldPath>) -> Self {
+    pub fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
         Self {
-            values: self.values.and(more),
+            values: self.values.and(paths),
             ..self.clone()
         }
     }
@@ -151,15 +151,15 @@ impl UnreadableFields {
     pub fn hides_name_of(&self, path: &FieldPath) -> bool {
         let steps = path.steps();
         // Filter first, so that paths are only built for the few affected entries.
-        let is_unread = |at: &usize| {
-            matches!(steps[*at], PathStep::Index(_))
-                && (self.values.covers(&steps[..=*at])
-                    || self.values.has_below(&steps[..=*at])
+        let is_unread = |index: &usize| {
+            matches!(steps[*index], PathStep::Index(_))
+                && (self.values.covers(&steps[..=*index])
+                    || self.values.has_below(&steps[..=*index])
                     || !self.open.is_empty())
         };
         let entries = (0..steps.len())
             .filter(is_unread)
-            .map(|at| FieldPath::of(&steps[..=at]));
+            .map(|index| FieldPath::of(&steps[..=index]));
         !self.values.is_empty()
             && entries
                 .flat_map(|entry| ["name", "version"].map(|name| entry.clone().field(name)))

@@ -12,8 +12,8 @@ use crate::gardener::provider::{self, Provider};
 
 /// Explains why no provider image was found, as a clause.
 #[must_use]
-pub fn describe_lookup_failure(why: &NoArtifact) -> String {
-    match why {
+pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
+    match reason {
         NoArtifact::UnknownMachineType => "the profile has no such machine type".to_owned(),
         NoArtifact::Absent(AbsentEntry::Image) => {
             "the image is missing from `providerConfig`".to_owned()
@@ -28,12 +28,13 @@ pub fn describe_lookup_failure(why: &NoArtifact) -> String {
             "`providerConfig` lists the version only for other regions".to_owned()
         }
         NoArtifact::Incompatible { flavors } => {
-            let all = |name: &&String| flavors.iter().all(|(_, clashes)| clashes.contains(*name));
+            let is_in_all =
+                |name: &&String| flavors.iter().all(|(_, clashes)| clashes.contains(*name));
             let common = flavors
                 .first()
                 .map_or(&[][..], |(_, clashes)| clashes)
                 .iter()
-                .filter(all);
+                .filter(is_in_all);
             let common: Vec<&str> = common.map(String::as_str).collect();
             match common.as_slice() {
                 [] if flavors.is_empty() => {
@@ -73,13 +74,16 @@ pub fn format_reference(artifact: &Artifact<'_>) -> String {
     match &named[..] {
         [] => "an artifact without a name".to_owned(),
         [(field, "")] => format!("an empty {field}"),
-        [(field, value)] => format!("{field} {value}"),
-        several => several
-            .iter()
-            .map(|(field, value)| format!("{field} {value}"))
-            .collect::<Vec<_>>()
-            .join(", "),
+        fields => format_fields(fields),
     }
+}
+
+/// Formats the fields that identify a provider image: `image gardenlinux, id 42`.
+pub(crate) fn format_fields(fields: &[(&str, &str)]) -> String {
+    let fields = fields
+        .iter()
+        .map(|(field, value)| format!("{field} {value}"));
+    fields.collect::<Vec<_>>().join(", ")
 }
 
 /// The consequence of a missing provider image. `webhook` is the provider whose extension rejects
@@ -93,8 +97,8 @@ pub(crate) fn describe_consequence(webhook: Option<&str>) -> String {
 
 /// A table cell with the provider image or the reason why it is missing. Empty if no lookup was
 /// made.
-pub(crate) fn provider_image_cell(found: Option<&Result<String, MissingArtifact>>) -> String {
-    match found {
+pub(crate) fn provider_image_cell(lookup: Option<&Result<String, MissingArtifact>>) -> String {
+    match lookup {
         None => String::new(),
         Some(Ok(name)) => clean(name).into_owned(),
         Some(Err(missing)) => format!("none: {}", clean(&describe_lookup_failure(&missing.why))),
@@ -105,7 +109,7 @@ pub(crate) fn provider_image_cell(found: Option<&Result<String, MissingArtifact>
 pub(crate) fn flavor_cell(selected: Option<&SelectionOutcome>) -> String {
     match selected {
         None | Some(SelectionOutcome::Nothing) => String::new(),
-        Some(SelectionOutcome::One(one)) => one.to_string(),
+        Some(SelectionOutcome::One(index)) => index.to_string(),
         Some(SelectionOutcome::Ambiguous(_)) => "tie".to_owned(),
     }
 }
@@ -113,8 +117,8 @@ pub(crate) fn flavor_cell(selected: Option<&SelectionOutcome>) -> String {
 /// `flavor 0`, `flavors 0 and 2`.
 pub(crate) fn format_flavor_indices(indices: &[usize]) -> String {
     let numbers: Vec<String> = indices.iter().map(ToString::to_string).collect();
-    if let [one] = &numbers[..] {
-        format!("flavor {one}")
+    if let [index] = &numbers[..] {
+        format!("flavor {index}")
     } else {
         format!("flavors {}", join_with_and(&numbers))
     }
@@ -126,9 +130,9 @@ pub(crate) const NEVER_PREFERRED: &str = "every compatible machine type prefers 
 
 /// Describes the consequence of ambiguous flavors.
 pub(crate) fn describe_ambiguity(tied: &[usize]) -> String {
-    let which = format_flavor_indices(tied);
+    let flavors = format_flavor_indices(tied);
     format!(
-        "{which} are ambiguous: admission accepts this, but machine creation fails (\"invalid \
+        "{flavors} are ambiguous: admission accepts this, but machine creation fails (\"invalid \
          CloudProfile\")"
     )
 }
@@ -200,8 +204,8 @@ pub fn describe_external_images(provider: &Provider) -> String {
 
 /// Explains why `providerConfig` cannot be decoded, which makes every lookup fail.
 #[must_use]
-pub fn describe_decode_failure(why: &Undecodable) -> String {
-    match why {
+pub fn describe_decode_failure(reason: &Undecodable) -> String {
+    match reason {
         Undecodable::Kind => {
             "`providerConfig` has the wrong kind, so every image lookup fails".to_owned()
         }

@@ -18,8 +18,8 @@ pub fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> String {
 
 /// Describes a selection criterion as a noun phrase.
 #[must_use]
-pub fn describe_criterion(by: BastionChoiceReason) -> &'static str {
-    match by {
+pub fn describe_criterion(criterion: BastionChoiceReason) -> &'static str {
+    match criterion {
         BastionChoiceReason::Name => "the one set in `spec.bastion`",
         BastionChoiceReason::FirstUsable => "the first usable machine type",
         BastionChoiceReason::FewestCpus => "the one with the fewest CPUs",
@@ -56,9 +56,14 @@ pub fn describe_failure(
             describe_criterion(chosen.by),
         )
     });
-    let compatible = machine.as_ref().map_or_else(String::new, |(machine, by)| {
-        format!("compatible with {}, {by}", describe_machine_type(machine))
-    });
+    let compatible = machine
+        .as_ref()
+        .map_or_else(String::new, |(machine, criterion)| {
+            format!(
+                "compatible with {}, {criterion}",
+                describe_machine_type(machine)
+            )
+        });
     let image = bastion.image.map_or("", |chosen| {
         *matcher.profile().machine_images[chosen.index].name
     });
@@ -95,8 +100,8 @@ pub fn describe_failure(
 
 /// The reason why Gardener does not choose a version for a machine type.
 #[must_use]
-pub fn describe_skipped_version(why: VersionExclusion<'_>) -> String {
-    match why {
+pub fn describe_skipped_version(reason: VersionExclusion<'_>) -> String {
+    match reason {
         VersionExclusion::Classified(current) => {
             format!("it is {}, not supported", quoted(current.as_str()))
         }
@@ -112,8 +117,8 @@ pub fn describe_skipped_version(why: VersionExclusion<'_>) -> String {
 
 /// The reason why Gardener does not choose a machine type.
 #[must_use]
-pub fn describe_skipped_machine_type(why: MachineExclusion) -> &'static str {
-    match why {
+pub fn describe_skipped_machine_type(reason: MachineExclusion) -> &'static str {
+    match reason {
         MachineExclusion::Unusable => "it is not usable",
         MachineExclusion::NoArchitecture => "its architecture is unknown",
         MachineExclusion::NotSmaller => "it has at least as many CPUs as an earlier candidate",

@@ -78,11 +78,15 @@ impl QuoteStyle {
 
 /// Capabilities in one line: `architecture: [amd64], boot: [uefi, bios]`.
 pub(crate) fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
-    let one = |capability: &Capability<'_>| {
+    let format_capability = |capability: &Capability<'_>| {
         let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
         format!("{}: [{}]", *capability.name, values.join(", "))
     };
-    capabilities.iter().map(one).collect::<Vec<_>>().join(", ")
+    capabilities
+        .iter()
+        .map(format_capability)
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 /// Formats locations as `a.yaml:3 and b.yaml:3`.
@@ -118,7 +122,7 @@ pub(crate) fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources)
         .map(|item| item.name_at())
         .collect();
     let user = ambiguity.users.first().map(|item| describe_object(item));
-    let more = ambiguity.users.len().saturating_sub(1);
+    let omitted = ambiguity.users.len().saturating_sub(1);
     format!(
         "{} has conflicting definitions {} ({}). Cannot determine \
          which one {}{} {}. Keep only one{}",
@@ -133,12 +137,16 @@ pub(crate) fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources)
         },
         format_locations(&places, sources),
         user.unwrap_or_default(),
-        if more > 0 {
-            format!(" and {}", pluralize(more, "other object"))
+        if omitted > 0 {
+            format!(" and {}", pluralize(omitted, "other object"))
         } else {
             String::new()
         },
-        if more > 0 { "reference" } else { "references" },
+        if omitted > 0 {
+            "reference"
+        } else {
+            "references"
+        },
         if ambiguity.is_in_one_file() {
             ""
         } else {
@@ -162,18 +170,18 @@ pub(crate) fn describe_ambiguous_pairing(
     ambiguous: &AmbiguousPairing,
     sources: &Sources,
 ) -> String {
-    let at = |places: &[Place]| format_locations(places, sources);
+    let format_places = |places: &[Place]| format_locations(places, sources);
     if let Some(beside) = &ambiguous.beside {
-        let all = [&ambiguous.old[..], &ambiguous.new].concat();
-        let in_file = all.iter().all(|place| place.file == beside.file);
+        let candidates = [&ambiguous.old[..], &ambiguous.new].concat();
+        let in_file = candidates.iter().all(|place| place.file == beside.file);
         let is_beside = |place: &Place| sources.get(place.file).is_beside(sources.get(beside.file));
-        let in_directory = all.iter().all(is_beside);
+        let in_directory = candidates.iter().all(is_beside);
         return format!(
             "{} is ambiguous: {} {} the same name as {} in the same {}. Keep only one",
             describe_subject(&ambiguous.subject),
-            at(&all),
-            if all.len() == 1 { "has" } else { "have" },
-            at(&[*beside]),
+            format_places(&candidates),
+            if candidates.len() == 1 { "has" } else { "have" },
+            format_places(&[*beside]),
             match (in_file, in_directory) {
                 (true, _) => "file",
                 (false, true) => "directory",
@@ -184,8 +192,8 @@ pub(crate) fn describe_ambiguous_pairing(
     format!(
         "{}: cannot determine which old definition ({}) corresponds to which new one ({}). {}",
         describe_subject(&ambiguous.subject),
-        at(&ambiguous.old),
-        at(&ambiguous.new),
+        format_places(&ambiguous.old),
+        format_places(&ambiguous.new),
         if ambiguous.share_a_file() {
             "Keep one in each file"
         } else {
@@ -221,8 +229,8 @@ pub(crate) fn quoted_short_list<'a>(
 }
 
 /// Lists names, followed by the number omitted.
-pub(crate) fn quoted_list_with_rest(names: &[&str], more: usize) -> String {
-    join(names, format_omitted(more, ""))
+pub(crate) fn quoted_list_with_rest(names: &[&str], omitted: usize) -> String {
+    join(names, format_omitted(omitted, ""))
 }
 
 fn join(names: &[&str], rest: Option<String>) -> String {
@@ -235,7 +243,7 @@ fn join(names: &[&str], rest: Option<String>) -> String {
 pub(crate) fn join_with_and<T: AsRef<str>>(parts: &[T]) -> String {
     match parts {
         [] => String::new(),
-        [one] => one.as_ref().to_owned(),
+        [part] => part.as_ref().to_owned(),
         [before @ .., last] => format!("{} and {}", join_with_commas(before), last.as_ref()),
     }
 }
@@ -292,16 +300,17 @@ pub(crate) fn format_date(time: Time) -> String {
 
 /// Groups values by key, in order of first appearance.
 pub(crate) fn group_by_key<K: Ord + Clone, T>(
-    all: impl IntoIterator<Item = (K, T)>,
+    entries: impl IntoIterator<Item = (K, T)>,
 ) -> Vec<(K, Vec<T>)> {
     let mut groups: Vec<(K, Vec<T>)> = Vec::new();
     let mut known: BTreeMap<K, usize> = BTreeMap::new();
-    for (key, value) in all {
-        let next = groups.len();
-        let at = *known.entry(key.clone()).or_insert(next);
-        match groups.get_mut(at) {
-            Some((_, group)) => group.push(value),
-            None => groups.push((key, vec![value])),
+    for (key, value) in entries {
+        match known.get(&key) {
+            Some(&index) => groups[index].1.push(value),
+            None => {
+                known.insert(key.clone(), groups.len());
+                groups.push((key, vec![value]));
+            }
         }
     }
     groups
@@ -312,14 +321,14 @@ pub(crate) fn did_you_mean(near: Option<&str>) -> String {
     near.map_or_else(String::new, |near| format!("did you mean `{near}`? "))
 }
 
-/// A suffix for an "unknown name" message: a suggestion, or the available names. `what` is their
+/// A suffix for an "unknown name" message: a suggestion, or the available names. `noun` is their
 /// plural noun.
-pub(crate) fn suggest_alternatives(name: &str, what: &str, known: &BTreeSet<&str>) -> String {
+pub(crate) fn suggest_alternatives(name: &str, noun: &str, known: &BTreeSet<&str>) -> String {
     match closest_match(name, known.iter().copied()) {
         Some(near) => format!("; did you mean `{near}`?"),
         None if known.is_empty() => String::new(),
         None => format!(
-            "; available {what}: {}",
+            "; available {noun}: {}",
             quoted_short_list(known.iter().copied(), MAX_ALTERNATIVES)
         ),
     }
@@ -339,36 +348,33 @@ pub(crate) fn ask_to_select_profile(
             .iter()
             .flat_map(|a| profiles.iter().map(move |b| (*a, *b)))
     };
-    let in_text = |item: &DecodedObject<'_>| {
+    let is_duplicated_in_file = |item: &DecodedObject<'_>| {
         profiles
             .iter()
             .any(|other| is_other(item, other) && other.file == item.file)
     };
     let name = |item: &&DecodedObject<'_>| {
         let source = sources.get(item.file);
-        let line = match in_text(item) {
+        let line = match is_duplicated_in_file(item) {
             true => format!(":{}", source.position(item.name_at().span.start).line),
             false => String::new(),
         };
         format!("{} ({}{line})", describe_object(item), source.name())
     };
     let names: Vec<String> = profiles.iter().map(name).collect();
-    let what_to_do = if profiles.iter().any(|item| in_text(item)) {
+    let advice = if profiles.iter().any(|item| is_duplicated_in_file(item)) {
         "remove the duplicate profiles from the file"
     } else if pairs().any(|(a, b)| is_other(a, b)) {
         "pass only one of the files with --profile"
     } else {
         "select one with --profile-name"
     };
-    format!(
-        "{entry} is listed by {}; {what_to_do}",
-        join_with_and(&names)
-    )
+    format!("{entry} is listed by {}; {advice}", join_with_and(&names))
 }
 
 /// The error for an object that fails strict decoding.
-pub(crate) fn describe_undecodable(what: &str) -> String {
-    format!("{what} cannot be decoded; run `cpcap lint` for details")
+pub(crate) fn describe_undecodable(subject: &str) -> String {
+    format!("{subject} cannot be decoded; run `cpcap lint` for details")
 }
 
 /// Returns the candidate most similar to `text`.
@@ -376,13 +382,12 @@ pub(crate) fn closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    spelling::near(
-        text,
-        candidates
-            .into_iter()
-            .take(MAX_CANDIDATES)
-            .filter(|candidate| !candidate.is_empty()),
-    )
+    spelling::near(text, limit_candidates(candidates))
+}
+
+fn limit_candidates<'a>(names: impl IntoIterator<Item = &'a str>) -> impl Iterator<Item = &'a str> {
+    let names = names.into_iter().take(MAX_CANDIDATES);
+    names.filter(|name| !name.is_empty())
 }
 
 /// Returns the most similar candidate only if it is unambiguous, and therefore usable in a fix.
@@ -390,13 +395,7 @@ pub(crate) fn unique_closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    spelling::unique_closest_match(
-        text,
-        candidates
-            .into_iter()
-            .take(MAX_CANDIDATES)
-            .filter(|candidate| !candidate.is_empty()),
-    )
+    spelling::unique_closest_match(text, limit_candidates(candidates))
 }
 
 /// Returns the most similar candidate that is not already present in the list.
@@ -415,22 +414,24 @@ pub(crate) fn closest_unused_match<'a>(
 
 /// Returns the names that occur in several files, and so need a file name to disambiguate them.
 pub(crate) fn names_in_several_files<N: Ord>(
-    all: impl IntoIterator<Item = (N, FileId)>,
+    entries: impl IntoIterator<Item = (N, FileId)>,
 ) -> BTreeSet<N> {
-    let mut texts: BTreeMap<N, BTreeSet<FileId>> = BTreeMap::new();
-    for (name, file) in all {
-        texts.entry(name).or_default().insert(file);
+    let mut files_by_name: BTreeMap<N, BTreeSet<FileId>> = BTreeMap::new();
+    for (name, file) in entries {
+        files_by_name.entry(name).or_default().insert(file);
     }
-    let several = texts.into_iter().filter(|(_, files)| files.len() > 1);
+    let several = files_by_name
+        .into_iter()
+        .filter(|(_, files)| files.len() > 1);
     several.map(|(name, _)| name).collect()
 }
 
 /// `1 flavor`, `2 flavors`.
-pub(crate) fn pluralize(number: usize, what: impl Display) -> String {
+pub(crate) fn pluralize(number: usize, noun: impl Display) -> String {
     if number == 1 {
-        format!("1 {what}")
+        format!("1 {noun}")
     } else {
-        format!("{number} {what}s")
+        format!("{number} {noun}s")
     }
 }
 

@@ -46,7 +46,7 @@ impl<'a> ProfileAmbiguities<'a> {
         }
         let same_spec = |one: usize, other: usize| items[one].has_the_spec_of(items[other]);
         let differ = |one: usize, other: usize| {
-            let parents = [one, other].map(|at| index.referred_by(items[at]));
+            let parents = [one, other].map(|position| index.referred_by(items[position]));
             let same_parent = match parents {
                 [Some(one), Some(other)] => one == other || same_spec(one, other),
                 parents => parents == [None, None],
@@ -61,16 +61,19 @@ impl<'a> ProfileAmbiguities<'a> {
             let [first, rest @ ..] = &nearest[..] else {
                 continue;
             };
-            let any = || rest.iter().any(|at| differ(*first, *at));
+            let any = || rest.iter().any(|position| differ(*first, *position));
             if !rest.is_empty() && *known.entry(nearest.clone()).or_insert_with(any) {
                 by_profiles.entry(nearest).or_default().push(item);
             }
         }
         let mut ties = Self::default();
-        for (at, (profiles, users)) in by_profiles.into_iter().enumerate() {
-            let by_user = users.iter().map(|item| (item.object_id(), at));
+        for (position, (profiles, users)) in by_profiles.into_iter().enumerate() {
+            let by_user = users.iter().map(|item| (item.object_id(), position));
             ties.by_user.extend(by_user);
-            let profiles = profiles.into_iter().map(|at| items[at]).collect();
+            let profiles = profiles
+                .into_iter()
+                .map(|position| items[position])
+                .collect();
             ties.all.push(Tie { profiles, users });
         }
         if ties.all.is_empty() {
@@ -78,7 +81,9 @@ impl<'a> ProfileAmbiguities<'a> {
         }
         // An ambiguous parent also affects the Shoots that reference the child.
         for item in items {
-            let child = index.referred_by(item).map(|at| items[at].object_id());
+            let child = index
+                .referred_by(item)
+                .map(|position| items[position].object_id());
             if let Some(tie) = child.and_then(|child| ties.by_user.get(&child).copied()) {
                 ties.by_user.entry(item.object_id()).or_insert(tie);
             }
@@ -115,8 +120,8 @@ impl Tie<'_> {
     /// Whether all candidates are in the same file.
     #[must_use]
     pub fn is_in_one_file(&self) -> bool {
-        let mut two = self.profiles.windows(2);
-        two.all(|two| two[0].file == two[1].file)
+        let mut pair = self.profiles.windows(2);
+        pair.all(|pair| pair[0].file == pair[1].file)
     }
 }
 

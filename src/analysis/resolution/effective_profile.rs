@@ -17,13 +17,14 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
+use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::capability::worker;
 use crate::gardener::effective;
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge;
 use crate::gardener::provider::lookup::Catalog;
-use crate::gardener::shoot::{CatalogIdentity, WebhookProfile};
+use crate::gardener::shoot::{CatalogIdentity, ProfileCatalog, WebhookProfile};
 
 /// A profile after mutation, defaulting and merging.
 #[derive(Debug)]
@@ -82,13 +83,16 @@ pub const PROFILE_DEPENDENT_FIELDS: &[&str] = &[
 /// The first unreadable field of an object that affects Shoot validation.
 #[must_use]
 pub fn first_unreadable_field(item: &DecodedObject<'_>) -> Option<FieldPath> {
-    let decisive = if item.object.kind == ObjectKind::Shoot {
-        PROFILE_DEPENDENT_FIELDS
-    } else {
-        SHOOT_RELEVANT_FIELDS
-    };
-    item.unread
-        .first(decisive.iter().copied().map(FieldPath::from))
+    let paths = relevant_fields(item).iter().copied().map(FieldPath::from);
+    item.unread.first(paths)
+}
+
+/// The fields that matter for resolving Shoots against profiles.
+pub(crate) fn relevant_fields(item: &DecodedObject<'_>) -> &'static [&'static str] {
+    match item.object.kind {
+        ObjectKind::Shoot => PROFILE_DEPENDENT_FIELDS,
+        ObjectKind::CloudProfile | ObjectKind::NamespacedCloudProfile => SHOOT_RELEVANT_FIELDS,
+    }
 }
 
 /// The first of `paths` that is unreadable or may be truncated. A field that ends before a syntax
@@ -99,11 +103,11 @@ pub fn first_incomplete_field(
     unread: &UnreadableFields,
     paths: &[&'static str],
 ) -> Option<FieldPath> {
-    let object = Cursor::new(&item.document.tree, item.text, item.object.node);
-    let is_there = |path: &str| path.split('.').fold(object, Cursor::field).is_set();
+    let object = item.cursor();
+    let is_set = |path: &str| path.split('.').fold(object, Cursor::field).is_set();
     let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
     let may_follow = |path: &str| {
-        unread.is_incomplete() && !is_there(path) && !(is_child && INHERITED_FIELDS.contains(&path))
+        unread.is_incomplete() && !is_set(path) && !(is_child && INHERITED_FIELDS.contains(&path))
     };
     paths
         .iter()
@@ -145,11 +149,11 @@ pub struct ProfileName<'t> {
 /// Applies the provider's mutating webhook to a copy of the spec.
 fn apply_mutation<'a>(
     written: &CloudProfile<'a>,
-    provided: Option<&ProfileExtension<'a>>,
+    extension: Option<&ProfileExtension<'a>>,
 ) -> CloudProfile<'a> {
     let mut mutated = written.clone();
-    if let Some(provided) = provided {
-        provided.mutate(&mut mutated);
+    if let Some(extension) = extension {
+        extension.mutate(&mut mutated);
     }
     mutated
 }
@@ -166,11 +170,11 @@ impl<'a> EffectiveProfile<'a> {
     ) -> Option<Result<Self, MissingParent<'a>>> {
         let child = match &item.body {
             ObjectSpec::CloudProfile(written) => {
-                let provided = ProfileExtension::new(item, *written.provider_type, &parents.rules);
-                let profile = effective::stored(&apply_mutation(written, provided.as_ref()));
-                let artifacts = provided
+                let extension = ProfileExtension::new(item, *written.provider_type, &parents.rules);
+                let profile = effective::stored(&apply_mutation(written, extension.as_ref()));
+                let artifacts = extension
                     .as_ref()
-                    .map(|provided| ProfileImageReferences::for_profile(provided, &profile));
+                    .map(|extension| ProfileImageReferences::for_profile(extension, &profile));
                 return Some(Ok(Self {
                     item,
                     parent: None,
@@ -181,23 +185,23 @@ impl<'a> EffectiveProfile<'a> {
             ObjectSpec::NamespacedCloudProfile(child) => child,
             ObjectSpec::Shoot(_) => return None,
         };
-        let Some(found) = parents.find(item, child, sources) else {
+        let Some(nearest) = parents.find(item, child, sources) else {
             return Some(Err(MissingParent {
                 item,
                 parent: *child.parent.name,
             }));
         };
         // Inactive versions are kept: the manifest is assumed to describe the stored object.
-        let parent = found.parent;
-        let provided = ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
+        let parent = nearest.parent;
+        let extension = ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
         let mut defaulted =
-            ProfileExtension::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
+            ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
         merge::apply_defaults(&mut defaulted);
         let MergedChild { merged, .. } = MergedChild::new(&defaulted, parent);
         let artifacts = parent.provided.as_ref().map(|in_parent| {
             ProfileImageReferences::merged(
                 in_parent,
-                provided.as_ref(),
+                extension.as_ref(),
                 &merged.profile,
                 &parent.vocabulary,
             )
@@ -216,18 +220,18 @@ impl<'a> EffectiveProfile<'a> {
         let item = self.item;
         match &item.body {
             ObjectSpec::CloudProfile(written) => {
-                let provided = ProfileExtension::new(item, *written.provider_type, &parents.rules);
-                apply_mutation(written, provided.as_ref())
+                let extension = ProfileExtension::new(item, *written.provider_type, &parents.rules);
+                apply_mutation(written, extension.as_ref())
             }
             ObjectSpec::NamespacedCloudProfile(child) => {
-                let Some(found) = parents.find(item, child, sources) else {
+                let Some(nearest) = parents.find(item, child, sources) else {
                     return child.spec.clone();
                 };
-                let parent = found.parent;
-                let provided =
+                let parent = nearest.parent;
+                let extension =
                     ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
                 let own =
-                    ProfileExtension::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
+                    ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
                 merge::overlay(&parent.written, &own).profile
             }
             ObjectSpec::Shoot(_) => self.profile.clone(),
@@ -321,6 +325,15 @@ impl<'a> EffectiveProfile<'a> {
         } else {
             Matcher::new(&self.profile)
         }
+    }
+
+    /// Builds the tables for defaulting and admitting Shoots at `now`.
+    pub(crate) fn admission_catalog(
+        &self,
+        matcher: &'a Matcher<'a, 'a>,
+        now: Time,
+    ) -> ProfileCatalog<'a> {
+        ProfileCatalog::for_release(self.item.release(), matcher, self.identity(), now)
     }
 
     /// The profile's kind and name, and the CloudProfile that it derives from.

@@ -39,13 +39,9 @@ impl<'a> ProfileExtension<'a> {
         profile_type: &str,
         rules: &ProviderRules,
     ) -> Option<Self> {
-        let provided = Self::at(
-            Cursor::new(&item.document.tree, item.text, item.object.node),
-            profile_type,
-            rules,
-        )?;
+        let extension = Self::at(item.cursor(), profile_type, rules)?;
         let child = matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
-        (!child || provided.provider.sees_children()).then_some(provided)
+        (!child || extension.provider.sees_children()).then_some(extension)
     }
 
     /// Decodes the `providerConfig` of the object at a cursor, keeping the cursor's span marks.
@@ -90,16 +86,14 @@ impl<'a> ProfileExtension<'a> {
         // No recorded response shows a mutating webhook rejecting a NamespacedCloudProfile.
         let mutates = self.provider.derive.is_some()
             && !self.in_deletion
-            && match &item.body {
-                ObjectSpec::CloudProfile(profile) => !profile.machine_capabilities.is_empty(),
-                ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => false,
-            };
+            && matches!(&item.body, ObjectSpec::CloudProfile(profile)
+                if !profile.machine_capabilities.is_empty());
         let mutator = self.undecodable(Webhook::Mutator).filter(|_| mutates);
         match self.provider.checks.judge {
             ValidatingComponent::Controller | ValidatingComponent::Nobody => None,
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
                 Some(match mutator {
-                    Some(why) if !header || why == Undecodable::Kind => Stage::Mutation,
+                    Some(error) if !header || error == Undecodable::Kind => Stage::Mutation,
                     _ => Stage::Extension,
                 })
             }
@@ -127,13 +121,13 @@ impl<'a> ProfileExtension<'a> {
     /// The spec of a NamespacedCloudProfile after the mutating webhook, if there is one.
     #[must_use]
     pub fn spec_of_child(
-        provided: Option<&Self>,
+        extension: Option<&Self>,
         child: &NamespacedCloudProfile<'a>,
         vocabulary: &Vocabulary<'_>,
     ) -> CloudProfile<'a> {
         let mut spec = child.spec.clone();
-        if let Some(provided) = provided {
-            provided.mutate_child(&mut spec, vocabulary);
+        if let Some(extension) = extension {
+            extension.mutate_child(&mut spec, vocabulary);
         }
         spec
     }
@@ -159,10 +153,10 @@ pub fn may_be_truncated(item: &DecodedObject<'_>, path: &str) -> bool {
 #[must_use]
 pub fn unreadable_profile_fields(
     item: &DecodedObject<'_>,
-    provided: Option<&ProfileExtension<'_>>,
+    extension: Option<&ProfileExtension<'_>>,
 ) -> UnreadableFields {
-    let problems = provided
-        .and_then(|provided| provided.part.as_ref())
+    let problems = extension
+        .and_then(|extension| extension.part.as_ref())
         .map_or(&[][..], |part| &part.problems);
     let unread = item.unread.with(problems);
     let Some(written) = item.body.profile() else {
@@ -174,13 +168,13 @@ pub fn unreadable_profile_fields(
         unread.hides(&"spec.type".into())
             || unread.is_incomplete() && !is_child && written.provider_type.is_empty()
     };
-    let derived = provided.map_or_else(no_type, |provided| provided.provider.derive.is_some());
+    let derived = extension.map_or_else(no_type, |extension| extension.provider.derive.is_some());
     // The webhook derives no flavors without `machineCapabilities`.
     let legacy = matches!(item.body, ObjectSpec::CloudProfile(_))
         && written.machine_capabilities.is_empty()
         && !unread.hides_any([FieldPath::from("spec.machineCapabilities")]);
     // A `providerConfig` that ends before the syntax error is complete.
-    let may_follow = unread.is_incomplete() && provided.is_none_or(|found| found.part.is_none());
+    let may_follow = unread.is_incomplete() && extension.is_none_or(|known| known.part.is_none());
     let is_hidden = may_follow
         || may_be_truncated(item, "spec.providerConfig")
         || unread.hides(&"spec.providerConfig".into())
@@ -222,17 +216,17 @@ pub struct ProfileImageReferences<'a> {
 impl<'a> ProfileImageReferences<'a> {
     /// The image references of a CloudProfile.
     #[must_use]
-    pub fn for_profile(provided: &ProfileExtension<'a>, profile: &CloudProfile<'a>) -> Self {
-        let config = provided.part.as_ref().map_or_else(
+    pub fn for_profile(extension: &ProfileExtension<'a>, profile: &CloudProfile<'a>) -> Self {
+        let config = extension.part.as_ref().map_or_else(
             || Arc::new(child::no_config(profile.at)),
             |part| Arc::clone(&part.config),
         );
         Self {
-            provider: provided.provider,
+            provider: extension.provider,
             config,
-            part: provided.part.as_ref().map(|part| part.cursor),
-            is_there: provided.part.is_some(),
-            undecodable: provided.undecodable(Webhook::Controller),
+            part: extension.part.as_ref().map(|part| part.cursor),
+            is_there: extension.part.is_some(),
+            undecodable: extension.undecodable(Webhook::Controller),
         }
     }
 
@@ -246,10 +240,8 @@ impl<'a> ProfileImageReferences<'a> {
     ) -> Self {
         let inherited = Self::for_profile(parent, profile);
         // The parent's `providerConfig` applies unchanged unless both have one.
-        let (Some(own), Some(_)) = (own.filter(|own| own.part.is_some()), &parent.part) else {
-            return inherited;
-        };
-        let Some(part) = &own.part else {
+        let own = own.and_then(|own| own.part.as_ref());
+        let (Some(part), Some(_)) = (own, &parent.part) else {
             return inherited;
         };
         let config = inherited
@@ -257,7 +249,7 @@ impl<'a> ProfileImageReferences<'a> {
             .merged(&inherited.config, &part.config, vocabulary);
         let undecodable = inherited
             .undecodable
-            .or_else(|| own.undecodable(Webhook::Controller));
+            .or_else(|| part.undecodable(Webhook::Controller));
         Self {
             config: Arc::new(config),
             undecodable,

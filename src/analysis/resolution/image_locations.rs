@@ -1,5 +1,6 @@
 //! Locates an image's entries and image references in `providerConfig`, for editing.
 
+use crate::analysis::embedded::string_field;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
@@ -53,14 +54,14 @@ pub(crate) fn find_version_lists<'t>(
     for (path, region) in elements(tree, &path, part.value, "regions") {
         places.push((path, region, string_field(tree, region, "name")));
     }
-    let mut found = Vec::new();
+    let mut lists = Vec::new();
     for (path, node, region) in places {
-        for (path, known) in elements(tree, &path, node, "machineImages") {
-            let versions = tree.get(known, "versions");
-            let is_target = string_field(tree, known, "name") == Some(image);
+        for (path, entry) in elements(tree, &path, node, "machineImages") {
+            let versions = tree.get(entry, "versions");
+            let is_target = string_field(tree, entry, "name") == Some(image);
             if let Some(versions) = versions.filter(|_| is_target) {
-                found.push(ProviderVersionList {
-                    versions: elements(tree, &path, known, "versions")
+                lists.push(ProviderVersionList {
+                    versions: elements(tree, &path, entry, "versions")
                         .map(|(path, node)| ProviderVersionNode {
                             node,
                             version: string_field(tree, node, "version").unwrap_or_default(),
@@ -73,7 +74,7 @@ pub(crate) fn find_version_lists<'t>(
             }
         }
     }
-    found
+    lists
 }
 
 /// The image references of a version, in either the legacy or the capability format.
@@ -84,10 +85,10 @@ fn find_reference_fields<'t>(
     entry: NodeId,
     region: Option<&'t str>,
 ) -> Vec<ImageReferenceField<'t>> {
-    let mut found = Vec::new();
+    let mut references = Vec::new();
     let flavors = elements(tree, path, entry, "capabilityFlavors");
-    let all = std::iter::once((path.clone(), entry)).chain(flavors);
-    for (path, node) in all {
+    let owners = std::iter::once((path.clone(), entry)).chain(flavors);
+    for (path, node) in owners {
         let flavor = tree
             .get(node, "capabilities")
             .map(|entry| format_capabilities(tree, entry.value))
@@ -98,7 +99,7 @@ fn find_reference_fields<'t>(
                     return;
                 };
                 if let NodeValue::String(value) = tree.value(entry.value) {
-                    found.push(ImageReferenceField {
+                    references.push(ImageReferenceField {
                         path: path.clone().field(field),
                         node: entry.value,
                         value,
@@ -121,18 +122,18 @@ fn find_reference_fields<'t>(
             add(&path, node, field, string_field(tree, node, "name"), own);
         }
     }
-    found
+    references
 }
 
 /// The architecture of a legacy image reference.
 fn architecture(
     tree: &Tree<'_>,
     fields: &ProviderFieldNames,
-    at: ArchitectureAt,
+    level: ArchitectureAt,
     node: NodeId,
 ) -> Option<String> {
     let written = string_field(tree, node, "architecture").unwrap_or(DEFAULT_ARCHITECTURE);
-    (fields.architecture == at).then(|| written.to_owned())
+    (fields.architecture == level).then(|| written.to_owned())
 }
 
 /// The items of the list field `name`, with their paths.
@@ -149,14 +150,7 @@ fn elements<'t>(
     items
         .iter()
         .enumerate()
-        .map(move |(at, node)| (path.clone().index(at), *node))
-}
-
-fn string_field<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {
-    match tree.value(tree.get(map, name)?.value) {
-        NodeValue::String(text) => Some(text),
-        _ => None,
-    }
+        .map(move |(index, node)| (path.clone().index(index), *node))
 }
 
 /// Capabilities as one line: `architecture: [amd64]`.
@@ -172,6 +166,6 @@ fn format_capabilities(tree: &Tree<'_>, capabilities: NodeId) -> String {
             .collect();
         format!("{}: [{}]", tree.key(entry.key), values.join(", "))
     };
-    let all: Vec<String> = tree.entries(capabilities).map(format_entry).collect();
-    all.join(", ")
+    let entries: Vec<String> = tree.entries(capabilities).map(format_entry).collect();
+    entries.join(", ")
 }

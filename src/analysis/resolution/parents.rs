@@ -1,6 +1,5 @@
 //! Finds the parent of a NamespacedCloudProfile and merges the two.
 
-use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
@@ -8,7 +7,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::base::config::{Operation, ProviderRules, Settings};
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Cursor;
+
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
@@ -50,12 +49,12 @@ impl<'a> ParentProfile<'a> {
         let ObjectSpec::CloudProfile(_) = item.body else {
             return None;
         };
-        let object = Cursor::new(&item.document.tree, item.text, item.object.node).elsewhere();
+        let object = item.cursor().elsewhere();
         let written = CloudProfile::read(object);
-        let provided = ProfileExtension::at(object, *written.provider_type, rules);
+        let extension = ProfileExtension::at(object, *written.provider_type, rules);
         let mut mutated = written.clone();
-        if let Some(provided) = &provided {
-            provided.mutate(&mut mutated);
+        if let Some(extension) = &extension {
+            extension.mutate(&mut mutated);
         }
         let profile = effective::stored(&mutated);
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
@@ -64,7 +63,7 @@ impl<'a> ParentProfile<'a> {
             written,
             profile,
             vocabulary,
-            provided,
+            provided: extension,
         })
     }
 }
@@ -99,8 +98,8 @@ impl<'a> ParentIndex<'a> {
         rules: &ProviderRules,
     ) -> Self {
         let items = || landscape.items.iter().chain(&context.items);
-        let all = landscape.all().into_iter().chain(&context.items);
-        let named: BTreeSet<&str> = all
+        let objects = landscape.all().into_iter().chain(&context.items);
+        let named: BTreeSet<&str> = objects
             .filter_map(|item| Some(*as_namespaced(item)?.parent.name))
             .collect();
         let mut by_name: BTreeMap<&str, Vec<ParentProfile<'_>>> = BTreeMap::new();
@@ -135,11 +134,8 @@ impl<'a> ParentIndex<'a> {
         let provider_type = match &item.body {
             ObjectSpec::CloudProfile(profile) => *profile.provider_type,
             ObjectSpec::NamespacedCloudProfile(child) => {
-                *self
-                    .find(item, child, sources)?
-                    .parent
-                    .profile
-                    .provider_type
+                let parent = self.find(item, child, sources)?.parent;
+                *parent.profile.provider_type
             }
             ObjectSpec::Shoot(_) => return None,
         };
@@ -161,18 +157,11 @@ impl<'a> ParentIndex<'a> {
         sources: &Sources,
     ) -> Option<ParentMatch<'_, 'a>> {
         let candidates = self.by_name.get(*child.parent.name)?;
-        let NearestCandidates {
-            found: parent,
-            as_near,
-        } = find_nearest(
-            item.home,
-            candidates,
-            |candidate| candidate.item.home,
-            sources,
-        )?;
+        let home = |candidate: &ParentProfile<'a>| candidate.item.home;
+        let nearest = find_nearest(item.home, candidates, home, sources)?;
         Some(ParentMatch {
-            parent,
-            tied: !as_near.is_empty(),
+            parent: nearest.found,
+            tied: !nearest.as_near.is_empty(),
             candidates,
         })
     }
@@ -194,42 +183,39 @@ pub(super) fn find_nearest<'c, T>(
     file: impl Fn(&T) -> FileId,
     sources: &Sources,
 ) -> Option<NearestCandidates<'c, T>> {
-    let (first, others) = candidates.split_first()?;
-    let mut best = NearestCandidates {
-        found: first,
-        as_near: Vec::new(),
-    };
-    if others.is_empty() {
-        return Some(best);
+    if let [nearest] = candidates {
+        let as_near = Vec::new();
+        return Some(NearestCandidates {
+            found: nearest,
+            as_near,
+        });
     }
     let own = sources.get(from);
-    let distance = |candidate: &T| {
+    let rank = |candidate: &T| {
         let nearness = own.nearness(sources.get(file(candidate)));
         (nearness, file(candidate) == from)
     };
-    let mut least = distance(first);
-    for candidate in others {
-        let distance = distance(candidate);
-        match distance.cmp(&least) {
-            Ordering::Greater => {
-                (least, best.found) = (distance, candidate);
-                best.as_near.clear();
-            }
-            Ordering::Equal => best.as_near.push(candidate),
-            Ordering::Less => {}
-        }
-    }
+    let ranks: Vec<_> = candidates.iter().map(rank).collect();
+    let best = ranks.iter().max()?;
+    let position = ranks.iter().position(|rank| rank == best)?;
+    let nearest = &candidates[position];
     // Depth alone is only a guess, unless the candidate's directory contains `from`.
-    if !own.is_below_directory_of(sources.get(file(best.found))) {
-        let ((common, below_root, _), _) = least;
-        let is_tied = |candidate: &&T| {
-            let ((other_common, other_below_root, _), _) = distance(candidate);
-            (other_common, other_below_root) == (common, below_root)
-                && !std::ptr::eq(*candidate, best.found)
-        };
-        best.as_near = candidates.iter().filter(is_tied).collect();
-    }
-    Some(best)
+    let is_guess = !own.is_below_directory_of(sources.get(file(nearest)));
+    let ((common, below_root, _), _) = *best;
+    let is_tied = |index: &usize| {
+        let ((other_common, other_below_root, _), _) = ranks[*index];
+        ranks[*index] == *best
+            || is_guess && (other_common, other_below_root) == (common, below_root)
+    };
+    let others = (0..candidates.len()).filter(|index| *index != position);
+    let as_near = others
+        .filter(is_tied)
+        .map(|index| &candidates[index])
+        .collect();
+    Some(NearestCandidates {
+        found: nearest,
+        as_near,
+    })
 }
 
 /// The object's spec, if it is a NamespacedCloudProfile.

@@ -97,7 +97,7 @@ impl<'v> PreparedProfile<'v> {
     /// Fails if the Shoot is unreadable, or its profile is missing or ambiguous.
     pub fn of<'p>(
         item: &'v DecodedObject<'v>,
-        (referred, ties): (&ShootProfiles<'v>, &'v ProfileAmbiguities<'v>),
+        (profiles, ties): (&ShootProfiles<'v>, &'v ProfileAmbiguities<'v>),
         prepared: &'p BTreeMap<usize, Self>,
     ) -> Result<&'p Self, UnresolvedShoot<'v>> {
         if let Some(path) = first_unreadable_field(item) {
@@ -106,9 +106,9 @@ impl<'v> PreparedProfile<'v> {
         if let Some(tie) = ties.for_user(item) {
             return Err(UnresolvedShoot::Tied(tie));
         }
-        match referred.of(item) {
+        match profiles.of(item) {
             Some((_, Err(orphan))) => Err(UnresolvedShoot::NoParent(*orphan)),
-            Some((at, Ok(_))) => prepared.get(&at).ok_or(UnresolvedShoot::NoProfile(item)),
+            Some((index, Ok(_))) => prepared.get(&index).ok_or(UnresolvedShoot::NoProfile(item)),
             None => Err(UnresolvedShoot::NoProfile(item)),
         }
     }
@@ -137,18 +137,12 @@ impl<'v> PreparedProfile<'v> {
 
     /// Prepares a profile, with its `matcher`, for validating Shoots at time `now`.
     #[must_use]
-    pub fn new(usable: &'v EffectiveProfile<'v>, matcher: &'v Matcher<'v, 'v>, now: Time) -> Self {
-        let catalog = usable.decoded_catalog();
+    pub fn new(profile: &'v EffectiveProfile<'v>, matcher: &'v Matcher<'v, 'v>, now: Time) -> Self {
         Self {
-            usable,
+            usable: profile,
             maintenance: Maintenance::new(matcher),
-            offer: ProfileCatalog::for_release(
-                usable.item.release(),
-                matcher,
-                usable.identity(),
-                now,
-            ),
-            catalog,
+            offer: profile.admission_catalog(matcher, now),
+            catalog: profile.decoded_catalog(),
         }
     }
 
@@ -157,22 +151,14 @@ impl<'v> PreparedProfile<'v> {
     pub fn all(matchers: &'v ProfileMatchers<'v, 'v>, now: Time) -> BTreeMap<usize, Self> {
         matchers
             .iter()
-            .map(|(at, (usable, matcher))| (*at, Self::new(usable, matcher, now)))
+            .map(|(index, (profile, matcher))| (*index, Self::new(profile, matcher, now)))
             .collect()
     }
 
     /// Applies the defaults that the API server sets when it stores a Shoot.
     #[must_use]
     pub fn stored(&self, shoot: &Shoot<'v>) -> AdmittedShoot<'v> {
-        admit_shoot(
-            shoot,
-            ShootRequest {
-                profile: ProfileAvailability::Offer(&self.offer),
-                old: None,
-                create: false,
-                gates: Gates::default(),
-            },
-        )
+        self.admit(shoot, false, false)
     }
 
     /// Runs defaulting and admission on a Shoot. Set `create` if it is known to be new. A Shoot

@@ -26,22 +26,14 @@ impl<'a> ProfileIndex<'a> {
     #[must_use]
     pub fn new(items: impl Iterator<Item = &'a DecodedObject<'a>>, sources: &'a Sources) -> Self {
         let mut by_name: BTreeMap<_, Vec<IndexedProfile>> = BTreeMap::new();
-        for (at, item) in items
-            .enumerate()
-            .filter(|(_, item)| !item.object.meta.name.is_empty())
-        {
-            if item.object.kind != ObjectKind::Shoot {
-                by_name
-                    .entry(key(
-                        item.object.kind,
-                        *item.object.meta.namespace,
-                        *item.object.meta.name,
-                    ))
-                    .or_default()
-                    .push(IndexedProfile {
-                        file: item.home,
-                        at,
-                    });
+        for (position, item) in items.enumerate() {
+            let key @ (kind, _, name) = item.key();
+            if kind != ObjectKind::Shoot && !name.is_empty() {
+                let profile = IndexedProfile {
+                    file: item.home,
+                    at: position,
+                };
+                by_name.entry(key).or_default().push(profile);
             }
         }
         Self { sources, by_name }
@@ -56,7 +48,7 @@ impl<'a> ProfileIndex<'a> {
     /// Whether any two profiles share a name.
     #[must_use]
     pub fn has_duplicate_names(&self) -> bool {
-        self.by_name.values().any(|all| all.len() > 1)
+        self.by_name.values().any(|profiles| profiles.len() > 1)
     }
 
     /// The position of the nearest profile that matches an object's reference.
@@ -76,8 +68,9 @@ impl<'a> ProfileIndex<'a> {
     #[must_use]
     pub fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
         let nearest = self.nearest(item).into_iter();
-        let all = nearest.flat_map(|nearest| std::iter::once(nearest.found).chain(nearest.as_near));
-        all.map(|candidate| candidate.at).collect()
+        let profiles =
+            nearest.flat_map(|nearest| std::iter::once(nearest.found).chain(nearest.as_near));
+        profiles.map(|candidate| candidate.at).collect()
     }
 
     fn nearest(&self, item: &DecodedObject<'a>) -> Option<NearestCandidates<'_, IndexedProfile>> {
@@ -116,15 +109,20 @@ impl<'a> ProfileIndex<'a> {
             }
             ObjectSpec::CloudProfile(_) => return None,
         };
-        self.by_name
-            .get(&key(kind, *item.object.meta.namespace, name))
+        // CloudProfiles are cluster-scoped.
+        let namespace = if kind.namespaced() {
+            *item.object.meta.namespace
+        } else {
+            ""
+        };
+        self.by_name.get(&(kind, namespace, name))
     }
 }
 
-/// The file in `among` that is nearest to `from`, and so in its landscape. The first wins a tie.
+/// The file in `candidates` that is nearest to `from`, and so in its landscape. The first wins a tie.
 #[must_use]
-pub fn nearest_file(from: FileId, among: &[FileId], sources: &Sources) -> Option<FileId> {
-    find_nearest(from, among, |file| *file, sources).map(|nearest| *nearest.found)
+pub fn nearest_file(from: FileId, candidates: &[FileId], sources: &Sources) -> Option<FileId> {
+    find_nearest(from, candidates, |file| *file, sources).map(|nearest| *nearest.found)
 }
 
 /// Whether a profile's landscape has any Shoots, regardless of which profile they use. Shoots with
@@ -152,12 +150,12 @@ pub fn shoots_near<'i, 'a>(
         item.key() == profile.key() && item.object_id() != profile.object_id()
     };
     let others = items.iter().filter(is_other).map(|item| item.home);
-    let all: Vec<FileId> = std::iter::once(profile.home).chain(others).collect();
+    let files: Vec<FileId> = std::iter::once(profile.home).chain(others).collect();
     items
         .iter()
         .copied()
         .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)))
-        .filter(move |shoot| nearest_file(shoot.home, &all, sources) == Some(profile.home))
+        .filter(move |shoot| nearest_file(shoot.home, &files, sources) == Some(profile.home))
 }
 
 /// Whether a Shoot refers to a profile by its kind and name.
@@ -172,11 +170,6 @@ pub fn refers_to_profile(shoot: &DecodedObject<'_>, profile: &DecodedObject<'_>)
             && *reference.name == name
             && (!kind.namespaced() || *shoot.object.meta.namespace == namespace)
     })
-}
-
-/// CloudProfiles are cluster-scoped, so their namespace is ignored.
-fn key<'a>(kind: ObjectKind, namespace: &'a str, name: &'a str) -> (ObjectKind, &'a str, &'a str) {
-    (kind, if kind.namespaced() { namespace } else { "" }, name)
 }
 
 // Names from earlier releases.

@@ -103,16 +103,16 @@ pub fn render<'p, 'a>(
         .find(item, child, sources)
         .ok_or(RenderError::NoParent)?;
     require_parsed(parent.item)?;
-    let provided = ProfileExtension::new(
+    let extension = ProfileExtension::new(
         item,
         *parent.profile.provider_type,
         &settings.provider_rules,
     );
-    let spec = ProfileExtension::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
+    let spec = ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
     let (prepared, _) = DefaultedChild::for_run(spec, stored.map(|stored| &stored.spec), settings);
     Ok(RenderedProfile {
         namesakes: candidates.len() - 1,
-        ..RenderedProfile::new(item, provided.as_ref(), prepared, parent)
+        ..RenderedProfile::new(item, extension.as_ref(), prepared, parent)
     })
 }
 
@@ -157,24 +157,24 @@ impl RenderShape {
 }
 
 impl<'p, 'a> RenderedProfile<'p, 'a> {
-    /// Merges the child into its parent. `provided` is set if the provider is supported.
+    /// Merges the child into its parent. `extension` is set if the provider is supported.
     fn new(
         item: &'a DecodedObject<'a>,
-        provided: Option<&ProfileExtension<'a>>,
+        extension: Option<&ProfileExtension<'a>>,
         prepared: DefaultedChild<'a>,
         parent: &'p ParentProfile<'a>,
     ) -> Self {
         let DefaultedChild { profile, dropped } = prepared;
-        let together = MergedChild::new(&profile, parent);
-        let mut spec = merge::render(&together.merged, parent.item.raw(), item.raw());
-        let (provider_part, json) = merge_provider_config(item, provided, parent);
+        let merged_child = MergedChild::new(&profile, parent);
+        let mut spec = merge::render(&merged_child.merged, parent.item.raw(), item.raw());
+        let (provider_part, json) = merge_provider_config(item, extension, parent);
         if let Some(json) = json {
             spec.insert("providerConfig".to_owned(), json);
         }
         Self {
             item,
             parent,
-            together,
+            together: merged_child,
             dropped,
             spec,
             provider_part,
@@ -214,18 +214,11 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
         } else {
             written()
         };
-        let status = object
-            .entry("status")
-            .or_insert_with(|| Json::Object(Map::new()));
+        let status = object.entry("status").or_insert(Json::Null);
         if !status.is_object() {
-            *status = Json::Object(Map::new());
+            *status = json!({});
         }
-        if let Some(status) = status.as_object_mut() {
-            status.insert(
-                "cloudProfileSpec".to_owned(),
-                Json::Object(self.spec.clone()),
-            );
-        }
+        status["cloudProfileSpec"] = Json::Object(self.spec.clone());
         Json::Object(object)
     }
 
@@ -251,25 +244,20 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
 
 fn merge_provider_config(
     item: &DecodedObject<'_>,
-    provided: Option<&ProfileExtension<'_>>,
+    extension: Option<&ProfileExtension<'_>>,
     parent: &ParentProfile<'_>,
 ) -> (ProviderConfigMerge, Option<Json>) {
     let Some(inherited) = parent.item.raw().field("providerConfig") else {
         return (ProviderConfigMerge::Absent, None);
     };
-    let unchanged = || Some(parent.item.document.tree.to_json(inherited));
-    if item.raw().field("providerConfig").is_none() {
-        return (ProviderConfigMerge::Parents, unchanged());
-    }
     // Without a webhook for NamespacedCloudProfiles nothing is merged.
-    if parent
-        .provided
-        .as_ref()
-        .is_some_and(|provided| !provided.provider.sees_children())
+    if item.raw().field("providerConfig").is_none()
+        || (parent.provided.as_ref()).is_some_and(|extension| !extension.provider.sees_children())
     {
-        return (ProviderConfigMerge::Parents, unchanged());
+        let unchanged = parent.item.document.tree.to_json(inherited);
+        return (ProviderConfigMerge::Parents, Some(unchanged));
     }
-    let parts = provided.zip(parent.provided.as_ref());
+    let parts = extension.zip(parent.provided.as_ref());
     let Some((own, parents)) =
         parts.and_then(|(own, parents)| own.part.as_ref().zip(parents.part.as_ref()))
     else {
@@ -281,35 +269,21 @@ fn merge_provider_config(
     let merged = own
         .provider
         .merged(&parents.config, &own.config, &parent.vocabulary);
-    match provider::merge::render(own.provider, &merged, parents, own).filter(|_| decodes) {
-        Some(json) => {
-            let known = |image: &str, version: &str| {
-                let mut images = parents
-                    .config
-                    .images
-                    .iter()
-                    .filter(|known| *known.name == image);
-                images.any(|image| image.versions.iter().any(|known| *known.version == version))
-            };
-            let versions = own.config.images.iter().flat_map(|image| {
-                let name = *image.name;
-                image.versions.iter().map(move |version| {
-                    (
-                        name.to_owned(),
-                        (*version.version).to_owned(),
-                        known(name, *version.version),
-                    )
-                })
-            });
-            (
-                ProviderConfigMerge::Merged {
-                    versions: versions.collect(),
-                },
-                Some(json),
-            )
-        }
-        None => (ProviderConfigMerge::Unknown, None),
+    let json = provider::merge::render(own.provider, &merged, parents, own);
+    if json.is_none() || !decodes {
+        return (ProviderConfigMerge::Unknown, None);
     }
+    let mut versions = Vec::new();
+    for image in own.config.images.iter() {
+        for version in image.versions.iter().map(|entry| *entry.version) {
+            let is_override = (parents.config.images.iter())
+                .filter(|inherited| *inherited.name == *image.name)
+                .flat_map(|inherited| inherited.versions.iter())
+                .any(|entry| *entry.version == version);
+            versions.push(((*image.name).to_owned(), version.to_owned(), is_override));
+        }
+    }
+    (ProviderConfigMerge::Merged { versions }, json)
 }
 
 // Names from earlier releases.

@@ -60,27 +60,21 @@ impl<'a> ShootProfiles<'a> {
             .iter()
             .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)))
         {
-            if let Some(at) = index.referred_by(shoot)
-                && let Some(item) = items.get(at)
-                && !profiles.contains_key(&at)
-                && let Some(usable) = effective(item)
+            if let Some(position) = index.referred_by(shoot)
+                && let Some(item) = items.get(position)
+                && !profiles.contains_key(&position)
+                && let Some(profile) = effective(item)
             {
-                profiles.insert(at, usable);
+                profiles.insert(position, profile);
             }
         }
         let mut named = BTreeMap::new();
-        for item in items
-            .iter()
-            .copied()
-            .filter(|item| item.object.kind != ObjectKind::Shoot)
-        {
-            named
-                .entry((
-                    item.object.kind,
-                    *item.object.meta.name,
-                    *item.object.meta.namespace,
-                ))
-                .or_insert(item);
+        for &item in &items {
+            let (kind, meta) = (item.object.kind, &item.object.meta);
+            if kind != ObjectKind::Shoot {
+                let key = (kind, *meta.name, *meta.namespace);
+                named.entry(key).or_insert(item);
+            }
         }
         Self {
             items,
@@ -97,7 +91,7 @@ impl<'a> ShootProfiles<'a> {
             .values_mut()
             .filter_map(Arc::get_mut)
             .flatten()
-            .for_each(|usable| usable.add(preview));
+            .for_each(|profile| profile.add(preview));
         self
     }
 
@@ -105,14 +99,14 @@ impl<'a> ShootProfiles<'a> {
     pub fn profiles(&self) -> impl Iterator<Item = (usize, &EffectiveProfile<'a>)> {
         self.profiles
             .iter()
-            .filter_map(|(at, usable)| Some((*at, Result::as_ref(usable).ok()?)))
+            .filter_map(|(position, profile)| Some((*position, Result::as_ref(profile).ok()?)))
     }
 
     /// Builds a matcher for each profile.
     #[must_use]
     pub fn matchers(&self, preview: Preview) -> ProfileMatchers<'_, 'a> {
         self.profiles()
-            .map(|(at, usable)| (at, (usable, usable.matcher(preview))))
+            .map(|(position, profile)| (position, (profile, profile.matcher(preview))))
             .collect()
     }
 
@@ -122,8 +116,8 @@ impl<'a> ShootProfiles<'a> {
         &self,
         shoot: &DecodedObject<'a>,
     ) -> Option<(usize, &Result<EffectiveProfile<'a>, MissingParent<'a>>)> {
-        let at = self.index.referred_by(shoot)?;
-        Some((at, &**self.profiles.get(&at)?))
+        let position = self.index.referred_by(shoot)?;
+        Some((position, &**self.profiles.get(&position)?))
     }
 
     /// Finds a profile by kind and name in any namespace.
@@ -144,11 +138,12 @@ impl<'a> ShootProfiles<'a> {
         name: &str,
         namespace: &str,
     ) -> Option<&'a DecodedObject<'a>> {
-        let all = self
+        let matches = self
             .named
             .range((kind, name, "")..)
             .take_while(|(key, _)| (key.0, key.1) == (kind, name));
-        all.filter(|(key, _)| !kind.namespaced() || key.2 == namespace)
+        matches
+            .filter(|(key, _)| !kind.namespaced() || key.2 == namespace)
             .map(|(_, item)| *item)
             .next()
     }
@@ -178,7 +173,7 @@ impl<'a> ShootProfiles<'a> {
     ) -> impl Iterator<Item = &'a DecodedObject<'a>> {
         self.index
             .candidates_with_same_name(shoot)
-            .filter_map(|at| self.items.get(at).copied())
+            .filter_map(|position| self.items.get(position).copied())
     }
 }
 

@@ -7,12 +7,12 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::nearest_file;
 use crate::analysis::uses::in_use;
-use crate::analysis::uses::keys::{image_version_key, kubernetes_key, profile_keys, shoot_keys};
+use crate::analysis::uses::keys::{profile_keys, shoot_keys};
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::analysis::uses::version_prefixes::{ResolvedPrefixes, is_prefix};
 use crate::analysis::uses::{
-    DanglingReference, EntryKey, EntryKind, EntryPresence, EntryUsage, EntryUser, OverrideKind,
-    ProfileShoot, ProfileUses, UsageIndex, UsageKind,
+    DanglingReference, EntryKey, EntryKind, EntryPresence, EntryUser, OverrideKind, ProfileShoot,
+    ProfileUses, UsageIndex, UsageKind,
 };
 use crate::base::config::ProviderRules;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
@@ -141,7 +141,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     fn new(snapshot: &'s Snapshot<'a>, now: Option<Time>) -> Self {
         let (selected, context, items) = (snapshot.input, snapshot.context, snapshot.objects());
         let (mut profiles, mut profile_at) = (Vec::new(), BTreeMap::new());
-        for (at, item) in items.iter().enumerate() {
+        for (index, item) in items.iter().enumerate() {
             let (spec, parent) = match &item.body {
                 ObjectSpec::CloudProfile(profile) => (&**profile, None),
                 ObjectSpec::NamespacedCloudProfile(child) => {
@@ -149,25 +149,19 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 }
                 ObjectSpec::Shoot(_) => continue,
             };
-            profile_at.insert(at, profiles.len());
-            profiles.push(list_entries(
-                item,
-                (spec, now),
-                parent,
-                at < selected.items.len(),
-            ));
+            profile_at.insert(index, profiles.len());
+            let is_selected = index < selected.items.len();
+            profiles.push(list_entries(item, (spec, now), parent, is_selected));
         }
-        let (parents_of, dangling, in_full) =
-            (BTreeMap::new(), Vec::new(), ResolvedPrefixes::default());
         Self {
             snapshot,
             profiles,
             profile_at,
-            parents_of,
-            dangling,
+            parents_of: BTreeMap::new(),
+            dangling: Vec::new(),
             child_count: 0,
             shoot_count: 0,
-            in_full,
+            in_full: ResolvedPrefixes::default(),
             hides_users: selected.hides_users() || context.hides_users(),
         }
     }
@@ -180,33 +174,33 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         kind: &'a str,
         name: &'a str,
     ) -> Vec<usize> {
-        let found = self.all_nearest(item);
-        if found.is_empty() {
+        let profiles = self.all_nearest(item);
+        if profiles.is_empty() {
             self.dangling.push(DanglingReference { item, kind, name });
         }
-        found
+        profiles
     }
 
     fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
-        let all = self.snapshot.index().all_nearest(item).into_iter();
-        all.filter_map(|at| self.profile_at.get(&at).copied())
+        let positions = self.snapshot.index().all_nearest(item).into_iter();
+        positions
+            .filter_map(|index| self.profile_at.get(&index).copied())
             .collect()
     }
 
     fn add_children(&mut self) {
-        for (at, item) in self.snapshot.objects().iter().copied().enumerate() {
+        for (index, item) in self.snapshot.objects().iter().copied().enumerate() {
             let ObjectSpec::NamespacedCloudProfile(child) = &item.body else {
                 continue;
             };
             self.child_count += 1;
             let parents = self.referred_by(item, "CloudProfile", *child.parent.name);
             for parent in &parents {
-                if let Some(profile) = self.profiles.get_mut(*parent) {
-                    profile.children.push(item);
-                    record_overrides(profile, item, child);
-                }
+                let profile = &mut self.profiles[*parent];
+                profile.children.push(item);
+                record_overrides(profile, item, child);
             }
-            if let Some(own) = self.profile_at.get(&at) {
+            if let Some(own) = self.profile_at.get(&index) {
                 self.parents_of.insert(*own, parents);
             }
         }
@@ -226,17 +220,15 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             } else {
                 *reference.kind
             };
-            for at in self.referred_by(item, kind, *reference.name) {
-                self.add_shoot(item, &shoot, at);
+            for index in self.referred_by(item, kind, *reference.name) {
+                self.add_shoot(item, &shoot, index);
             }
         }
     }
 
-    fn add_shoot(&mut self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>, at: usize) {
-        let parents = self.parents_of.get(&at).cloned().unwrap_or_default();
-        let Some(own) = self.profiles.get_mut(at) else {
-            return;
-        };
+    fn add_shoot(&mut self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>, index: usize) {
+        let parents = self.parents_of.get(&index).cloned().unwrap_or_default();
+        let own = &mut self.profiles[index];
         own.shoots.push(ProfileShoot {
             item,
             through: None,
@@ -245,30 +237,25 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         for parent in &parents {
             // Ambiguous children can share a parent; count the Shoot only once there.
             let is_new = |last: &ProfileShoot<'a>| !last.item.is_same_object(item);
-            if let Some(parent) = self.profiles.get_mut(*parent)
-                && parent.shoots.last().is_none_or(is_new)
-            {
+            let parent = &mut self.profiles[*parent];
+            if parent.shoots.last().is_none_or(is_new) {
                 parent.shoots.push(ProfileShoot {
                     item,
                     through: Some(child),
                 });
             }
         }
-        let all: Vec<usize> = std::iter::once(at).chain(parents.iter().copied()).collect();
-        self.mark_partial_versions(item, shoot, &all);
+        let profiles: Vec<usize> = std::iter::once(index)
+            .chain(parents.iter().copied())
+            .collect();
+        self.mark_partial_versions(item, shoot, &profiles);
         for (key, pool, position) in shoot_keys(item, shoot) {
-            let whole = self.resolve_prefix(item, key, position, &all);
-            let (key, written) = whole.map_or((key, None), |whole| (whole, Some(key.name)));
-            let in_own = self
-                .profiles
-                .get(at)
-                .is_some_and(|profile| profile.lists(key));
-            let in_parents = parents.iter().copied().filter(|parent| {
-                self.profiles
-                    .get(*parent)
-                    .is_some_and(|profile| profile.lists(key))
-            });
-            let in_parents: Vec<usize> = in_parents.collect();
+            let resolved = self.resolve_prefix(item, key, position, &profiles);
+            let (key, written) =
+                resolved.map_or((key, None), |resolved| (resolved, Some(key.name)));
+            let in_own = self.profiles[index].lists(key);
+            let mut in_parents = parents.clone();
+            in_parents.retain(|parent| self.profiles[*parent].lists(key));
             let user = |through_child| EntryUser {
                 item,
                 how: UsageKind::Shoot {
@@ -284,7 +271,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 self.record(*parent, key, user(true));
             }
             if in_own || in_parents.is_empty() {
-                self.record(at, key, user(false));
+                self.record(index, key, user(false));
             }
         }
     }
@@ -300,57 +287,43 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             return;
         }
         let full = self.in_full.of(item).cloned().unwrap_or_default();
-        let mut open = Vec::new();
-        for at in profiles {
-            let Some(profile) = self.profiles.get(*at) else {
-                continue;
-            };
-            let lists = |image: &str, name: &str| {
-                let mut all = profiles.iter().filter_map(|at| self.profiles.get(*at));
-                all.any(|profile| lists_version(profile, image, name))
-            };
-            // The version that a prefix resolves to today already counts as definitely used.
-            let is_open = |entry: &EntryUsage<'a>| match entry.key {
-                EntryKey {
-                    what: EntryKind::KubernetesVersion,
-                    name,
-                    ..
-                } => in_use::may_run(shoot, name) && full.kubernetes.as_deref() != Some(name),
-                EntryKey {
-                    what: EntryKind::ImageVersion,
-                    image,
-                    name,
-                } => shoot.workers.iter().enumerate().any(|(at, worker)| {
-                    let is_it = |full: &(String, String)| (&*full.0, &*full.1) == (image, name);
-                    !full.images.get(&at).is_some_and(is_it)
-                        && in_use::may_run_image(worker, (image, name), lists)
-                }),
-                EntryKey {
-                    what: EntryKind::MachineImage,
-                    name,
-                    ..
-                } => shoot.workers.iter().any(|worker| {
-                    let image = worker.image.map_or("", |image| *image.name);
-                    image.is_empty() && !name.is_empty()
-                }),
-                _ => false,
-            };
-            let entries = profile.entries.iter().enumerate();
-            let entries = entries.filter(|(_, entry)| {
-                let is_available = entry.presence == EntryPresence::Listed && !entry.is_preview;
-                is_available && !entry.may_be_used && is_open(entry)
-            });
-            open.extend(entries.map(|(entry, _)| (*at, entry)));
-        }
-        for (at, entry) in open {
-            let entries = self
-                .profiles
-                .get_mut(at)
-                .map(|profile| &mut profile.entries);
-            if let Some(entry) = entries.and_then(|entries| entries.get_mut(entry)) {
-                entry.may_be_used = true;
-                entry.first_partial_user = Some(item);
+        let lists = |image: &str, name: &str| {
+            let key = EntryKey::for_image_version(image, name);
+            profiles
+                .iter()
+                .any(|index| self.profiles[*index].lists(key))
+        };
+        // The version that a prefix resolves to today already counts as definitely used.
+        let is_open = |EntryKey {
+                           what: kind,
+                           image,
+                           name,
+                       }: EntryKey<'a>| match kind {
+            EntryKind::KubernetesVersion => {
+                in_use::may_run(shoot, name) && full.kubernetes.as_deref() != Some(name)
             }
+            EntryKind::ImageVersion => shoot.workers.iter().enumerate().any(|(index, worker)| {
+                let is_same = |full: &(String, String)| (&*full.0, &*full.1) == (image, name);
+                !full.images.get(&index).is_some_and(is_same)
+                    && in_use::may_run_image(worker, (image, name), lists)
+            }),
+            EntryKind::MachineImage => (shoot.workers.iter())
+                .any(|worker| worker.image.is_none_or(|image| image.name.is_empty())),
+            EntryKind::MachineType | EntryKind::VolumeType => false,
+        };
+        let mut open = Vec::new();
+        for &index in profiles {
+            for (position, entry) in self.profiles[index].entries.iter().enumerate() {
+                let is_available = entry.presence == EntryPresence::Listed && !entry.is_preview;
+                if is_available && !entry.may_be_used && is_open(entry.key) {
+                    open.push((index, position));
+                }
+            }
+        }
+        for (index, position) in open {
+            let entry = &mut self.profiles[index].entries[position];
+            entry.may_be_used = true;
+            entry.first_partial_user = Some(item);
         }
     }
 
@@ -366,33 +339,28 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         for &item in snapshot.partly_readable_users() {
             let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
             if required_fields::unreadable_reference(item).is_some() {
-                let may_be_its = |profile: &&mut ProfileUses<'a>| {
+                let may_be_referenced = |profile: &&mut ProfileUses<'a>| {
                     !profile.hides_users && (!is_child || profile.parent.is_none()) && {
                         let origins = snapshot.origins_with_same_name(profile.item);
                         nearest_file(item.home, &origins, snapshot.sources)
                             == Some(profile.item.home)
                     }
                 };
-                let profiles = self.profiles.iter_mut().filter(may_be_its);
+                let profiles = self.profiles.iter_mut().filter(may_be_referenced);
                 profiles.for_each(ProfileUses::mark_possibly_used);
                 continue;
             }
-            for what in EntryKind::ALL {
-                if RequiredFields::of(what).first_of(item).is_none() {
+            for kind in EntryKind::ALL {
+                if RequiredFields::of(kind).first_of(item).is_none() {
                     continue;
                 }
                 let own = self.all_nearest(item);
                 let parents = own.iter().filter_map(|own| self.parents_of.get(own));
                 let parents: Vec<usize> = parents.flatten().copied().collect();
-                for at in own.into_iter().chain(parents) {
-                    let entries = self
-                        .profiles
-                        .get_mut(at)
-                        .map(|profile| &mut profile.entries);
-                    let entries = entries.into_iter().flatten();
-                    entries
-                        .filter(|entry| entry.key.what == what)
-                        .for_each(|entry| entry.is_hidden = true);
+                for index in own.into_iter().chain(parents) {
+                    for entry in &mut self.profiles[index].entries {
+                        entry.is_hidden |= entry.key.what == kind;
+                    }
                 }
             }
         }
@@ -406,35 +374,24 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         position: Option<usize>,
         profiles: &[usize],
     ) -> Option<EntryKey<'a>> {
-        let whole = self.in_full.whole(item, key, position)?;
-        let is = |entry: &&EntryUsage<'a>| entry.key == whole;
-        let listed = |at: usize| {
-            self.profiles
-                .get(at)?
-                .entries
-                .iter()
-                .find(is)
-                .map(|entry| entry.key)
-        };
-        profiles.iter().copied().find_map(listed)
+        let resolved = self.in_full.whole(item, key, position)?;
+        let mut entries = profiles
+            .iter()
+            .flat_map(|index| &self.profiles[*index].entries);
+        Some(entries.find(|entry| entry.key == resolved)?.key)
     }
 
-    fn record(&mut self, at: usize, key: EntryKey<'a>, user: EntryUser<'a>) {
+    fn record(&mut self, index: usize, key: EntryKey<'a>, user: EntryUser<'a>) {
         let presence = if is_prefix(key) {
             EntryPresence::Prefix
         } else {
             EntryPresence::Missing
         };
-        if let Some(entry) = self
-            .profiles
-            .get_mut(at)
-            .and_then(|profile| profile.entry(key, presence))
-        {
-            let is_same =
-                |last: &EntryUser<'a>| last.item.is_same_object(user.item) && last.how == user.how;
-            if !entry.users.last().is_some_and(is_same) {
-                entry.users.push(user);
-            }
+        let users = &mut self.profiles[index].entry(key, presence).users;
+        let is_same =
+            |last: &EntryUser<'a>| last.item.is_same_object(user.item) && last.how == user.how;
+        if !users.last().is_some_and(is_same) {
+            users.push(user);
         }
     }
 }
@@ -460,36 +417,24 @@ fn list_entries<'a>(
     for key in profile_keys(spec).filter(|key| !key.name.is_empty()) {
         profile.entry(key, EntryPresence::Listed);
     }
-    let is_preview = |version: &ExpirableVersion<'_>| {
-        now.is_some_and(|now| version.classification_at(now) == Classification::Preview)
-    };
-    let image_entries = spec.machine_images.iter().flat_map(|image| {
-        let versions = image.versions.iter().map(|version| &version.expirable);
-        versions.map(|version| (image_version_key(image, *version.version), version))
-    });
-    let kubernetes_entries = spec
-        .kubernetes_versions
-        .iter()
-        .map(|version| (kubernetes_key(*version.version), version));
-    for (key, _) in kubernetes_entries
-        .chain(image_entries)
-        .filter(|entry| is_preview(entry.1))
-    {
-        if let Some(at) = profile.by_key.get(&key)
-            && let Some(entry) = profile.entries.get_mut(*at)
+    let mut mark_preview = |key, version: &ExpirableVersion<'_>| {
+        if now.is_some_and(|now| version.classification_at(now) == Classification::Preview)
+            && let Some(index) = profile.by_key.get(&key)
         {
-            entry.is_preview = true;
+            profile.entries[*index].is_preview = true;
+        }
+    };
+    for entry in spec.kubernetes_versions.iter() {
+        let key = EntryKey::named(EntryKind::KubernetesVersion, *entry.version);
+        mark_preview(key, entry);
+    }
+    for image in spec.machine_images.iter() {
+        for entry in image.versions.iter() {
+            let key = EntryKey::for_image_version(*image.name, *entry.version());
+            mark_preview(key, &entry.expirable);
         }
     }
     profile
-}
-
-fn lists_version<'a>(profile: &ProfileUses<'a>, image: &'a str, name: &'a str) -> bool {
-    profile.lists(EntryKey {
-        what: EntryKind::ImageVersion,
-        image,
-        name,
-    })
 }
 
 /// Records a NamespacedCloudProfile as a user of the parent entries that it overrides or extends.
@@ -499,49 +444,34 @@ fn record_overrides<'a>(
     child: &'a NamespacedCloudProfile<'a>,
 ) {
     let mut uses: Vec<(EntryKey<'a>, OverrideKind)> = Vec::new();
-    for key in profile_keys(&child.spec)
-        .filter(|key| !matches!(key.what, EntryKind::MachineImage | EntryKind::ImageVersion))
-    {
-        uses.push((
-            key,
-            if key.what == EntryKind::KubernetesVersion {
-                OverrideKind::Adjusts
-            } else {
-                OverrideKind::Replaces
-            },
-        ));
-    }
+    uses.extend(profile_keys(&child.spec).filter_map(|key| match key.what {
+        EntryKind::KubernetesVersion => Some((key, OverrideKind::Adjusts)),
+        EntryKind::MachineType | EntryKind::VolumeType => Some((key, OverrideKind::Replaces)),
+        EntryKind::MachineImage | EntryKind::ImageVersion => None,
+    }));
     for image in child.spec.machine_images.iter() {
-        let adds = image
-            .versions
-            .iter()
-            .any(|version| !parent.lists(image_version_key(image, *version.version())));
+        let version_key = |version| EntryKey::for_image_version(*image.name, version);
+        let adds =
+            (image.versions.iter()).any(|entry| !parent.lists(version_key(*entry.version())));
         let relation = if adds {
             OverrideKind::Extends
         } else {
             OverrideKind::Adjusts
         };
-        uses.push((
-            EntryKey {
-                what: EntryKind::MachineImage,
-                image: "",
-                name: *image.name,
-            },
-            relation,
-        ));
+        let key = EntryKey::named(EntryKind::MachineImage, *image.name);
+        uses.push((key, relation));
         for version in image.versions.iter() {
             let relation = if says_more_than_a_date(version) {
                 OverrideKind::Replaces
             } else {
                 OverrideKind::Adjusts
             };
-            uses.push((image_version_key(image, *version.version()), relation));
+            uses.push((version_key(*version.version()), relation));
         }
     }
     for (key, relation) in uses {
-        if parent.lists(key)
-            && let Some(entry) = parent.entry(key, EntryPresence::Listed)
-        {
+        if parent.lists(key) {
+            let entry = parent.entry(key, EntryPresence::Listed);
             entry.users.push(EntryUser {
                 item,
                 how: UsageKind::Child(relation),

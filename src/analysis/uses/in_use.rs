@@ -3,13 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::uses::version_prefixes::{
     ResolvedPrefixes, is_completed, is_malformed_version,
 };
 use crate::analysis::uses::{ProfileShoot, ProfileUses};
 use crate::base::model::cloudprofile::{
-    Capabilities, CloudProfile, ExpirableVersion, MachineImageVersion,
+    Capability, CloudProfile, ExpirableVersion, MachineImageVersion,
 };
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::namespaced::NamespacedCloudProfile;
@@ -18,6 +19,7 @@ use crate::base::model::time::Time;
 use crate::base::release::Behavior;
 use crate::base::source::Span;
 use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::shoot::minimum_node_count;
 
 /// A conflict between a profile update and one user.
 #[derive(Clone, Debug)]
@@ -34,6 +36,25 @@ pub struct UsageConflict<'a> {
     pub pool: Option<&'a str>,
     /// The version as written, if it is only a prefix of the stored version.
     pub written: Option<&'a str>,
+}
+
+impl<'a> UsageConflict<'a> {
+    /// A conflict with a whole object, rather than with one of its pools.
+    fn new(
+        change: ConflictingChange<'a>,
+        at: Span,
+        user: &'a DecodedObject<'a>,
+        used_at: Span,
+    ) -> Self {
+        Self {
+            what: change,
+            at,
+            user,
+            used_at,
+            pool: None,
+            written: None,
+        }
+    }
 }
 
 /// A profile change that can conflict with a user.
@@ -72,29 +93,27 @@ pub enum ConflictingChange<'a> {
     },
 }
 
-/// The conflicts of a CloudProfile update with its known `uses`. `in_full` resolves version
+/// The conflicts of a CloudProfile update with its known `uses`. `prefixes` resolves version
 /// prefixes.
 #[must_use]
 pub fn cloud_profile_conflicts<'a>(
     old: &CloudProfile<'a>,
     new: &CloudProfile<'a>,
     uses: &ProfileUses<'a>,
-    in_full: &ResolvedPrefixes<'a>,
+    prefixes: &ResolvedPrefixes<'a>,
 ) -> Vec<UsageConflict<'a>> {
     let change = EntryChanges::new(old, new, !new.machine_capabilities.is_empty());
-    let mut found = Vec::new();
-    let children: Vec<(&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>)> = uses
-        .children
-        .iter()
+    let mut conflicts = Vec::new();
+    let children: Vec<Child<'a>> = (uses.children.iter())
         .filter(|item| !item.object.meta.is_deleted())
-        .filter_map(|item| Some((*item, child(item)?)))
+        .filter_map(|item| Some((*item, as_namespaced(item)?)))
         .collect();
-    change.children(&children, &mut found);
-    change.capabilities(&children, old, new, &mut found);
+    change.find_child_conflicts(&children, &mut conflicts);
+    find_capability_conflicts(&children, old, new, &mut conflicts);
     // Shoots are unaffected if their NamespacedCloudProfile defines the machine type itself.
     let lacks = |through: Option<&DecodedObject<'_>>, name: &str| {
         let types = through
-            .and_then(child)
+            .and_then(as_namespaced)
             .map(|child| &child.spec.machine_types);
         types.is_none_or(|types| !types.iter().any(|entry| *entry.name == name))
     };
@@ -103,8 +122,8 @@ pub fn cloud_profile_conflicts<'a>(
         image: &|_, _| true,
         machine_type: &lacks,
     };
-    change.shoots(&uses.shoots, in_full, &filter, &mut found);
-    found
+    change.find_shoot_conflicts(&uses.shoots, prefixes, &filter, &mut conflicts);
+    conflicts
 }
 
 /// The conflicts of a NamespacedCloudProfile update. A missing `parent` is treated as empty.
@@ -114,34 +133,17 @@ pub fn namespaced_profile_conflicts<'a>(
     new: &CloudProfile<'a>,
     parent: Option<&CloudProfile<'_>>,
     uses: &ProfileUses<'a>,
-    in_full: &ResolvedPrefixes<'a>,
+    prefixes: &ResolvedPrefixes<'a>,
     now: Time,
 ) -> Vec<UsageConflict<'a>> {
-    let mut kubernetes: BTreeMap<&str, bool> = BTreeMap::new();
-    let mut images: BTreeMap<(&str, &str), bool> = BTreeMap::new();
-    let expired =
-        |version: &ExpirableVersion<'_>| version.classification_at(now) == Classification::Expired;
-    if let Some(parent) = parent {
-        kubernetes.extend(
-            parent
-                .kubernetes_versions
-                .iter()
-                .map(|version| (*version.version, expired(version))),
-        );
-        for image in parent.machine_images.iter() {
-            images.extend(image.versions.iter().map(|version| {
-                (
-                    (*image.name, *version.version()),
-                    expired(&version.expirable),
-                )
-            }));
-        }
-    }
-    let mut found = Vec::new();
+    let (kubernetes, images) = parent.map(index_versions).unwrap_or_default();
+    let is_expired =
+        |version: &&ExpirableVersion<'_>| version.classification_at(now) == Classification::Expired;
+    let mut conflicts = Vec::new();
     // An override can be removed if the parent's version has not expired.
-    let loses_kubernetes = |version: &str| kubernetes.get(version) == Some(&true);
+    let loses_kubernetes = |version: &str| kubernetes.get(version).is_some_and(is_expired);
     let loses_image =
-        |image: &str, version: &str| images.get(&(image, version)).copied().unwrap_or(true);
+        |image: &str, version: &str| images.get(&(image, version)).is_none_or(is_expired);
     let loses_type = |_: Option<&DecodedObject<'_>>, name: &str| {
         let types = parent.map(|parent| &parent.machine_types);
         types.is_none_or(|types| !types.iter().any(|entry| *entry.name == name))
@@ -152,20 +154,24 @@ pub fn namespaced_profile_conflicts<'a>(
         image: &loses_image,
         machine_type: &loses_type,
     };
-    EntryChanges::new(old, new, has_capabilities).shoots(
+    EntryChanges::new(old, new, has_capabilities).find_shoot_conflicts(
         &uses.shoots,
-        in_full,
+        prefixes,
         &filter,
-        &mut found,
+        &mut conflicts,
     );
-    found
+    conflicts
 }
 
 /// Whether an update must be checked against Shoots: it removes a version, changes the node limit,
 /// or removes a machine type from a profile with capability definitions.
 #[must_use]
-pub fn depends_on_shoots(old: &CloudProfile<'_>, new: &CloudProfile<'_>, vocabulary: bool) -> bool {
-    EntryChanges::new(old, new, vocabulary).depends_on_shoots()
+pub fn depends_on_shoots(
+    old: &CloudProfile<'_>,
+    new: &CloudProfile<'_>,
+    has_capabilities: bool,
+) -> bool {
+    EntryChanges::new(old, new, has_capabilities).depends_on_shoots()
 }
 
 /// Whether an update can conflict with any Shoot or NamespacedCloudProfile. Most updates only add
@@ -304,29 +310,14 @@ struct EntryChanges<'a> {
 }
 
 impl<'a> EntryChanges<'a> {
-    /// `vocabulary` says whether the new profile has capability definitions.
-    fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, vocabulary: bool) -> Self {
-        let kubernetes = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
-            spec.kubernetes_versions
-                .iter()
-                .map(|version| (*version.version, version.version.span))
-                .collect()
-        };
+    /// `has_capabilities` says whether the new profile has capability definitions.
+    fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, has_capabilities: bool) -> Self {
+        let [before, after] = [old, new].map(index_versions);
         let images = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
             spec.machine_images
                 .iter()
                 .map(|image| (*image.name, image.name.span))
                 .collect()
-        };
-        let versions = |spec: &CloudProfile<'a>| -> BTreeMap<(&'a str, &'a str), Span> {
-            let versions = spec.machine_images.iter().flat_map(|image| {
-                let name = *image.name;
-                image
-                    .versions
-                    .iter()
-                    .map(move |version| ((name, *version.version()), version.version().span))
-            });
-            versions.collect()
         };
         let machine_types = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
             spec.machine_types
@@ -336,11 +327,11 @@ impl<'a> EntryChanges<'a> {
         };
         let limit = new.max_nodes_total;
         Self {
-            kubernetes: without(kubernetes(old), &kubernetes(new)),
+            kubernetes: locate_removed(before.0, &after.0),
             images: without(images(old), &images(new)),
             added_images: without(images(new), &images(old)),
-            versions: without(versions(old), &versions(new)),
-            machine_types: if vocabulary {
+            versions: locate_removed(before.1, &after.1),
+            machine_types: if has_capabilities {
                 without(machine_types(old), &machine_types(new))
             } else {
                 BTreeMap::new()
@@ -359,231 +350,173 @@ impl<'a> EntryChanges<'a> {
             || self.limit.is_some()
     }
 
-    fn children(
-        &self,
-        children: &[(&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>)],
-        found: &mut Vec<UsageConflict<'a>>,
-    ) {
+    fn find_child_conflicts(&self, children: &[Child<'a>], conflicts: &mut Vec<UsageConflict<'a>>) {
         for (item, child) in children {
-            let mut add = |what, at: &Span, used_at| {
-                found.push(UsageConflict {
-                    what,
-                    at: *at,
-                    user: item,
-                    used_at,
-                    pool: None,
-                    written: None,
-                });
-            };
             let mut seen = BTreeSet::new();
-            for version in child
-                .spec
-                .kubernetes_versions
-                .iter()
-                .map(|version| version.version)
-            {
-                if let Some(at) = self.kubernetes.get(*version)
-                    && seen.insert(*version)
-                {
-                    add(
-                        ConflictingChange::KubernetesVersion(*version),
-                        at,
-                        version.span,
-                    );
+            let mut add = |change: ConflictingChange<'a>, at: Option<&Span>, used_at| {
+                if let Some(at) = at.filter(|_| seen.insert(change.clone())) {
+                    conflicts.push(UsageConflict::new(change, *at, item, used_at));
                 }
+            };
+            for entry in child.spec.kubernetes_versions.iter() {
+                let change = ConflictingChange::KubernetesVersion(*entry.version);
+                add(
+                    change,
+                    self.kubernetes.get(*entry.version),
+                    entry.version.span,
+                );
             }
-            let (mut seen, mut seen_versions) = (BTreeSet::new(), BTreeSet::new());
-            for image in child.spec.machine_images.iter() {
-                let name = *image.name;
-                if seen.insert(name) {
-                    if let Some(at) = self.images.get(name) {
-                        add(ConflictingChange::Image(name), at, image.name.span);
-                    }
-                    if let Some(at) = self.added_images.get(name) {
-                        add(ConflictingChange::ImageAdded(name), at, image.name.span);
-                    }
-                }
-                for version in image.versions.iter().map(MachineImageVersion::version) {
-                    if let Some(at) = self.versions.get(&(name, *version))
-                        && seen_versions.insert((name, *version))
-                    {
-                        add(
-                            ConflictingChange::ImageVersion {
-                                image: name,
-                                version: *version,
-                            },
-                            at,
-                            version.span,
-                        );
-                    }
+            for entry in child.spec.machine_images.iter() {
+                let (image, span) = (*entry.name, entry.name.span);
+                add(
+                    ConflictingChange::Image(image),
+                    self.images.get(image),
+                    span,
+                );
+                let change = ConflictingChange::ImageAdded(image);
+                add(change, self.added_images.get(image), span);
+                for used in entry.versions.iter().map(MachineImageVersion::version) {
+                    let version = *used;
+                    let change = ConflictingChange::ImageVersion { image, version };
+                    add(change, self.versions.get(&(image, version)), used.span);
                 }
             }
         }
     }
 
-    fn capabilities(
-        &self,
-        children: &[(&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>)],
-        old: &CloudProfile<'a>,
-        new: &CloudProfile<'a>,
-        found: &mut Vec<UsageConflict<'a>>,
-    ) {
-        let removed = removed_values(old, new);
-        // The API server runs this check only if a child uses a capability other than
-        // `architecture`.
-        let beyond = |(item, child): &(&DecodedObject<'_>, &'a NamespacedCloudProfile<'a>)| {
-            !item
-                .release()
-                .has(Behavior::RemovableArchitectureCapability)
-                || written_capabilities(child).any(|entry| *entry.name != ARCHITECTURE)
-        };
-        if removed.is_empty() || !children.iter().any(beyond) {
-            return;
-        }
-        for (item, child) in children {
-            let mut lost: BTreeMap<&'a str, (Span, BTreeSet<&'a str>)> = BTreeMap::new();
-            for entry in written_capabilities(child) {
-                let Some((_, removed_values)) = removed.get(*entry.name) else {
-                    continue;
-                };
-                for value in entry
-                    .values
-                    .iter()
-                    .filter(|value| removed_values.contains(value.value))
-                {
-                    lost.entry(*entry.name)
-                        .or_insert_with(|| (value.span, BTreeSet::new()))
-                        .1
-                        .insert(value.value);
-                }
-            }
-            for (name, (used_at, values)) in lost {
-                let at = removed.get(name).map_or_else(Span::default, |(at, _)| *at);
-                let what = ConflictingChange::Capability {
-                    name,
-                    values: values.into_iter().collect(),
-                };
-                found.push(UsageConflict {
-                    what,
-                    at,
-                    user: item,
-                    used_at,
-                    pool: None,
-                    written: None,
-                });
-            }
-        }
-    }
-
-    /// Collects the conflicts with Shoots.
-    fn shoots(
+    fn find_shoot_conflicts(
         &self,
         shoots: &[ProfileShoot<'a>],
-        in_full: &ResolvedPrefixes<'a>,
+        prefixes: &ResolvedPrefixes<'a>,
         filter: &RemovalFilter<'_>,
-        found: &mut Vec<UsageConflict<'a>>,
+        conflicts: &mut Vec<UsageConflict<'a>>,
     ) {
         if !self.depends_on_shoots() {
             return;
         }
         let is_live = |item: &DecodedObject<'_>| !item.object.meta.is_deleted();
         // Shoots are ignored if they or their NamespacedCloudProfile are being deleted.
-        let all = shoots
+        let live = shoots
             .iter()
             .filter(|shoot| is_live(shoot.item) && shoot.through.is_none_or(is_live));
-        for (item, through) in all.map(|shoot| (shoot.item, shoot.through)) {
+        for &ProfileShoot { item, through } in live {
             let Some(shoot) = item.shoot() else { continue };
-            let mut add = |what, at, used_at, pool, written| {
-                found.push(UsageConflict {
-                    what,
-                    at,
-                    user: item,
-                    used_at,
-                    pool,
-                    written,
-                });
-            };
-            let full = in_full.of(item);
+            let full = prefixes.of(item);
             let (written, span) = (*shoot.kubernetes_version, shoot.kubernetes_version.span);
-            let found = match full.and_then(|full| full.kubernetes.as_deref()) {
-                Some(full) => self
-                    .kubernetes
-                    .iter()
-                    .find(|(version, _)| **version == full),
-                None => self.kubernetes.get_key_value(written),
-            };
-            if let Some((version, at)) = found
+            let stored = full.and_then(|full| full.kubernetes.as_deref());
+            if let Some((&version, &at)) = self.kubernetes.get_key_value(stored.unwrap_or(written))
                 && (filter.kubernetes)(version)
             {
-                add(
-                    ConflictingChange::KubernetesVersion(version),
-                    *at,
-                    span,
-                    None,
-                    (*version != written).then_some(written),
-                );
+                let change = ConflictingChange::KubernetesVersion(version);
+                conflicts.push(UsageConflict {
+                    written: (version != written).then_some(written),
+                    ..UsageConflict::new(change, at, item, span)
+                });
             }
             for (position, worker) in shoot.workers.iter().enumerate() {
-                let named = *worker.machine_type;
-                if let Some((name, at)) = self.machine_types.get_key_value(named)
+                if let Some((&name, &at)) = self.machine_types.get_key_value(*worker.machine_type)
                     && (filter.machine_type)(through, name)
                 {
-                    let (what, used_at) = (
-                        ConflictingChange::MachineType(name),
-                        worker.machine_type.span,
-                    );
-                    add(what, *at, used_at, Some(*worker.name), None);
+                    let change = ConflictingChange::MachineType(name);
+                    conflicts.push(UsageConflict {
+                        pool: Some(*worker.name),
+                        ..UsageConflict::new(change, at, item, worker.machine_type.span)
+                    });
                 }
                 let Some(used) = worker.image else { continue };
-                let (name, written) = (*used.name, used.version.unwrap_or_default());
-                let found = match full.and_then(|full| full.images.get(&position)) {
-                    Some((image, full)) => self
-                        .versions
-                        .iter()
-                        .find(|(key, _)| **key == (image.as_str(), full.as_str())),
-                    None => self.versions.get_key_value(&(name, written)),
+                let written = used.version.unwrap_or_default();
+                let removed = match full.and_then(|full| full.images.get(&position)) {
+                    Some((image, version)) => (self.versions.iter())
+                        .find(|(key, _)| **key == (image.as_str(), version.as_str())),
+                    None => self.versions.get_key_value(&(*used.name, written)),
                 };
-                if let Some(((image_name, version), at)) = found
-                    && (filter.image)(image_name, version)
+                if let Some((&(image, version), &at)) = removed
+                    && (filter.image)(image, version)
                 {
-                    let what = ConflictingChange::ImageVersion {
-                        image: image_name,
-                        version,
-                    };
-                    add(
-                        what,
-                        *at,
-                        used.version.span,
-                        Some(*worker.name),
-                        (*version != written).then_some(written),
-                    );
+                    let change = ConflictingChange::ImageVersion { image, version };
+                    conflicts.push(UsageConflict {
+                        pool: Some(*worker.name),
+                        written: (version != written).then_some(written),
+                        ..UsageConflict::new(change, at, item, used.version.span)
+                    });
                 }
             }
             if let Some((limit, at)) = self.limit {
-                let nodes = shoot.workers.iter().fold(0_i64, |sum, worker| {
-                    sum.saturating_add(worker.minimum.unwrap_or_default())
-                });
-                let nodes = if item.release().has(Behavior::LimitBelowPoolMaximum) {
-                    nodes
-                } else {
-                    shoot
-                        .workers
-                        .iter()
-                        .filter_map(|worker| *worker.maximum)
-                        .fold(nodes, i64::max)
-                };
+                let mut nodes = minimum_node_count(&shoot);
+                if !item.release().has(Behavior::LimitBelowPoolMaximum) {
+                    let maximums = shoot.workers.iter().filter_map(|worker| *worker.maximum);
+                    nodes = maximums.fold(nodes, i64::max);
+                }
                 if nodes > limit {
-                    add(
-                        ConflictingChange::Limit { limit, nodes },
-                        at,
-                        shoot.workers.span,
-                        None,
-                        None,
-                    );
+                    let change = ConflictingChange::Limit { limit, nodes };
+                    conflicts.push(UsageConflict::new(change, at, item, shoot.workers.span));
                 }
             }
         }
     }
+}
+
+/// A NamespacedCloudProfile and its spec.
+type Child<'a> = (&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>);
+
+fn find_capability_conflicts<'a>(
+    children: &[Child<'a>],
+    old: &CloudProfile<'a>,
+    new: &CloudProfile<'a>,
+    conflicts: &mut Vec<UsageConflict<'a>>,
+) {
+    let removed = removed_values(old, new);
+    // The API server runs this check only if a child uses a capability other than `architecture`.
+    let is_checked = |(item, child): &Child<'a>| {
+        !(item.release()).has(Behavior::RemovableArchitectureCapability)
+            || written_capabilities(child).any(|entry| *entry.name != ARCHITECTURE)
+    };
+    if removed.is_empty() || !children.iter().any(is_checked) {
+        return;
+    }
+    for (item, child) in children {
+        for (&name, (at, removed_values)) in &removed {
+            let used: Vec<_> = written_capabilities(child)
+                .filter(|entry| *entry.name == name)
+                .flat_map(|entry| entry.values.iter())
+                .filter(|value| removed_values.contains(value.value))
+                .collect();
+            if let Some(first) = used.first() {
+                let values: BTreeSet<_> = used.iter().map(|value| value.value).collect();
+                let values = values.into_iter().collect();
+                let change = ConflictingChange::Capability { name, values };
+                conflicts.push(UsageConflict::new(change, *at, item, first.span));
+            }
+        }
+    }
+}
+
+type VersionIndex<'p, 'a, K> = BTreeMap<K, &'p ExpirableVersion<'a>>;
+
+/// Indexes the Kubernetes versions and the image versions. The last of any duplicates is kept.
+fn index_versions<'p, 'a>(
+    profile: &'p CloudProfile<'a>,
+) -> (
+    VersionIndex<'p, 'a, &'a str>,
+    VersionIndex<'p, 'a, (&'a str, &'a str)>,
+) {
+    let kubernetes = (profile.kubernetes_versions.iter()).map(|entry| (*entry.version, entry));
+    let images = profile.machine_images.iter().flat_map(|image| {
+        let versions = image.versions.iter();
+        versions.map(|entry| ((*image.name, *entry.version()), &entry.expirable))
+    });
+    (kubernetes.collect(), images.collect())
+}
+
+/// Locates the versions that only `old` has.
+fn locate_removed<K: Ord>(
+    old: VersionIndex<'_, '_, K>,
+    new: &VersionIndex<'_, '_, K>,
+) -> BTreeMap<K, Span> {
+    let removed = old.into_iter().filter(|(key, _)| !new.contains_key(key));
+    removed
+        .map(|(key, entry)| (key, entry.version.span))
+        .collect()
 }
 
 fn without<K: Ord>(
@@ -622,30 +555,12 @@ fn removed_values<'a>(
 /// The capabilities written in a NamespacedCloudProfile's flavors and machine types.
 fn written_capabilities<'a>(
     child: &'a NamespacedCloudProfile<'a>,
-) -> impl Iterator<Item = &'a crate::base::model::cloudprofile::Capability<'a>> {
-    let versions = child
-        .spec
-        .machine_images
-        .iter()
-        .flat_map(|image| image.versions.iter());
-    let flavors = versions
-        .flat_map(|version| version.capability_flavors.iter())
-        .map(|flavor| &flavor.capabilities);
-    let types = child
-        .spec
-        .machine_types
-        .iter()
-        .map(|machine_type| &machine_type.capabilities.value);
-    flavors
-        .chain(types)
-        .flat_map(|capabilities: &Capabilities<'a>| capabilities.iter())
-}
-
-fn child<'a>(item: &'a DecodedObject<'a>) -> Option<&'a NamespacedCloudProfile<'a>> {
-    match &item.body {
-        ObjectSpec::NamespacedCloudProfile(child) => Some(child),
-        ObjectSpec::CloudProfile(_) | ObjectSpec::Shoot(_) => None,
-    }
+) -> impl Iterator<Item = &'a Capability<'a>> {
+    let (images, types) = (&child.spec.machine_images, &child.spec.machine_types);
+    let versions = images.iter().flat_map(|image| image.versions.iter());
+    let flavors = versions.flat_map(|version| version.capability_flavors.iter());
+    (flavors.flat_map(|flavor| &flavor.capabilities))
+        .chain(types.iter().flat_map(|entry| entry.capabilities.iter()))
 }
 
 // Names from earlier releases.

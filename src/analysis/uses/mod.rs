@@ -189,8 +189,8 @@ impl<'a> UsageIndex<'a> {
     /// The users of one profile.
     #[must_use]
     pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&ProfileUses<'a>> {
-        let mut all = self.profiles.iter();
-        all.find(|uses| uses.item.object_id() == profile.object_id())
+        let mut profiles = self.profiles.iter();
+        profiles.find(|uses| uses.item.object_id() == profile.object_id())
     }
 }
 
@@ -215,7 +215,7 @@ impl<'a> ProfileUses<'a> {
     pub fn listed(&self, key: EntryKey<'a>) -> Option<&EntryUsage<'a>> {
         self.by_key
             .get(&key)
-            .and_then(|at| self.entries.get(*at))
+            .and_then(|index| self.entries.get(*index))
             .filter(|entry| entry.presence == EntryPresence::Listed)
     }
 
@@ -232,10 +232,10 @@ impl<'a> ProfileUses<'a> {
     }
 
     /// Looks up an entry, inserting it if needed.
-    fn entry(&mut self, key: EntryKey<'a>, presence: EntryPresence) -> Option<&mut EntryUsage<'a>> {
+    fn entry(&mut self, key: EntryKey<'a>, presence: EntryPresence) -> &mut EntryUsage<'a> {
         let next = self.entries.len();
-        let at = *self.by_key.entry(key).or_insert(next);
-        if at == next {
+        let index = *self.by_key.entry(key).or_insert(next);
+        if index == next {
             self.entries.push(EntryUsage {
                 key,
                 presence,
@@ -247,7 +247,7 @@ impl<'a> ProfileUses<'a> {
                 first_partial_user: None,
             });
         }
-        self.entries.get_mut(at)
+        &mut self.entries[index]
     }
 }
 

@@ -88,10 +88,10 @@ impl<'a> UsageIndex<'a> {
         // Only CloudProfiles can be parents, so skip the potentially thousands of children.
         let is_parent = |uses: &&mut ProfileUses<'a>| uses.parent.is_none();
         let mut parents: Vec<_> = self.profiles.iter_mut().filter(is_parent).collect();
-        let all: Vec<&'a DecodedObject<'a>> = parents.iter().map(|uses| uses.item).collect();
+        let profiles: Vec<&'a DecodedObject<'a>> = parents.iter().map(|uses| uses.item).collect();
         for profile in &mut parents {
             let item = profile.item;
-            let same_name = all.iter().filter(|other| other.key() == item.key());
+            let same_name = profiles.iter().filter(|other| other.key() == item.key());
             let origins: Vec<FileId> = same_name.map(|other| other.home).collect();
             let is_near = |origin| nearest_file(origin, &origins, sources) == Some(item.home);
             let mut requested: HashSet<EntryKey<'a>> = HashSet::new();

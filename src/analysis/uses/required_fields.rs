@@ -6,9 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value as Json;
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::effective_profile::{
-    PROFILE_DEPENDENT_FIELDS, SHOOT_RELEVANT_FIELDS,
-};
+use crate::analysis::resolution::effective_profile::relevant_fields;
 use crate::analysis::uses::EntryKind;
 use crate::analysis::uses::version_prefixes::{is_malformed_image_version, is_malformed_version};
 use crate::base::model::cursor::Cursor;
@@ -61,8 +59,8 @@ pub struct RequiredFields(BTreeSet<&'static str>);
 impl RequiredFields {
     /// The fields needed to find the users of one kind of entry.
     #[must_use]
-    pub fn of(what: EntryKind) -> Self {
-        let (shoots, profiles): (_, &[&str]) = match what {
+    pub fn of(kind: EntryKind) -> Self {
+        let (shoots, profiles): (_, &[&str]) = match kind {
             EntryKind::KubernetesVersion => (KUBERNETES, &[VERSIONS]),
             EntryKind::MachineImage => (IMAGE, &[IMAGES]),
             EntryKind::ImageVersion => (IMAGE_VERSION, &[IMAGES, IMAGE_VERSIONS]),
@@ -89,11 +87,11 @@ impl RequiredFields {
         };
         let capabilities = is_child || has("machineCapabilities");
         let mut required = Self::default();
-        if !removed_names(&versions(old), &versions(new)).is_empty() {
+        if any_removed(&versions(old), &versions(new)) {
             required.add(&[KUBERNETES, &[VERSIONS]]);
         }
         let (images, after) = (images(old), images(new));
-        if !removed_names(&images, &after).is_empty() {
+        if any_removed(&images, &after) {
             required.add(&[IMAGE_VERSION, &[IMAGES, IMAGE_VERSIONS]]);
         }
         if any_modified(&images, &after) {
@@ -107,8 +105,7 @@ impl RequiredFields {
         let compatibility = ["capabilities", "architecture"];
         let [types, after] =
             [old, new].map(|side| summarize_list(side, "machineTypes", &compatibility));
-        if any_modified(&types, &after) || capabilities && !removed_names(&types, &after).is_empty()
-        {
+        if any_modified(&types, &after) || capabilities && any_removed(&types, &after) {
             required.add(&[MACHINE, IMAGE_VERSION, &[TYPES]]);
         }
         for (field, properties) in [("machineTypes", "storage"), ("volumeTypes", "minSize")] {
@@ -172,10 +169,10 @@ fn find_missing_field(item: &DecodedObject<'_>, images: bool, types: bool) -> Op
         return Some(FieldPath::from("spec.provider"));
     }
     let workers = provider.field("workers").list(|worker| worker);
-    workers.iter().enumerate().find_map(|(at, worker)| {
+    workers.iter().enumerate().find_map(|(index, worker)| {
         let machine_type = worker.field("machine").field("type");
         let is_empty = !machine_type.is_set() || *machine_type.optional_string() == Some("");
-        let path = FieldPath::from("spec.provider.workers").index(at);
+        let path = FieldPath::from("spec.provider.workers").index(index);
         (types && is_empty).then(|| path.field("machine").field("type"))
     })
 }
@@ -202,8 +199,8 @@ fn find_malformed_version(
         .field("provider")
         .field("workers")
         .list(|worker| worker);
-    workers.iter().enumerate().find_map(|(at, worker)| {
-        let pool = || FieldPath::from("spec.provider.workers").index(at);
+    workers.iter().enumerate().find_map(|(index, worker)| {
+        let pool = || FieldPath::from("spec.provider.workers").index(index);
         if kubernetes && is_malformed(worker.field("kubernetes"), is_malformed_version) {
             return Some(pool().field("kubernetes").field("version"));
         }
@@ -276,8 +273,8 @@ pub fn unreadable_user_field<'a>(
         return Some(path);
     }
     let own = profile_of(user)?;
-    let is_it = |item: &DecodedObject<'a>| item.object_id() == profile.object_id();
-    let uses = is_it(own) || profile_of(own).is_some_and(is_it);
+    let matches = |item: &DecodedObject<'a>| item.object_id() == profile.object_id();
+    let uses = matches(own) || profile_of(own).is_some_and(matches);
     uses.then(|| required.first_of(user)).flatten()
 }
 
@@ -291,7 +288,7 @@ pub fn changed_unreadable_field(
     let unchanged: BTreeSet<(FieldPath, &str)> =
         other.map(unreadable_values).into_iter().flatten().collect();
     let relevant = relevant_fields(item);
-    let decides = |path: &FieldPath| {
+    let is_relevant = |path: &FieldPath| {
         let overlaps = |field: &'static str| {
             let field = FieldPath::from(field);
             path.below(&field).is_some() || field.below(path).is_some()
@@ -305,17 +302,9 @@ pub fn changed_unreadable_field(
     if item.unread.is_incomplete() && other.is_none_or(|other| !other.unread.is_incomplete()) {
         return Some(FieldPath::from("spec"));
     }
-    let values = item.unread.values().filter(|path| decides(path));
+    let values = item.unread.values().filter(|path| is_relevant(path));
     let mut new = values.filter(|path| !unchanged.contains(&(path.pattern(), text_at(item, path))));
     new.next().cloned()
-}
-
-/// The fields that matter for resolving Shoots against profiles.
-fn relevant_fields(item: &DecodedObject<'_>) -> &'static [&'static str] {
-    match item.object.kind {
-        ObjectKind::Shoot => PROFILE_DEPENDENT_FIELDS,
-        ObjectKind::CloudProfile | ObjectKind::NamespacedCloudProfile => SHOOT_RELEVANT_FIELDS,
-    }
 }
 
 /// Whether two revisions of a Shoot differ in a field that is resolved against the profile.
@@ -364,10 +353,10 @@ pub fn field_location(item: &DecodedObject<'_>, path: &FieldPath) -> Place {
 
 /// Whether a field is unknown only because parsing stopped early.
 fn is_truncated(item: &DecodedObject<'_>, path: &FieldPath) -> bool {
-    let is_it = |unreadable: &FieldPath| {
+    let matches = |unreadable: &FieldPath| {
         unreadable.below(path).is_some() || path.below(unreadable).is_some()
     };
-    item.unread.is_incomplete() && !item.unread.values().any(is_it)
+    item.unread.is_incomplete() && !item.unread.values().any(matches)
 }
 
 fn node_at(item: &DecodedObject<'_>, path: &FieldPath) -> NodeId {
@@ -396,7 +385,7 @@ fn unreadable_values<'t>(item: &DecodedObject<'t>) -> BTreeSet<(FieldPath, &'t s
 
 fn find_unreadable(
     item: &DecodedObject<'_>,
-    fields: impl Iterator<Item = &'static str>,
+    mut fields: impl Iterator<Item = &'static str>,
 ) -> Option<FieldPath> {
     let typos: Vec<(&[PathStep], &str)> = item
         .shape
@@ -413,7 +402,7 @@ fn find_unreadable(
         return None;
     }
     let search = FieldSearch { item, typos };
-    let mut fields = fields;
+
     fields.find_map(|field| {
         let parts: Vec<&str> = field.split('.').collect();
         search.below(item.cursor(), FieldPath::ROOT, &parts)
@@ -429,15 +418,15 @@ struct FieldSearch<'i, 't> {
 impl<'t> FieldSearch<'_, 't> {
     /// Follows the remaining `parts` of a pattern to the first unreadable value. `workers[]`
     /// matches every pool.
-    fn below(&self, at: Cursor<'t>, path: FieldPath, parts: &[&str]) -> Option<FieldPath> {
+    fn below(&self, cursor: Cursor<'t>, path: FieldPath, parts: &[&str]) -> Option<FieldPath> {
         let Some((part, rest)) = parts.split_first() else {
             return self.item.unread.hides(&path).then_some(path);
         };
         let name = part.trim_end_matches("[]");
-        let value = at.field(name);
-        let is_typo = |(owner, slipped): &(&[PathStep], &str)| {
+        let value = cursor.field(name);
+        let is_typo = |(owner, written): &(&[PathStep], &str)| {
             // The field may be present under a misspelled name.
-            *owner == path.steps() && differs_by_one_typo(slipped, name)
+            *owner == path.steps() && differs_by_one_typo(written, name)
         };
         let is_misspelled = self.typos.iter().any(is_typo);
         let path = path.field(name);
@@ -464,10 +453,9 @@ impl<'t> FieldSearch<'_, 't> {
 /// Maps entry names to the properties that users depend on. Dates are excluded.
 type EntrySummaries = BTreeMap<String, String>;
 
-/// The names of removed entries.
-fn removed_names<'e>(old: &'e EntrySummaries, new: &EntrySummaries) -> Vec<&'e str> {
-    let names = old.keys().map(String::as_str);
-    names.filter(|name| !new.contains_key(*name)).collect()
+/// Whether any entry exists only in the old revision.
+fn any_removed(old: &EntrySummaries, new: &EntrySummaries) -> bool {
+    old.keys().any(|name| !new.contains_key(name))
 }
 
 /// Whether any entry exists in both revisions with different properties.
@@ -477,25 +465,16 @@ fn any_modified(old: &EntrySummaries, new: &EntrySummaries) -> bool {
 }
 
 fn list<'j>(object: &'j Json, field: &str) -> &'j [Json] {
-    object
-        .get(field)
-        .and_then(Json::as_array)
-        .map_or(&[], Vec::as_slice)
-}
-
-fn json_field<'j>(entry: &'j Json, field: &str) -> &'j Json {
-    entry.get(field).unwrap_or(&Json::Null)
+    object[field].as_array().map_or(&[], Vec::as_slice)
 }
 
 fn summarize_fields(entry: &Json, fields: &[&str]) -> String {
-    let values = fields
-        .iter()
-        .map(|field| json_field(entry, field).to_string());
+    let values = fields.iter().map(|field| entry[*field].to_string());
     values.collect::<Vec<_>>().join(" ")
 }
 
 fn versions(spec: &Json) -> EntrySummaries {
-    let versions = list(json_field(spec, "kubernetes"), "versions").iter();
+    let versions = list(&spec["kubernetes"], "versions").iter();
     versions
         .map(|entry| (summarize_fields(entry, &["version"]), String::new()))
         .collect()

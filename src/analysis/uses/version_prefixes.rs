@@ -41,8 +41,7 @@ impl<'a> ResolvedPrefixes<'a> {
             return;
         }
         let matcher = Matcher::new(&profile.profile);
-        let catalog =
-            ProfileCatalog::for_release(profile.item.release(), &matcher, profile.identity(), now);
+        let catalog = profile.admission_catalog(&matcher, now);
         for (item, written) in partial {
             self.0
                 .insert(item.object_id(), resolve_versions(&written, &catalog));
@@ -91,13 +90,16 @@ fn resolve_versions<'o>(written: &Shoot<'o>, catalog: &ProfileCatalog<'o>) -> Fu
         .iter()
         .zip(stored.workers.iter())
         .enumerate()
-        .filter_map(|(at, (before, after))| {
+        .filter_map(|(index, (before, after))| {
             before
                 .image
                 .and_then(|image| *image.version)
                 .filter(|version| is_version_prefix(EntryKind::ImageVersion, version))?;
             let image = after.image?;
-            Some((at, ((*image.name).to_owned(), (*image.version)?.to_owned())))
+            Some((
+                index,
+                ((*image.name).to_owned(), (*image.version)?.to_owned()),
+            ))
         });
     FullVersions {
         kubernetes,
@@ -108,8 +110,8 @@ fn resolve_versions<'o>(written: &Shoot<'o>, catalog: &ProfileCatalog<'o>) -> Fu
 /// Decodes a Shoot only if it uses a version prefix.
 fn decode_if_partial<'a>(item: &'a DecodedObject<'a>) -> Option<Shoot<'a>> {
     let versions = Shoot::versions_of(item.cursor());
-    let names_part = versions.into_iter().any(is_partial);
-    names_part.then(|| item.shoot()).flatten()
+    let has_prefix = versions.into_iter().any(is_partial);
+    has_prefix.then(|| item.shoot()).flatten()
 }
 
 /// Whether the API server completes a version: it is empty or does not have three components.
@@ -123,13 +125,13 @@ fn is_partial(version: &str) -> bool {
 }
 
 /// Whether a name is a well-formed version prefix for this kind of entry.
-fn is_version_prefix(what: EntryKind, name: &str) -> bool {
-    let is_none = match what {
+fn is_version_prefix(kind: EntryKind, name: &str) -> bool {
+    let is_malformed = match kind {
         EntryKind::KubernetesVersion => is_malformed_version(name),
         EntryKind::ImageVersion => is_malformed_image_version(name),
         EntryKind::MachineImage | EntryKind::MachineType | EntryKind::VolumeType => true,
     };
-    !is_none && is_partial(name)
+    !is_malformed && is_partial(name)
 }
 
 /// Whether a key is a well-formed version prefix.
@@ -141,9 +143,9 @@ pub(super) fn is_prefix(key: EntryKey<'_>) -> bool {
 pub(super) fn is_malformed_version(written: &str) -> bool {
     // An empty component matches anything.
     let is_number = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
-    let is_begun = written.split('.').all(is_number);
-    let begins = written.starts_with(|first: char| first.is_ascii_digit());
-    !(is_begun || begins && Version::parse(written).is_some())
+    let is_numeric = written.split('.').all(is_number);
+    let starts_with_digit = written.starts_with(|first: char| first.is_ascii_digit());
+    !(is_numeric || starts_with_digit && Version::parse(written).is_some())
 }
 
 /// Whether a string is neither an image version nor a prefix. A leading `v` is allowed in a prefix

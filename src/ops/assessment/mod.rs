@@ -140,9 +140,9 @@ impl<'a> Assessment<'a> {
     pub(crate) fn add_findings(
         &mut self,
         category: Category,
-        all: impl IntoIterator<Item = Finding>,
+        findings: impl IntoIterator<Item = Finding>,
     ) {
-        for finding in all {
+        for finding in findings {
             self.add(category, ItemContent::Finding(Box::new(finding)));
         }
     }

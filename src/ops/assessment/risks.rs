@@ -10,7 +10,7 @@ use crate::analysis::impact::{
 };
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
-use crate::base::model::natural::natural_all;
+
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
 use crate::ops::diff::{ComparedObject, Comparison, OpenReason};
@@ -223,10 +223,7 @@ pub(crate) fn unite_pools<'p, 'a: 'p>(
     lists: impl Iterator<Item = &'p [AffectedPool<'a>]>,
 ) -> Vec<AffectedPool<'a>> {
     let mut pools: Vec<_> = lists.flatten().copied().collect();
-    pools.sort_by(|a, b| {
-        let [left, right] = [a, b].map(|pool| [pool.namespace, pool.shoot, pool.pool]);
-        natural_all(left, right).then_with(|| a.at.cmp(&b.at))
-    });
+    pools.sort_by(AffectedPool::compare_by_name);
     pools.dedup_by_key(|pool| (pool.at, pool.pool));
     pools
 }

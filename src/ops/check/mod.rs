@@ -98,13 +98,7 @@ pub(crate) fn check_change<T>(
         lint(files, others, &settings).findings
     });
 
-    for finding in upgrade {
-        if finding.severity >= request.deny {
-            comparison.errors.push(finding);
-        } else {
-            comparison.warnings.push(finding);
-        }
-    }
+    comparison.add_new(upgrade, request.deny);
 
     context.extend(unchanged);
     let revisions = Revisions {

@@ -94,6 +94,17 @@ impl LintComparison {
         result
     }
 
+    /// Adds findings that the base does not have.
+    pub(super) fn add_new(&mut self, findings: Vec<Finding>, deny: Severity) {
+        for finding in findings {
+            if finding.severity >= deny {
+                self.errors.push(finding);
+            } else {
+                self.warnings.push(finding);
+            }
+        }
+    }
+
     /// Assesses the change together with these findings.
     pub(crate) fn assess<'a>(
         self,

@@ -37,13 +37,7 @@ impl LintComparison {
         }
         let mut warnings = self.take_errors_of_other_requests(request, &sent);
         warnings.extend(find_creation_warnings(request, &added));
-        for warning in warnings {
-            if warning.severity >= request.deny {
-                self.errors.push(warning);
-            } else {
-                self.warnings.push(warning);
-            }
-        }
+        self.add_new(warnings, request.deny);
     }
 
     /// Turns errors into warnings if their object is unchanged, and only a request that the change

@@ -1,7 +1,9 @@
 //! Resolves a worker pool against a profile.
 
+use crate::analysis::forecast::list_artifact_fields;
 use crate::analysis::impact::revision::select_flavor;
-use crate::analysis::impact::{ChangeValue, ProfileRevision, artifacts};
+use crate::analysis::impact::{ChangeValue, ProfileRevision};
+use crate::analysis::messages::artifacts::format_fields;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::provider::lookup::MissingArtifact;
@@ -17,47 +19,46 @@ pub(super) struct PoolImageSelection {
 }
 
 pub(super) fn select_pool_image<'a>(
-    side: Option<&ProfileRevision<'a>>,
+    revision: &ProfileRevision<'a>,
     shoot: &Shoot<'a>,
     worker: &Worker<'a>,
 ) -> PoolImageSelection {
-    let Some((side, image)) = side.zip(worker.image.as_ref()) else {
+    let Some(image) = &worker.image else {
         return PoolImageSelection::default();
     };
     let (name, version) = (*image.name, image.version.unwrap_or_default());
-    let machine = side.machines.get(*worker.machine_type);
-    let Some((machine, at)) = machine.zip(side.versions.get(&(name, version))) else {
+    let machine = revision.machines.get(*worker.machine_type);
+    let Some((machine, index)) = machine.zip(revision.versions.get(&(name, version))) else {
         return PoolImageSelection::default();
     };
     let architecture = worker.architecture.unwrap_or_default();
-    let (compatible, flavor) = select_flavor(side, *machine, *at);
+    let (compatible, flavor) = select_flavor(revision, *machine, *index);
     if !compatible
-        || !side.matcher.versions()[*at]
+        || !revision.matcher.versions()[*index]
             .architectures
             .contains(&architecture)
     {
         return PoolImageSelection::default();
     }
-    let demand = WorkerRequirements::of(worker, *shoot.provider.provider_type);
-    let found = side.catalog.as_ref().map(|catalog| {
+    let requirements = WorkerRequirements::of(worker, *shoot.provider.provider_type);
+    let lookup = revision.catalog.as_ref().map(|catalog| {
         catalog.find_for(
             (name, version),
             *shoot.region,
             *worker.machine_type,
             architecture,
-            demand,
+            requirements,
         )
     });
-    let (artifact, missing) = match found {
+    let (artifact, missing) = match lookup {
         None => (None, None),
         Some(Ok(artifact)) => {
-            let machine_type = side.matcher.machines()[*machine].machine_type;
-            (
-                Some(artifacts::format_artifact(
-                    &side.artifact_fields(machine_type, &artifact),
-                )),
-                None,
-            )
+            let fields = list_artifact_fields(
+                revision.usable,
+                Some(revision.machine_type(*machine)),
+                &artifact,
+            );
+            (Some(format_fields(&fields)), None)
         }
         Some(Err(missing)) => (None, Some(missing).filter(MissingArtifact::is_certain)),
     };

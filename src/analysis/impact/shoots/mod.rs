@@ -19,7 +19,7 @@ use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Span};
-use crate::gardener::maintenance::{Cluster, MaintainedPool};
+use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::{
     ProfileAvailability, ShootRequest, admit_shoot, default_shoot, minimum_node_count,
 };
@@ -33,10 +33,10 @@ pub struct ShootRevision<'s, 'a> {
 }
 
 impl<'s, 'a> ShootRevision<'s, 'a> {
-    fn known(self) -> ProfileAvailability<'s, 'a> {
+    fn availability(self) -> ProfileAvailability<'s, 'a> {
         self.profile
-            .map_or(ProfileAvailability::Absent { family: None }, |side| {
-                ProfileAvailability::Offer(&side.offer)
+            .map_or(ProfileAvailability::Absent { family: None }, |revision| {
+                ProfileAvailability::Offer(&revision.offer)
             })
     }
 
@@ -55,113 +55,46 @@ pub(crate) fn shoot_changes<'a>(
     new: ShootRevision<'_, 'a>,
     now: Time,
 ) -> Vec<Change<'a>> {
-    let (Some(written_before), Some(written)) = (old.item.shoot(), new.item.shoot()) else {
+    let (Some(previous), Some(written)) = (old.item.shoot(), new.item.shoot()) else {
         return Vec::new();
     };
-    let (written_before, written) = (&written_before, &written);
-    let before = default_shoot(written_before, old.known()).shoot;
+    let before = default_shoot(&previous, old.availability()).shoot;
     let request = ShootRequest {
-        profile: new.known(),
-        old: Some((written_before, old.known())),
+        profile: new.availability(),
+        old: Some((&previous, old.availability())),
         create: false,
         gates: Gates::default(),
     };
-    let admitted = admit_shoot(written, request);
-    let rejected: BTreeSet<usize> = admitted
-        .faults()
+    let admitted = admit_shoot(&written, request);
+    let after = &admitted.shoot;
+    let rejected: BTreeSet<&str> = (admitted.faults())
         .filter(|fault| fault.error.is_some())
-        .filter_map(|fault| fault.worker)
+        .filter_map(|fault| Some(*after.workers.get(fault.worker?)?.name))
         .collect();
-    let after = admitted.shoot;
-    // Pools are identified by name from here on.
-    let rejected: BTreeSet<&str> = after
-        .workers
-        .iter()
-        .enumerate()
-        .filter(|(at, _)| rejected.contains(at))
-        .map(|(_, worker)| *worker.name)
-        .collect();
-    let moved = format_reference(&before) != format_reference(&after);
-    let user = AffectedPool {
-        region: *after.region,
-        ..AffectedPool::whole(new.item)
-    };
     let mut comparison = ShootComparison {
-        old,
-        new,
-        user,
-        moved,
+        revisions: [old, new],
+        manifests: [&previous, &written],
+        shoots: [&before, after],
+        clusters: [&before, after].map(Cluster::new),
+        user: AffectedPool {
+            region: *after.region,
+            ..AffectedPool::whole(new.item)
+        },
+        switches_profile: format_reference(&before) != format_reference(after),
         now,
-        found: Vec::new(),
+        changes: Vec::new(),
     };
-
-    comparison.compare_cluster_fields((&before, &after), (written_before, written));
-    let known = ReadableShootParts::new([(old, written_before), (new, written)]);
-    if known.pools {
-        comparison.auto_update((&before, &after), (written_before, written));
-        comparison.compare_node_count(
-            (&before, &after),
-            (written_before.workers.span, written.workers.span),
-        );
+    let readable = ReadableShootParts::new([(old, &previous), (new, &written)]);
+    comparison.compare_cluster_fields();
+    if readable.pools {
+        comparison.compare_auto_update();
+        comparison.compare_node_count();
     }
-
-    let (pools_before, pools) = (workers_by_name(&before), workers_by_name(&after));
-    let (workers_before, workers) = (workers_by_name(written_before), workers_by_name(written));
-    let clusters = (Cluster::new(&before), Cluster::new(&after));
-    let windows = (pools_by_name(&clusters.0), pools_by_name(&clusters.1));
-    if known.kubernetes {
-        comparison.control_plane(&clusters);
+    if readable.kubernetes {
+        comparison.compare_kubernetes_window();
     }
-    for (name, worker) in &pools_before {
-        if known.pools && !pools.contains_key(name) {
-            comparison.report_added_or_removed(
-                ImpactDetail::Removed,
-                worker,
-                workers_before.get(name).copied(),
-            );
-        }
-    }
-    for (name, worker) in &pools {
-        let Some(worker_before) = pools_before.get(name) else {
-            if known.pools {
-                comparison.report_added_or_removed(
-                    ImpactDetail::Added,
-                    worker,
-                    workers.get(name).copied(),
-                );
-            }
-            continue;
-        };
-        comparison.user.pool = name;
-        let spans = (
-            workers_before.get(name).copied(),
-            workers.get(name).copied(),
-        );
-        comparison.compare_pool_fields((&before, worker_before), (&after, worker), spans);
-        if !known.pool(name) {
-            continue;
-        }
-        let places = (
-            comparison.place(old, spans.0),
-            comparison.place(new, spans.1),
-        );
-        let is_rejected = rejected.contains(name);
-        comparison.compare_selection(
-            (&before, worker_before),
-            (&after, worker),
-            places,
-            is_rejected,
-        );
-        // A rejected pool is never maintained.
-        if !is_rejected {
-            comparison.window(
-                &clusters,
-                (windows.0.get(name).copied(), windows.1.get(name).copied()),
-                places,
-            );
-        }
-    }
-    comparison.found
+    comparison.compare_pools(&readable, &rejected);
+    comparison.changes
 }
 
 fn non_empty(value: &str) -> Option<String> {
@@ -179,29 +112,17 @@ fn format_reference(shoot: &Shoot<'_>) -> Option<String> {
     Some(format!("{kind} {}", *reference.name))
 }
 
-/// Indexes worker pools by name. Like the API server, keeps the first of any duplicates.
-fn workers_by_name<'s, 'a>(shoot: &'s Shoot<'a>) -> BTreeMap<&'a str, &'s Worker<'a>> {
-    let mut pools = BTreeMap::new();
-    for worker in shoot.workers.iter() {
-        pools.entry(*worker.name).or_insert(worker);
+/// Maps pool names to indexes. Like the API server, keeps the first of any duplicates.
+fn index_workers<'a>(shoot: &Shoot<'a>) -> BTreeMap<&'a str, usize> {
+    let mut indexes = BTreeMap::new();
+    for (index, worker) in shoot.workers.iter().enumerate() {
+        indexes.entry(*worker.name).or_insert(index);
     }
-    pools
-}
-
-/// Indexes the maintenance view of the worker pools by name.
-fn pools_by_name<'s, 'a>(cluster: &'s Cluster<'a>) -> BTreeMap<&'a str, &'s MaintainedPool<'a>> {
-    let mut pools = BTreeMap::new();
-    for pool in &cluster.pools {
-        pools.entry(pool.name).or_insert(pool);
-    }
-    pools
+    indexes
 }
 
 /// The location of a pool's field, or of its name if the field is omitted.
-fn span_of(worker: Option<&Worker<'_>>, list: ImpactEntryKind) -> Span {
-    let Some(worker) = worker else {
-        return Span::default();
-    };
+fn locate_field(worker: &Worker<'_>, list: ImpactEntryKind) -> Span {
     let image = worker.image.as_ref().map(|image| {
         if image.version.is_some() {
             image.version.span
@@ -235,367 +156,309 @@ fn format_image(worker: &Worker<'_>) -> Option<String> {
     )
 }
 
+/// Each array holds the old and the new revision.
 struct ShootComparison<'s, 'a> {
-    old: ShootRevision<'s, 'a>,
-    new: ShootRevision<'s, 'a>,
+    revisions: [ShootRevision<'s, 'a>; 2],
+    /// The Shoots as written, which supply the locations.
+    manifests: [&'s Shoot<'a>; 2],
+    /// The Shoots after defaulting. Their pools have the same indexes as in `manifests`.
+    shoots: [&'s Shoot<'a>; 2],
+    clusters: [Cluster<'a>; 2],
+    /// The Shoot or pool that is being compared.
     user: AffectedPool<'a>,
-    moved: bool,
+    switches_profile: bool,
     now: Time,
-    found: Vec<Change<'a>>,
+    changes: Vec<Change<'a>>,
 }
 
 impl<'a> ShootComparison<'_, 'a> {
     fn add(
         &mut self,
-        what: ImpactDetail<'a>,
+        detail: ImpactDetail<'a>,
         causes: Vec<ImpactCause>,
-        (was, is): (Option<ChangeValue>, Option<ChangeValue>),
+        values: [Option<ChangeValue>; 2],
+        places: [Option<Place>; 2],
     ) -> &mut Change<'a> {
-        let mut impact = Change::new(what, causes);
-        (impact.before, impact.after) = (was, is);
-        impact.pools.push(self.user);
-        self.found.push(impact);
-        let last = self.found.len() - 1;
-        &mut self.found[last]
+        let mut change = Change::new(detail, causes);
+        [change.before, change.after] = values;
+        [change.old, change.new] = places;
+        change.pools.push(self.user);
+        let index = self.changes.len();
+        self.changes.push(change);
+        &mut self.changes[index]
     }
 
-    /// Reports a changed field of the Shoot.
-    fn report_field(
+    fn compare_field(
         &mut self,
         list: ImpactEntryKind,
-        (was, is): (Option<String>, Option<String>),
-        at: (Span, Span),
+        texts: [Option<String>; 2],
+        spans: [Span; 2],
     ) {
-        let name = is.clone().or_else(|| was.clone()).unwrap_or_default();
-        let values = (was.map(ChangeValue::Text), is.map(ChangeValue::Text));
-        self.report_entry(ImpactEntry::new(list, name), values, at);
+        let name = texts
+            .iter()
+            .flatten()
+            .next_back()
+            .cloned()
+            .unwrap_or_default();
+        let values = texts.map(|text| text.map(ChangeValue::Text));
+        self.compare_entry(ImpactEntry::new(list, name), values, spans);
     }
 
-    fn report_entry(
+    fn compare_entry(
         &mut self,
         entry: ImpactEntry<'a>,
-        (was, is): (Option<ChangeValue>, Option<ChangeValue>),
-        at: (Span, Span),
+        values: [Option<ChangeValue>; 2],
+        spans: [Span; 2],
     ) {
-        if was == is {
-            return;
+        if values[0] != values[1] {
+            let places = [0, 1].map(|side| self.revisions[side].place(spans[side]));
+            let causes = vec![ImpactCause::ChangedShoot];
+            let change = self.add(ImpactDetail::Changed, causes, values, places);
+            change.entry = Some(entry);
         }
-        let places = (self.old.place(at.0), self.new.place(at.1));
-        let impact = self.add(
-            ImpactDetail::Changed,
-            vec![ImpactCause::ChangedShoot],
-            (was, is),
-        );
-        impact.entry = Some(entry);
-        (impact.old, impact.new) = places;
-    }
-
-    fn place(&self, side: ShootRevision<'_, 'a>, worker: Option<&Worker<'a>>) -> Option<Place> {
-        side.place(worker?.name.span)
     }
 
     /// Compares the profile reference, Kubernetes version and region.
-    fn compare_cluster_fields(
-        &mut self,
-        (before, after): (&Shoot<'a>, &Shoot<'a>),
-        (written_before, written): (&Shoot<'a>, &Shoot<'a>),
-    ) {
-        let reference = |shoot: &Shoot<'_>| {
-            shoot
-                .profile()
-                .map_or(shoot.at, |reference| reference.name.span)
-        };
-        let at = (reference(written_before), reference(written));
-        self.report_field(
+    fn compare_cluster_fields(&mut self) {
+        let (shoots, manifests) = (self.shoots, self.manifests);
+        self.compare_field(
             ImpactEntryKind::Profile,
-            (format_reference(before), format_reference(after)),
-            at,
+            shoots.map(format_reference),
+            manifests.map(|shoot| (shoot.profile()).map_or(shoot.at, |profile| profile.name.span)),
         );
-        let at = (
-            written_before.kubernetes_version.span,
-            written.kubernetes_version.span,
-        );
-        self.report_field(
+        self.compare_field(
             ImpactEntryKind::KubernetesVersion,
-            (
-                non_empty(*before.kubernetes_version),
-                non_empty(*after.kubernetes_version),
-            ),
-            at,
+            shoots.map(|shoot| non_empty(*shoot.kubernetes_version)),
+            manifests.map(|shoot| shoot.kubernetes_version.span),
         );
-        self.report_field(
+        self.compare_field(
             ImpactEntryKind::Region,
-            (non_empty(*before.region), non_empty(*after.region)),
-            (written_before.region.span, written.region.span),
+            shoots.map(|shoot| non_empty(*shoot.region)),
+            manifests.map(|shoot| shoot.region.span),
         );
     }
 
     /// Compares `maintenance.autoUpdate`.
-    fn auto_update(
-        &mut self,
-        (before, after): (&Shoot<'a>, &Shoot<'a>),
-        written: (&Shoot<'a>, &Shoot<'a>),
-    ) {
-        let describe = |shoot: &Shoot<'a>| {
-            let auto = Cluster::new(shoot).auto_update;
-            let images = auto.images && !shoot.workers.is_empty();
-            let kubernetes = auto.kubernetes;
+    fn compare_auto_update(&mut self) {
+        let values = self.clusters.each_ref().map(|cluster| {
+            let kubernetes = cluster.auto_update.kubernetes;
+            let images = cluster.auto_update.images && !cluster.pools.is_empty();
             (kubernetes || images).then_some(ChangeValue::AutoUpdate { kubernetes, images })
-        };
-        let at = |shoot: &Shoot<'a>| shoot.auto_update.map_or(shoot.at, |auto| auto.at);
-        self.report_entry(
-            ImpactEntry::new(ImpactEntryKind::AutoUpdate, "autoUpdate"),
-            (describe(before), describe(after)),
-            (at(written.0), at(written.1)),
-        );
+        });
+        let locate = |shoot: &Shoot<'a>| shoot.auto_update.map_or(shoot.at, |auto| auto.at);
+        let entry = ImpactEntry::new(ImpactEntryKind::AutoUpdate, "autoUpdate");
+        self.compare_entry(entry, values, self.manifests.map(locate));
     }
 
     /// Compares the minimum node count, if the profile has a node limit.
-    fn compare_node_count(&mut self, (before, after): (&Shoot<'a>, &Shoot<'a>), at: (Span, Span)) {
-        let limit = |side: ShootRevision<'_, 'a>| {
-            side.profile
-                .and_then(|side| *side.usable.profile.max_nodes_total)
-        };
-        let (limits, sums) = (
-            (limit(self.old), limit(self.new)),
-            (minimum_node_count(before), minimum_node_count(after)),
-        );
-        if sums.0 == sums.1 || limits.0.is_none() && limits.1.is_none() {
+    fn compare_node_count(&mut self) {
+        let limits = (self.revisions).map(|revision| *revision.profile?.spec().max_nodes_total);
+        let counts = self.shoots.map(minimum_node_count);
+        if counts[0] == counts[1] || limits == [None, None] {
             return;
         }
-        let describe = |sum: i64, limit: Option<i64>| {
-            Some(ChangeValue::Text(limit.map_or_else(
-                || format!("at least {sum} nodes"),
-                |most| format!("at least {sum} nodes of {most}"),
-            )))
-        };
-        self.report_entry(
-            ImpactEntry::new(ImpactEntryKind::Limit, "maxNodesTotal"),
-            (describe(sums.0, limits.0), describe(sums.1, limits.1)),
-            at,
-        );
+        let values = [0, 1].map(|side| {
+            Some(ChangeValue::Text(match limits[side] {
+                Some(limit) => format!("at least {} nodes of {limit}", counts[side]),
+                None => format!("at least {} nodes", counts[side]),
+            }))
+        });
+        let entry = ImpactEntry::new(ImpactEntryKind::Limit, "maxNodesTotal");
+        let spans = self.manifests.map(|shoot| shoot.workers.span);
+        self.compare_entry(entry, values, spans);
     }
 
-    fn compare_pool_fields(
-        &mut self,
-        (shoot_before, before): (&Shoot<'a>, &Worker<'a>),
-        (shoot, after): (&Shoot<'a>, &Worker<'a>),
-        at: (Option<&Worker<'a>>, Option<&Worker<'a>>),
-    ) {
-        let own = |worker: &Worker<'a>| worker.kubernetes_version().map(|version| *version);
-        // A pool inherits the control plane's version. If it does so in both revisions, only the
-        // control plane's change is reported.
-        let kubernetes = |shoot: &Shoot<'a>, worker: &Worker<'a>| match (own(before), own(after)) {
-            (None, None) => None,
-            _ => non_empty(own(worker).unwrap_or(*shoot.kubernetes_version)),
-        };
-        let volume = |worker: &Worker<'a>| worker.volume_type().and_then(|name| non_empty(*name));
-        // The volume size matters only if the profile sets a minimum.
-        let sized = [self.old, self.new].iter().any(|side| {
-            let catalog = side.profile.map(|side| &side.offer);
-            let storage = |worker: &Worker<'a>| {
-                let machine = catalog.and_then(|catalog| {
-                    Some(
-                        catalog
-                            .machine_at(catalog.machine(*worker.machine_type)?)
-                            .machine_type,
-                    )
-                });
-                machine
-                    .and_then(|machine| machine.storage.as_ref())
-                    .is_some_and(|storage| storage.min_size.is_some())
+    /// Matches the pools by name. `rejected` names those that the API server rejects.
+    fn compare_pools(&mut self, readable: &ReadableShootParts<'a>, rejected: &BTreeSet<&str>) {
+        let [old_pools, pools] = self.shoots.map(index_workers);
+        for (name, &index) in &old_pools {
+            if readable.pools && !pools.contains_key(name) {
+                self.add_unpaired_pool(ImpactDetail::Removed, 0, index);
+            }
+        }
+        for (&name, &index) in &pools {
+            let Some(&previous) = old_pools.get(name) else {
+                if readable.pools {
+                    self.add_unpaired_pool(ImpactDetail::Added, 1, index);
+                }
+                continue;
             };
-            let by_type = |worker: &Worker<'a>| {
-                let volume_type = worker
-                    .volume_type()
-                    .and_then(|name| catalog?.volume_type(*name));
-                volume_type.is_some_and(|volume| volume.min_size.is_some())
-            };
-            [before, after]
-                .iter()
-                .any(|worker| storage(worker) || by_type(worker))
-        });
-        let size = |worker: &Worker<'a>| {
-            worker
-                .volume
-                .as_ref()
-                .filter(|_| sized)
-                .and_then(|volume| non_empty(*volume.size))
-        };
-        let zones = |worker: &Worker<'a>| {
-            non_empty(
-                &worker
-                    .zones
-                    .iter()
-                    .map(|zone| zone.value)
-                    .collect::<Vec<_>>()
-                    .join(", "),
-            )
-        };
-        let fields = [
-            (ImpactEntryKind::Zone, zones(before), zones(after)),
-            (ImpactEntryKind::Volume, size(before), size(after)),
-            (
-                ImpactEntryKind::MachineType,
-                non_empty(*before.machine_type),
-                non_empty(*after.machine_type),
-            ),
-            (
-                ImpactEntryKind::ImageVersion,
-                format_image(before),
-                format_image(after),
-            ),
-            (
-                ImpactEntryKind::Architecture,
-                before.architecture.and_then(non_empty),
-                after.architecture.and_then(non_empty),
-            ),
-            (
-                ImpactEntryKind::KubernetesVersion,
-                kubernetes(shoot_before, before),
-                kubernetes(shoot, after),
-            ),
-            (ImpactEntryKind::VolumeType, volume(before), volume(after)),
-        ];
-        for (list, was, is) in fields {
-            self.report_field(list, (was, is), (span_of(at.0, list), span_of(at.1, list)));
+            self.user.pool = name;
+            let indexes = [previous, index];
+            let [workers, written] = [self.shoots, self.manifests]
+                .map(|shoots| [0, 1].map(|side| &shoots[side].workers[indexes[side]]));
+            self.compare_pool_fields(workers, written);
+            if readable.pool(name) {
+                let places = [0, 1].map(|side| self.revisions[side].place(written[side].name.span));
+                let is_rejected = rejected.contains(name);
+                self.compare_selection(workers, places, is_rejected);
+                // A rejected pool is never maintained.
+                if !is_rejected {
+                    self.compare_image_window(indexes, places);
+                }
+            }
         }
     }
 
-    fn report_added_or_removed(
-        &mut self,
-        what: ImpactDetail<'a>,
-        worker: &Worker<'a>,
-        written: Option<&Worker<'a>>,
-    ) {
-        let gets = format_image(worker).map_or_else(
-            || (*worker.machine_type).to_owned(),
-            |image| format!("{} with {image}", *worker.machine_type),
-        );
-        let span = span_of(written, ImpactEntryKind::WorkerPool);
-        let went = matches!(what, ImpactDetail::Removed);
-        let (old, new) = if went {
-            (self.old.place(span), None)
-        } else {
-            (None, self.new.place(span))
+    /// Whether either revision of the profile sets a minimum for the pool's volume size.
+    fn has_minimum_volume_size(&self, worker: &Worker<'a>) -> bool {
+        let mut profiles = self
+            .revisions
+            .iter()
+            .filter_map(|revision| revision.profile);
+        profiles.any(|profile| {
+            let machine = profile.offer.machine(*worker.machine_type);
+            let storage = machine.and_then(|index| profile.machine_type(index).storage.as_ref());
+            let volume = (worker.volume_type()).and_then(|name| profile.offer.volume_type(*name));
+            storage.is_some_and(|storage| storage.min_size.is_some())
+                || volume.is_some_and(|volume| volume.min_size.is_some())
+        })
+    }
+
+    fn compare_pool_fields(&mut self, workers: [&Worker<'a>; 2], written: [&Worker<'a>; 2]) {
+        let zones = workers.map(|worker| {
+            let zones: Vec<_> = worker.zones.iter().map(|zone| zone.value).collect();
+            non_empty(&zones.join(", "))
+        });
+        let is_sized = (workers.iter()).any(|worker| self.has_minimum_volume_size(worker));
+        let sizes =
+            workers.map(|worker| non_empty(*worker.volume.as_ref().filter(|_| is_sized)?.size));
+        let machine_types = workers.map(|worker| non_empty(*worker.machine_type));
+        let architectures = workers.map(|worker| worker.architecture.and_then(non_empty));
+        // A pool inherits the control plane's version. If it does so in both revisions, only the
+        // control plane's change is reported.
+        let kubernetes = match workers.map(Worker::kubernetes_version) {
+            [None, None] => [None, None],
+            own => [0, 1]
+                .map(|side| non_empty(*own[side].unwrap_or(self.shoots[side].kubernetes_version))),
         };
+        let volume_types = workers.map(|worker| non_empty(*worker.volume_type()?));
+        for (list, texts) in [
+            (ImpactEntryKind::Zone, zones),
+            (ImpactEntryKind::Volume, sizes),
+            (ImpactEntryKind::MachineType, machine_types),
+            (ImpactEntryKind::ImageVersion, workers.map(format_image)),
+            (ImpactEntryKind::Architecture, architectures),
+            (ImpactEntryKind::KubernetesVersion, kubernetes),
+            (ImpactEntryKind::VolumeType, volume_types),
+        ] {
+            self.compare_field(
+                list,
+                texts,
+                written.map(|worker| locate_field(worker, list)),
+            );
+        }
+    }
+
+    /// Reports a pool that only the old revision (`side` 0) or only the new one has.
+    fn add_unpaired_pool(&mut self, detail: ImpactDetail<'a>, side: usize, index: usize) {
+        let worker = &self.shoots[side].workers[index];
+        let (mut values, mut places) = ([None, None], [None, None]);
+        values[side] = Some(ChangeValue::Text(match format_image(worker) {
+            Some(image) => format!("{} with {image}", *worker.machine_type),
+            None => (*worker.machine_type).to_owned(),
+        }));
+        places[side] = self.revisions[side].place(self.manifests[side].workers[index].name.span);
         self.user.pool = *worker.name;
-        let impact = self.add(
-            what,
-            vec![ImpactCause::ChangedShoot],
-            if went {
-                (Some(ChangeValue::Text(gets)), None)
-            } else {
-                (None, Some(ChangeValue::Text(gets)))
-            },
-        );
-        impact.entry = Some(ImpactEntry::new(ImpactEntryKind::WorkerPool, *worker.name));
-        (impact.old, impact.new) = (old, new);
-        self.user.pool = "";
+        let change = self.add(detail, vec![ImpactCause::ChangedShoot], values, places);
+        change.entry = Some(ImpactEntry::new(ImpactEntryKind::WorkerPool, *worker.name));
     }
 
     /// Attributes an impact to the Shoot change, the profile change or both, depending on which
     /// would cause it alone.
-    fn attribution(&self, shoot: bool, profile: bool) -> Vec<ImpactCause> {
+    fn attribute(&self, by_shoot: bool, by_profile: bool) -> Vec<ImpactCause> {
         let mut causes = Vec::new();
-        if shoot || self.moved || !profile {
+        if by_shoot || self.switches_profile || !by_profile {
             causes.push(ImpactCause::ChangedShoot);
         }
-        if profile && !self.moved {
+        if by_profile && !self.switches_profile {
             causes.push(ImpactCause::ChangedProfile);
         }
         causes
     }
 
-    /// Compares a pool's compatibility, flavor and provider image. `rejected` says that the API
+    /// Compares a pool's compatibility, flavor and provider image. `is_rejected` says that the API
     /// server rejects the new pool.
     fn compare_selection(
         &mut self,
-        (shoot_before, before): (&Shoot<'a>, &Worker<'a>),
-        (shoot, after): (&Shoot<'a>, &Worker<'a>),
-        (old, new): (Option<Place>, Option<Place>),
-        rejected: bool,
+        workers: [&Worker<'a>; 2],
+        places: [Option<Place>; 2],
+        is_rejected: bool,
     ) {
-        if self.old.profile.is_none() || self.new.profile.is_none() {
+        let [Some(old), Some(new)] = self.revisions.map(|revision| revision.profile) else {
             return;
-        }
-        let (was, is) = (
-            select_pool_image(self.old.profile, shoot_before, before),
-            select_pool_image(self.new.profile, shoot, after),
-        );
-        let (own, others) = (
-            select_pool_image(self.old.profile, shoot, after),
-            select_pool_image(self.new.profile, shoot_before, before),
-        );
-        let mut changes = Vec::new();
+        };
+        let select =
+            |profile, side: usize| select_pool_image(profile, self.shoots[side], workers[side]);
+        let (was, is) = (select(old, 0), select(new, 1));
+        // What the pool would get if only the Shoot, or only the profile, changed.
+        let (by_shoot, by_profile) = (select(old, 1), select(new, 0));
+        let region = *self.shoots[1].region;
         let impossible = ImpactDetail::Impossible {
-            refusal: rejected.then_some(RejectionScope::Change),
+            refusal: is_rejected.then_some(RejectionScope::Change),
             gone: false,
         };
+        let mut changes = Vec::new();
         match (was.fits, is.fits) {
             (false, false) => {}
-            (false, true) if rejected => {}
-            (true, true) if rejected => {
-                changes.push((impossible, vec![ImpactCause::ChangedShoot], (None, None)));
+            (false, true) if is_rejected => {}
+            (true, true) if is_rejected => {
+                changes.push((impossible, vec![ImpactCause::ChangedShoot], [None, None]));
             }
             (true, false) => {
-                changes.push((
-                    impossible,
-                    self.attribution(!own.fits, !others.fits),
-                    (None, None),
-                ));
+                let causes = self.attribute(!by_shoot.fits, !by_profile.fits);
+                changes.push((impossible, causes, [None, None]));
             }
-            (false, true) => changes.push((
-                ImpactDetail::Compatible,
-                self.attribution(own.fits, others.fits),
-                (None, None),
-            )),
+            (false, true) => {
+                let causes = self.attribute(by_shoot.fits, by_profile.fits);
+                changes.push((ImpactDetail::Compatible, causes, [None, None]));
+            }
             (true, true) => {
                 if was.flavor != is.flavor {
-                    let attribution =
-                        self.attribution(own.flavor != was.flavor, others.flavor != was.flavor);
-                    changes.push((ImpactDetail::Flavor, attribution, (was.flavor, is.flavor)));
+                    let causes = self.attribute(
+                        by_shoot.flavor != was.flavor,
+                        by_profile.flavor != was.flavor,
+                    );
+                    changes.push((ImpactDetail::Flavor, causes, [was.flavor, is.flavor]));
                 }
                 if was.artifact != is.artifact {
-                    let attribution = self.attribution(
-                        own.artifact != was.artifact,
-                        others.artifact != was.artifact,
+                    let causes = self.attribute(
+                        by_shoot.artifact != was.artifact,
+                        by_profile.artifact != was.artifact,
                     );
                     let moves = vec![ArtifactReplacement {
                         image: 0,
-                        region: *shoot.region,
+                        region,
                         before: was.artifact,
                         after: is.artifact,
                     }];
-                    let what = match is.missing {
+                    let detail = match is.missing {
                         Some(missing) => ImpactDetail::NoArtifact(missing, moves),
                         None => ImpactDetail::Artifact(moves),
                     };
-                    changes.push((what, attribution, (None, None)));
+                    changes.push((detail, causes, [None, None]));
                 }
             }
         }
-        let runs = |worker: &Worker<'a>| (*worker.machine_type, format_image(worker));
-        let alike = runs(before) == runs(after);
-        for (what, attribution, texts) in changes {
-            let is_impossible = matches!(what, ImpactDetail::Impossible { .. });
+        let machines = workers.map(|worker| (*worker.machine_type, format_image(worker)));
+        let image =
+            (workers[1].image).map(|image| (*image.name, image.version.unwrap_or_default()));
+        for (detail, causes, values) in changes {
+            let is_impossible = matches!(detail, ImpactDetail::Impossible { .. });
             // This pool keeps its machine type and image, so the impact is reported with the
             // profile.
-            if alike && !is_impossible && attribution == [ImpactCause::ChangedProfile] {
+            if machines[0] == machines[1]
+                && !is_impossible
+                && causes == [ImpactCause::ChangedProfile]
+            {
                 continue;
             }
-            let impact = self.add(what, attribution, texts);
-            impact.machine_types.push(*after.machine_type);
-            impact.images.extend(
-                after
-                    .image
-                    .as_ref()
-                    .map(|image| (*image.name, image.version.unwrap_or_default())),
-            );
-            if !impact.moves().is_empty() {
-                impact.regions.push(*shoot.region);
+            let change = self.add(detail, causes, values, places);
+            change.machine_types.push(*workers[1].machine_type);
+            change.images.extend(image);
+            if !change.moves().is_empty() {
+                change.regions.push(region);
             }
-            (impact.old, impact.new) = (old, new);
         }
     }
 }

@@ -23,24 +23,24 @@ impl<'a> ReadableShootParts<'a> {
     pub(crate) fn new(sides: [(ShootRevision<'_, 'a>, &Shoot<'a>); 2]) -> Self {
         let list = FieldPath::from("spec.provider.workers");
         let kubernetes = FieldPath::from("spec.kubernetes");
-        let mut known = Self {
+        let mut parts = Self {
             kubernetes: true,
             pools: true,
             unreadable_pools: BTreeSet::new(),
         };
-        for (side, shoot) in sides {
-            let unread: &UnreadableFields = &side.item.unread;
-            known.kubernetes &= !unread.hides(&kubernetes);
-            known.pools &= !unread.covers(&list);
-            for (at, worker) in shoot.workers.iter().enumerate() {
-                let pool = list.clone().index(at);
-                known.pools &= !unread.covers(&pool.clone().field("name"));
+        for (revision, shoot) in sides {
+            let unread: &UnreadableFields = &revision.item.unread;
+            parts.kubernetes &= !unread.hides(&kubernetes);
+            parts.pools &= !unread.covers(&list);
+            for (index, worker) in shoot.workers.iter().enumerate() {
+                let pool = list.clone().index(index);
+                parts.pools &= !unread.covers(&pool.clone().field("name"));
                 if unread.hides(&pool) {
-                    known.unreadable_pools.insert(*worker.name);
+                    parts.unreadable_pools.insert(*worker.name);
                 }
             }
         }
-        known
+        parts
     }
 
     /// Whether everything needed to resolve a pool is readable.

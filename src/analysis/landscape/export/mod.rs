@@ -49,7 +49,7 @@ pub(crate) struct Export {
 #[derive(Clone)]
 pub(crate) struct ExportedObject {
     pub key: OwnedObjectKey,
-    /// A hash of the UID or else the text. It differs between the namesakes of two clusters.
+    /// A hash of the UID or else the text. It differs between same-named objects of two clusters.
     pub identity: u64,
 }
 
