@@ -6,7 +6,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::check::rules::FindingBuilder;
-use crate::edit::{remove_duplicate_item, replace_name};
+use crate::edit::{remove_duplicate_item, replace_name, replace_scalar};
 
 /// Adds an unsafe fix that replaces a name with the suggested one.
 pub(super) fn write_instead(
@@ -15,7 +15,7 @@ pub(super) fn write_instead(
     old: Spanned<&str>,
     intended: Option<&str>,
 ) -> FindingBuilder {
-    offer(report, "write", text, old, intended)
+    add_replacement(report, "write", text, old, intended)
 }
 
 /// Adds an unsafe fix that replaces a value with the suggested one.
@@ -25,22 +25,43 @@ pub(super) fn replace_by(
     old: Spanned<&str>,
     intended: Option<&str>,
 ) -> FindingBuilder {
-    offer(report, "replace it by", text, old, intended)
+    add_replacement(report, "replace it by", text, old, intended)
 }
 
-fn offer(
+fn add_replacement(
     report: FindingBuilder,
     verb: &str,
     text: &str,
     old: Spanned<&str>,
     intended: Option<&str>,
 ) -> FindingBuilder {
-    let edit = intended
-        .and_then(|intended| Some((intended, replace_name(text, old.span, old.value, intended)?)));
-    match edit {
-        Some((intended, edit)) => report.unsafe_fix(format!("{verb} `{intended}`"), vec![edit]),
-        None => report,
+    let Some(intended) = intended else {
+        return report;
+    };
+    let edit = replace_name(text, old.span, old.value, intended);
+    report.maybe_unsafe_fix(format!("{verb} `{intended}`"), edit)
+}
+
+/// Adds a fix that replaces a misspelled keyword. It is safe if only the case differs.
+pub(super) fn correct_keyword(
+    report: FindingBuilder,
+    text: &str,
+    old: Spanned<&str>,
+    intended: &str,
+) -> FindingBuilder {
+    let title = format!("write `{intended}`");
+    let edit = replace_scalar(text, old, intended);
+    if old.eq_ignore_ascii_case(intended) {
+        report.maybe_safe_fix(title, edit)
+    } else {
+        report.maybe_unsafe_fix(title, edit)
     }
+}
+
+/// Returns the edits of a fix that replaces one span.
+pub(super) fn replace_span(span: Span, text: impl Into<String>) -> Vec<Edit> {
+    let text = text.into();
+    vec![Edit { span, text }]
 }
 
 /// Adds a safe fix that removes a list item if it is identical to an earlier one.
@@ -48,12 +69,10 @@ pub(super) fn without_repetition(
     report: FindingBuilder,
     item: &DecodedObject<'_>,
     path: impl Into<FieldPath>,
-    at: Span,
+    span: Span,
 ) -> FindingBuilder {
-    match remove_duplicate_item(item, &path.into(), at) {
-        Some(edit) => report.safe_fix("remove the repetition", vec![edit]),
-        None => report,
-    }
+    let edit = remove_duplicate_item(item, &path.into(), span);
+    report.maybe_safe_fix("remove the repetition", edit)
 }
 
 /// Sorts and deduplicates edits. Returns none if any overlap.

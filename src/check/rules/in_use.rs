@@ -1,8 +1,7 @@
 //! The check shared by `cloudprofile/in-use` and `namespaced/in-use`.
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::base::model::path::Path;
-use crate::base::source::Place;
+use crate::base::source::Span;
 use crate::check::rules::{FindingBuilder, ProfileUsageView, Reporter, messages};
 
 /// Maximum number of Shoots listed.
@@ -16,7 +15,7 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     }
     let meta = &view.item.object.meta;
     let kind = view.item.object.kind.as_str();
-    let one = |shoot: &&DecodedObject<'_>| {
+    let describe_shoot = |shoot: &&DecodedObject<'_>| {
         let name = shoot.object.qualified();
         let is_ambiguous = shoots
             .iter()
@@ -28,37 +27,29 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
         };
         messages::quoted(&name) + &file
     };
-    let names = messages::truncate_list(shoots.iter().map(one), SHOWN, "");
-    let refer = if shoots.len() == 1 {
-        "the Shoot"
+    let names = messages::truncate_list(shoots.iter().map(describe_shoot), SHOWN, "");
+    let (noun, verb) = if shoots.len() == 1 {
+        ("Shoot", "refers")
     } else {
-        "the Shoots"
+        ("Shoots", "refer")
     };
     let message = format!(
-        "{refer} {} {} to this {kind}. A finalizer blocks deletion until no Shoot \
+        "the {noun} {} {verb} to this {kind}. A finalizer blocks deletion until no Shoot \
          references the profile",
-        messages::join_with_and(&names),
-        if shoots.len() == 1 { "refers" } else { "refer" }
+        messages::join_with_and(&names)
     );
-    let metadata = Path::new("metadata");
-    let mut report = FindingBuilder::new(meta.name.span, metadata.field("name"), message).help(
+    let mut report = FindingBuilder::new(meta.name.span, "metadata.name", message).help(
         "keep this profile until no Shoot references it. \
          `cpcap uses` lists what the Shoots use",
     );
     for shoot in shoots.iter().take(SHOWN) {
-        report = report.also_in(
-            Place {
-                file: shoot.file,
-                span: reference(shoot),
-            },
-            "used here",
-        );
+        report = report.also_in_object(shoot, reference(shoot), "used here");
     }
     reporter.report(report);
 }
 
 /// The span of a Shoot's profile reference.
-fn reference(shoot: &DecodedObject<'_>) -> crate::base::source::Span {
+fn reference(shoot: &DecodedObject<'_>) -> Span {
     let reference = match &shoot.body {
         ObjectSpec::Shoot(profile) => profile.map(|profile| profile.name.span),
         ObjectSpec::CloudProfile(_) | ObjectSpec::NamespacedCloudProfile(_) => None,

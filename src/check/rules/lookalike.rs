@@ -9,10 +9,10 @@ pub(super) const LOOKALIKES: &[char] = &[
 
 /// Returns help for the first such character in `text`.
 pub(super) fn help(text: &str) -> Option<String> {
-    let found = text.chars().find(|c| LOOKALIKES.contains(c))?;
+    let character = text.chars().find(|c| LOOKALIKES.contains(c))?;
     Some(format!(
         "replace U+{:04X} with a regular space; such characters usually come from text pasted \
          from a web page or chat",
-        u32::from(found)
+        u32::from(character)
     ))
 }

@@ -73,6 +73,7 @@ mod dependencies;
 mod edit;
 mod in_use;
 mod name;
+mod paths;
 mod report;
 mod walk;
 

@@ -13,14 +13,14 @@ pub(in crate::check::rules) const fn checked_name(
 }
 
 const fn path_ends_with(module: &[u8], name: &[u8]) -> bool {
-    let (mut at, mut remaining) = (module.len(), name.len());
+    let (mut end, mut remaining) = (module.len(), name.len());
     while remaining > 0 {
         remaining -= 1;
         if name[remaining] == b'/' {
-            if at < 2 || module[at - 1] != b':' || module[at - 2] != b':' {
+            if end < 2 || module[end - 1] != b':' || module[end - 2] != b':' {
                 return false;
             }
-            at -= 2;
+            end -= 2;
             continue;
         }
         let written = if name[remaining] == b'-' {
@@ -28,12 +28,12 @@ const fn path_ends_with(module: &[u8], name: &[u8]) -> bool {
         } else {
             name[remaining]
         };
-        if at == 0 || module[at - 1] != written {
+        if end == 0 || module[end - 1] != written {
             return false;
         }
-        at -= 1;
+        end -= 1;
     }
-    at >= 2 && module[at - 1] == b':' && module[at - 2] == b':'
+    end >= 2 && module[end - 1] == b':' && module[end - 2] == b':'
 }
 
 #[cfg(test)]

@@ -50,6 +50,16 @@ impl FindingBuilder {
         }
     }
 
+    /// Starts a finding at the location of another finding about `item`.
+    pub(crate) fn for_finding(
+        item: &DecodedObject<'_>,
+        finding: &Finding,
+        message: impl Into<String>,
+    ) -> Self {
+        let steps = finding.field.below(&item.object.prefix).unwrap_or_default();
+        Self::new(finding.place.span, FieldPath::of(steps), message)
+    }
+
     /// The API server would report a field error of this type here.
     #[must_use]
     pub fn error(mut self, error_type: ErrorType) -> Self {
@@ -120,6 +130,25 @@ impl FindingBuilder {
         self
     }
 
+    /// Adds a label in the file of another object.
+    pub(crate) fn also_in_object(
+        mut self,
+        item: &DecodedObject<'_>,
+        span: Span,
+        text: impl Into<String>,
+    ) -> Self {
+        self.related.push((Some(item.file), span, text.into()));
+        self
+    }
+
+    /// Adds a label in the same file, if there is a span.
+    pub(crate) fn maybe_also(self, span: Option<Span>, text: impl Into<String>) -> Self {
+        match span {
+            Some(span) => self.also(span, text),
+            None => self,
+        }
+    }
+
     /// Attaches a fix that preserves the author's intent.
     #[must_use]
     pub fn safe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
@@ -130,6 +159,22 @@ impl FindingBuilder {
     #[must_use]
     pub fn unsafe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
         self.fix(title, false, edits)
+    }
+
+    /// Attaches a safe fix, if the source could be edited.
+    pub(crate) fn maybe_safe_fix(self, title: impl Into<String>, edit: Option<Edit>) -> Self {
+        match edit {
+            Some(edit) => self.safe_fix(title, vec![edit]),
+            None => self,
+        }
+    }
+
+    /// Attaches an unsafe fix, if the source could be edited.
+    pub(crate) fn maybe_unsafe_fix(self, title: impl Into<String>, edit: Option<Edit>) -> Self {
+        match edit {
+            Some(edit) => self.unsafe_fix(title, vec![edit]),
+            None => self,
+        }
     }
 
     fn fix(mut self, title: impl Into<String>, safe: bool, edits: Vec<Edit>) -> Self {
@@ -155,7 +200,7 @@ pub(super) enum FindingTarget<'a> {
 pub struct Reporter<'a> {
     rule: &'static Rule,
     file: FileId,
-    about: FindingTarget<'a>,
+    target: FindingTarget<'a>,
     prefix: &'a FieldPath,
     among: Option<ParentContext<'a>>,
     rewriting: Option<&'a WebhookMutation>,
@@ -223,11 +268,13 @@ pub struct WebhookMutation {
 
 impl WebhookMutation {
     /// Returns a message suffix if the webhook changed this field, or an empty string.
-    fn message_suffix(&self, field: &FieldPath, at: Place) -> String {
+    fn message_suffix(&self, field: &FieldPath, place: Place) -> String {
         let title = self.title;
         let in_images = field.after(["spec", "machineImages"]).is_some() && field.steps().len() > 2;
         let in_part = self.part.is_some_and(|part| {
-            part.file == at.file && part.span.start <= at.span.start && at.span.end <= part.span.end
+            part.file == place.file
+                && part.span.start <= place.span.start
+                && place.span.end <= part.span.end
         });
         let mut remark = String::new();
         if in_images && in_part {
@@ -250,14 +297,14 @@ impl<'a> Reporter<'a> {
     pub(super) fn new(
         rule: &'static Rule,
         file: FileId,
-        about: FindingTarget<'a>,
+        target: FindingTarget<'a>,
         prefix: &'a FieldPath,
         out: &'a mut Vec<Finding>,
     ) -> Self {
         Self {
             rule,
             file,
-            about,
+            target,
             prefix,
             among: None,
             rewriting: None,
@@ -281,8 +328,8 @@ impl<'a> Reporter<'a> {
     fn place(&self, file: Option<FileId>, span: Span) -> Place {
         let file = file.unwrap_or(self.file);
         match self.among {
-            Some(among) if span.is_elsewhere() => Place {
-                file: among.file,
+            Some(context) if span.is_elsewhere() => Place {
+                file: context.file,
                 span: span.unmarked(),
             },
             _ => Place { file, span },
@@ -296,20 +343,24 @@ impl<'a> Reporter<'a> {
             return false;
         }
         report.fix = None;
-        let own = |(file, span, _): &(Option<FileId>, Span, String)| {
+        let is_in_child = |(file, span, _): &(Option<FileId>, Span, String)| {
             file.is_none() && !span.is_elsewhere() && !span.is_empty()
         };
-        match report.related.iter_mut().find(|related| own(related)) {
+        match report
+            .related
+            .iter_mut()
+            .find(|related| is_in_child(related))
+        {
             Some((_, span, text)) => {
                 std::mem::swap(span, &mut report.span);
                 "in the parent CloudProfile".clone_into(text);
                 false
             }
             None => {
-                if let Some(among) = self.among {
+                if let Some(context) = self.among {
                     report
                         .related
-                        .push((None, among.reference, "inherited here".to_owned()));
+                        .push((None, context.reference, "inherited here".to_owned()));
                 }
                 true
             }
@@ -318,9 +369,9 @@ impl<'a> Reporter<'a> {
 
     pub fn report(&mut self, mut report: FindingBuilder) {
         let inherited = self.relocate_to_child(&mut report);
-        let how = self
+        let relation = self
             .among
-            .and_then(|among| Some((among.how?, among.parent)));
+            .and_then(|context| Some((context.how?, context.parent)));
         let place = self.place(None, report.span);
         let related: Vec<Label> = report
             .related
@@ -330,40 +381,36 @@ impl<'a> Reporter<'a> {
                 text,
             })
             .collect();
-        let origin = if how.is_some() {
+        let origin = if relation.is_some() {
             Origin::Admission
         } else {
             report.origin.unwrap_or(self.rule.origin)
         };
-        let merged = self.among.is_some_and(|among| among.merged);
-        let own = |field: FieldPath| match field.after(["spec"]).filter(|_| merged) {
+        let merged = self.among.is_some_and(|context| context.merged);
+        let to_merged_path = |field: FieldPath| match field.after(["spec"]).filter(|_| merged) {
             Some(below) => FieldPath::from("status.cloudProfileSpec").join(&FieldPath::of(below)),
             None => field,
         };
         // Paths of List items start at the document root.
-        let prefixed = |field: FieldPath| self.prefix.clone().join(&own(field));
-        let message = [
-            how.filter(|(how, _)| !how.is_empty())
-                .map_or_else(String::new, |(how, parent)| {
-                    format!("{how} the parent `{parent}`, ")
-                }),
-            report.message,
-            if inherited {
-                "; inherited from the parent".to_owned()
-            } else {
-                String::new()
-            },
-            self.rewriting.map_or_else(String::new, |rewriting| {
-                rewriting.message_suffix(&own(report.field.clone()), place)
-            }),
-        ]
-        .concat();
+        let prefixed = |field: FieldPath| self.prefix.clone().join(&to_merged_path(field));
+        let mut message = match relation {
+            None | Some(("", _)) => report.message,
+            Some((relation, parent)) => {
+                format!("{relation} the parent `{parent}`, {}", report.message)
+            }
+        };
+        if inherited {
+            message += "; inherited from the parent";
+        }
+        if let Some(mutation) = self.rewriting {
+            message += &mutation.message_suffix(&to_merged_path(report.field.clone()), place);
+        }
         self.out.push(Finding {
             rule: self.rule.name,
             severity: report.severity.unwrap_or(self.rule.severity),
             origin,
             stage: self.rule.check.stage(origin),
-            subject: Arc::clone(match self.about {
+            subject: Arc::clone(match self.target {
                 FindingTarget::Object(item) => item.subject(),
                 FindingTarget::Text(subject) => subject,
             }),

@@ -7,21 +7,21 @@ use crate::check::rules::{self, Rule};
 #[must_use]
 pub fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
     let bare = |rule: &Rule| rule.name.split_once('/').map(|(_, name)| name);
-    let same: Vec<String> = rules::all()
+    let exact_matches: Vec<String> = rules::all()
         .filter(|rule| bare(rule) == Some(text))
         .map(|rule| format!("`{}`", rule.name))
         .collect();
-    if !same.is_empty() {
-        return Some(format!("did you mean {}?", same.join(" or ")));
+    if !exact_matches.is_empty() {
+        return Some(format!("did you mean {}?", exact_matches.join(" or ")));
     }
-    let near_alone = || {
+    let near_in_any_group = || {
         let name = near(text, rules::all().filter_map(bare))?;
         rules::all()
             .find(|rule| bare(rule) == Some(name))
             .map(|rule| rule.name)
     };
     near(text, names)
-        .or_else(near_alone)
+        .or_else(near_in_any_group)
         .map(|name| format!("did you mean `{name}`?"))
 }
 
@@ -38,21 +38,21 @@ mod tests {
 
     #[test]
     fn suggests_rules_from_any_group() {
-        let intended = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
+        let suggest = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
         for rule in crate::check::rules::all() {
             let wrong = rule.name.replacen('-', "", 1) + "x";
             assert_eq!(
-                intended(&wrong),
+                suggest(&wrong),
                 format!("did you mean `{}`?", rule.name),
                 "{wrong}"
             );
         }
-        assert_eq!(intended("lifecyle"), "did you mean `lifecycle`?");
-        assert_eq!(intended("al"), "did you mean `all`?");
+        assert_eq!(suggest("lifecyle"), "did you mean `lifecycle`?");
+        assert_eq!(suggest("al"), "did you mean `all`?");
         assert_eq!(
-            intended("no-artifact"),
+            suggest("no-artifact"),
             "did you mean `shoot/no-artifact` or `provider/no-artifact`?"
         );
-        assert_eq!(intended("something"), "");
+        assert_eq!(suggest("something"), "");
     }
 }

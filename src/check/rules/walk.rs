@@ -4,11 +4,12 @@
 use std::collections::BTreeSet;
 
 use crate::base::model::cloudprofile::{
-    CloudProfile, ExpirableVersion, Flavor, MachineImage, MachineImageVersion, MachineType,
-    VolumeType,
+    Capability, CloudProfile, ExpirableVersion, Flavor, MachineImage, MachineImageVersion,
+    MachineType, VolumeType,
 };
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, ValidatedPart, messages};
+use crate::check::rules::{ProfileView, ValidatedPart, messages, paths};
+use crate::gardener::capability::Definition;
 
 /// The list that contains a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -98,11 +99,11 @@ pub(super) fn expirable_versions<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, VersionOwner<'t>, &'a ExpirableVersion<'t>),
 ) {
-    let extent = scope.into();
-    kubernetes_versions(extent, |path, version| {
+    let scope = scope.into();
+    kubernetes_versions(scope, |path, version| {
         visit(path, VersionOwner::Kubernetes, version);
     });
-    additional_image_versions(extent, |path, image, version| {
+    additional_image_versions(scope, |path, image, version| {
         visit(path, VersionOwner::Image(image), &version.expirable);
     });
 }
@@ -241,8 +242,32 @@ pub(super) fn validated_volume_types<'a, 't: 'a>(
         .volume_types
         .iter()
         .enumerate()
-        .take_while(|(_, scope)| seen.insert(*scope.name))
+        .take_while(|(_, volume_type)| seen.insert(*volume_type.name))
     {
         visit(&types.index(i), volume_type);
     }
+}
+
+/// Visits the capability maps of all flavors and of the validated machine types.
+pub(super) fn capability_maps(
+    view: &ProfileView<'_>,
+    mut visit: impl FnMut(&Path<'_>, &[Capability<'_>]),
+) {
+    flavors(view, |path, flavor| visit(path, &flavor.capabilities));
+    first_machine_types(view, |path, machine_type| {
+        visit(&path.field("capabilities"), &machine_type.capabilities);
+    });
+}
+
+/// Returns the capability definitions in effect, with their paths. The last duplicate wins.
+pub(super) fn effective_definitions<'a>(
+    view: &ProfileView<'a>,
+) -> impl Iterator<Item = (Path<'static>, &'a Definition<'a>)> {
+    let vocabulary = view.vocabulary;
+    let entries = view.profile.machine_capabilities.iter().enumerate();
+    entries.filter_map(move |(index, entry)| {
+        let definition = vocabulary.get(*entry.name)?;
+        let path = paths::MACHINE_CAPABILITIES.index(index);
+        (definition.name.span == entry.name.span).then_some((path, definition))
+    })
 }

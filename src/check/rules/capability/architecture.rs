@@ -1,7 +1,7 @@
 //! Architecture helpers shared by several rules.
 
 use crate::check::rules::messages;
-use crate::gardener::capability::{ARCHITECTURES, Vocabulary};
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
 
 /// Common aliases of the supported architectures.
 const ALIASES: [(&str, &str); 8] = [
@@ -46,6 +46,6 @@ pub(super) fn is_allowed(vocabulary: &Vocabulary<'_>, architecture: &str) -> boo
         return is_known(architecture);
     }
     vocabulary
-        .get(crate::gardener::capability::ARCHITECTURE)
+        .get(ARCHITECTURE)
         .is_some_and(|definition| definition.has(architecture))
 }

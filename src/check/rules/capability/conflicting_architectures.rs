@@ -20,21 +20,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if view.vocabulary.lacks_flavors(version) {
             return;
         }
-        let mut named: BTreeSet<&str> = BTreeSet::new();
-        for flavor in version.capability_flavors.iter() {
-            named.extend(
-                declared_values(&flavor.capabilities, ARCHITECTURE)
-                    .iter()
-                    .map(|value| value.value),
-            );
+        let mut supported: BTreeSet<&str> = version
+            .capability_flavors
+            .iter()
+            .flat_map(|flavor| declared_values(&flavor.capabilities, ARCHITECTURE))
+            .map(|value| value.value)
+            .collect();
+        if let ([single], true) = (view.vocabulary.architectures(), supported.is_empty()) {
+            supported.insert(single.value);
         }
-        if let ([single], true) = (view.vocabulary.architectures(), named.is_empty()) {
-            named.insert(single.value);
-        }
-        let Some(stray) = version
+        let Some(conflicting) = version
             .architectures
             .iter()
-            .find(|value| !named.contains(value.value))
+            .find(|value| !supported.contains(value.value))
         else {
             return;
         };
@@ -43,12 +41,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .map(|value| value.value)
             .collect();
-        let by_flavors: Vec<&str> = named.iter().copied().collect();
+        let by_flavors: Vec<&str> = supported.iter().copied().collect();
         let message = format!(
             "`architectures` lists {}, but version {} of image {} has no flavor with that \
              architecture. API server message: architecture field values set ({}) conflict with \
              the capability architectures ({})",
-            messages::quoted(stray.value),
+            messages::quoted(conflicting.value),
             messages::quoted(*version.version()),
             messages::quoted(image),
             listed.join(","),
@@ -60,7 +58,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             version.capability_flavors.span
         };
         reporter.report(
-            FindingBuilder::new(stray.span, path.field("architectures"), message)
+            FindingBuilder::new(conflicting.span, path.field("architectures"), message)
                 .error(ErrorType::Invalid)
                 .value(listed.join(", "))
                 .also(flavors, "the version's architectures come from here")

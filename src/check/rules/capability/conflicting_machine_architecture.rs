@@ -28,7 +28,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if legacy.is_empty() || legacy == single.value {
             return;
         }
-        let mut report = FindingBuilder::new(
+        let edit = replace_name(view.item.text, field.span, legacy, single.value);
+        let title = format!(
+            "set `architecture` to `{}` as in the capabilities",
+            single.value
+        );
+        let report = FindingBuilder::new(
             field.span,
             path.field("architecture"),
             format!(
@@ -45,15 +50,6 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "remove the legacy `architecture` field, which the API server derives from the \
              capability, or correct the wrong value",
         );
-        if let Some(edit) = replace_name(view.item.text, field.span, legacy, single.value) {
-            report = report.unsafe_fix(
-                format!(
-                    "set `architecture` to `{}` as in the capabilities",
-                    single.value
-                ),
-                vec![edit],
-            );
-        }
-        reporter.report(report);
+        reporter.report(report.maybe_unsafe_fix(title, edit));
     });
 }

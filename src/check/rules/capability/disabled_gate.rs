@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule!(
     "capability/disabled-gate",
@@ -17,11 +16,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if definitions.is_empty() || view.settings.gates.capabilities {
         return;
     }
-    let spec = Path::new("spec");
     reporter.report(
         FindingBuilder::new(
             definitions.span,
-            spec.field("machineCapabilities"),
+            paths::MACHINE_CAPABILITIES,
             "machineCapabilities are not allowed with disabled CloudProfileCapabilities feature \
              gate. The API server supports capabilities only if the gate is enabled",
         )

@@ -1,8 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
 use crate::check::rules::cloudprofile::duplicates::{self, DuplicateName};
-use crate::check::rules::messages;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 rule!(
     "capability/duplicate-definition",
@@ -14,27 +12,21 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let list = spec.field("machineCapabilities");
-    for DuplicateName { index, name, first } in duplicates::find(
-        view.profile
-            .machine_capabilities
-            .iter()
-            .map(|definition| definition.name),
-    ) {
+    let definitions = view.profile.machine_capabilities.iter();
+    for DuplicateName { index, name, first } in
+        duplicates::find(definitions.map(|definition| definition.name))
+    {
+        let message = format!(
+            "capability {} is defined twice: names must be unique",
+            messages::quoted(*name)
+        );
+        let path = paths::MACHINE_CAPABILITIES.index(index);
         reporter.report(
-            FindingBuilder::new(
-                name.span,
-                list.index(index).field("name"),
-                format!(
-                    "capability {} is defined twice: names must be unique",
-                    messages::quoted(*name)
-                ),
-            )
-            .error(ErrorType::Duplicate)
-            .value(*name)
-            .also(first.span, "first defined here")
-            .help("keep one definition that lists all values, most preferred first"),
+            FindingBuilder::new(name.span, path.field("name"), message)
+                .error(ErrorType::Duplicate)
+                .value(*name)
+                .also(first.span, "first defined here")
+                .help("keep one definition that lists all values, most preferred first"),
         );
     }
 }

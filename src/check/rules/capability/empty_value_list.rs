@@ -57,8 +57,9 @@ fn check_capabilities<'a, 't: 'a>(
         if view.refused.touches(&path) {
             continue;
         }
-        let all = messages::quoted_list(definition.values.iter().map(|value| value.value));
-        let mut report = FindingBuilder::new(
+        let defined_values =
+            messages::quoted_list(definition.values.iter().map(|value| value.value));
+        let report = FindingBuilder::new(
             capability.values.span,
             path,
             format!(
@@ -68,24 +69,15 @@ fn check_capabilities<'a, 't: 'a>(
         )
         .also(definition.values_at, "defined values")
         .help(format!(
-            "list at least one of {all}, or omit the capability to support all values"
+            "list at least one of {defined_values}, or omit the capability to support all values"
         ));
         // Do not remove the map's only entry.
-        if let Some(edit) = remove_entry_at(
-            &view.item.document.tree,
-            view.item.text,
-            capability.name.span,
-        )
-        .filter(|_| several)
-        {
-            report = report.unsafe_fix(
-                format!(
-                    "leave {} out, which supports all of its values",
-                    messages::quoted(name)
-                ),
-                vec![edit],
-            );
-        }
-        reporter.report(report);
+        let (tree, text) = (&view.item.document.tree, view.item.text);
+        let edit = remove_entry_at(tree, text, capability.name.span).filter(|_| several);
+        let title = format!(
+            "leave {} out, which supports all of its values",
+            messages::quoted(name)
+        );
+        reporter.report(report.maybe_unsafe_fix(title, edit));
     }
 }

@@ -21,15 +21,18 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .map(|value| value.value)
             .collect();
-        let named: BTreeSet<&str> = architecture::of_flavors(version, view.vocabulary)
+        let supported: BTreeSet<&str> = architecture::of_flavors(version, view.vocabulary)
             .iter()
             .map(|value| value.value)
             .collect();
         // `capability/conflicting-architectures` reports extra architectures.
-        if listed.is_empty() || version.capability_flavors.is_empty() || !listed.is_subset(&named) {
+        if listed.is_empty()
+            || version.capability_flavors.is_empty()
+            || !listed.is_subset(&supported)
+        {
             return;
         }
-        let missing: Vec<&str> = named.difference(&listed).copied().collect();
+        let missing: Vec<&str> = supported.difference(&listed).copied().collect();
         let [first, ..] = missing.as_slice() else {
             return;
         };

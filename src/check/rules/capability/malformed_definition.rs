@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::unprefixed_fault;
 use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 use crate::gardener::capability::Definition;
 
 rule!(
@@ -17,15 +17,17 @@ const FORM: &str =
     "use 1 to 63 letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit";
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let list = spec.field("machineCapabilities");
-    for (at, definition) in view.vocabulary.definitions().iter().enumerate() {
-        name(definition, at, &list, reporter);
-        values(definition, &list.field(*definition.name), reporter);
+    for (index, definition) in view.vocabulary.definitions().iter().enumerate() {
+        name(definition, index, &paths::MACHINE_CAPABILITIES, reporter);
+        values(
+            definition,
+            &paths::MACHINE_CAPABILITIES.field(*definition.name),
+            reporter,
+        );
     }
 }
 
-fn name(definition: &Definition<'_>, at: usize, path: &Path<'_>, reporter: &mut Reporter<'_>) {
+fn name(definition: &Definition<'_>, index: usize, path: &Path<'_>, reporter: &mut Reporter<'_>) {
     let name = definition.name;
     if name.is_empty() {
         let message = "the capability has no name, so no flavor and no machine type can refer to \
@@ -33,7 +35,7 @@ fn name(definition: &Definition<'_>, at: usize, path: &Path<'_>, reporter: &mut 
         reporter.report(
             FindingBuilder::new(name.span, path, message)
                 .error(ErrorType::Required)
-                .needs(path.index(at).field("name"))
+                .needs(path.index(index).field("name"))
                 .help("set `name`"),
         );
     } else if let Some(fault) = unprefixed_fault(*name) {

@@ -1,8 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
 use crate::check::rules::capability::missing_definition;
-use crate::check::rules::messages;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -18,12 +16,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if vocabulary.is_empty() || vocabulary.get(ARCHITECTURE).is_some() {
         return;
     }
-    let spec = Path::new("spec");
     let near = messages::closest_match(ARCHITECTURE, vocabulary.names())
         .or_else(|| vocabulary.names().find(|name| *name == "arch"));
     let mut report = FindingBuilder::new(
         view.profile.machine_capabilities.span,
-        spec.field("machineCapabilities").field(ARCHITECTURE),
+        paths::MACHINE_CAPABILITIES.field(ARCHITECTURE),
         "architecture capability is required. Without this capability, images of any architecture \
          would be compatible with every machine type",
     )

@@ -19,10 +19,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         let mut help = if version.architectures.is_empty() {
-            let all = messages::quoted_list(definition.values.iter().map(|value| value.value));
+            let architectures =
+                messages::quoted_list(definition.values.iter().map(|value| value.value));
             format!(
                 "add `capabilityFlavors` with one entry per provider image, such as `- \
-                 architecture: [amd64]`; defined architectures: {all}"
+                 architecture: [amd64]`; defined architectures: {architectures}"
             )
         } else {
             let flavors: Vec<String> = version
@@ -38,8 +39,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if view.old.is_none() && matches!(view.part, ValidatedPart::CloudProfile) {
             help.push_str(
                 ". The API server creates the flavors automatically when you add \
-                 `machineCapabilities` to an existing profile. To validate that update, pass the stored profile with \
-                 `--old`",
+                 `machineCapabilities` to an existing profile. To validate that update, pass the \
+                 stored profile with `--old`",
             );
         }
         reporter.report(

@@ -24,8 +24,7 @@ pub(super) mod unregistered_value;
 pub(super) mod unsupported_architecture;
 pub(super) mod unsupported_legacy_architecture;
 
-use crate::base::model::path::FieldPath;
-use crate::check::rules::{FieldDependencies, FindingBuilder, ProfileView, Rule};
+use crate::check::rules::{FieldDependencies, FindingBuilder, ProfileView, Rule, paths};
 use crate::gardener::capability::worker::{self, WorkerCapability};
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -82,12 +81,8 @@ fn worker_names(view: &ProfileView<'_>) -> impl Iterator<Item = &'static str> {
 /// just be misspelled.
 fn missing_definition(report: FindingBuilder, view: &ProfileView<'_>) -> FindingBuilder {
     let mut definitions = view.vocabulary.definitions().iter();
-    let unnamed = definitions.position(|definition| definition.name.is_empty());
-    unnamed.into_iter().fold(report, |report, at| {
-        report.needs(
-            FieldPath::from("spec.machineCapabilities")
-                .index(at)
-                .field("name"),
-        )
-    })
+    match definitions.position(|definition| definition.name.is_empty()) {
+        Some(index) => report.needs(paths::MACHINE_CAPABILITIES.index(index).field("name")),
+        None => report,
+    }
 }

@@ -1,7 +1,6 @@
 use std::collections::BTreeMap;
 
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 use crate::edit::remove_list_item;
 
 rule!(
@@ -14,10 +13,8 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let list = spec.field("machineCapabilities");
     for definition in view.vocabulary.definitions() {
-        let path = list.field(*definition.name);
+        let path = paths::MACHINE_CAPABILITIES.field(*definition.name);
         let mut first = BTreeMap::new();
         let spans: Vec<_> = definition.values.iter().map(|value| value.span).collect();
         for (k, value) in definition.values.iter().enumerate() {
@@ -25,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             if earlier == value.span {
                 continue;
             }
-            let mut report = FindingBuilder::new(
+            let report = FindingBuilder::new(
                 value.span,
                 path.index(k),
                 format!(
@@ -38,10 +35,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .value(value.value)
             .also(earlier, "first listed here")
             .help("remove the duplicate value");
-            if let Some(edit) = remove_list_item(view.item.text, &spans, k) {
-                report = report.safe_fix("remove the repeated value", vec![edit]);
-            }
-            reporter.report(report);
+            let edit = remove_list_item(view.item.text, &spans, k);
+            reporter.report(report.maybe_safe_fix("remove the repeated value", edit));
         }
     }
 }

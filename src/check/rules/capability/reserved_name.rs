@@ -2,11 +2,10 @@ use std::collections::BTreeMap;
 
 use crate::base::finding::{Edit, ErrorType};
 use crate::base::model::cloudprofile::Capabilities;
-use crate::base::model::path::Path;
 use crate::base::release::Behavior;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, paths, walk};
 use crate::edit::replace_name;
 use crate::gardener::capability::RESERVED_PREFIX as PREFIX;
 
@@ -23,17 +22,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.item.release().has(Behavior::ReservedCapabilityPrefix) {
         return;
     }
-    let spec = Path::new("spec");
-    let list = spec.field("machineCapabilities");
     let mut places = places(view);
     for (i, definition) in view.profile.machine_capabilities.iter().enumerate() {
         let name = definition.name;
-        let Some(rest) = name.strip_prefix(PREFIX) else {
+        let Some(unprefixed) = name.strip_prefix(PREFIX) else {
             continue;
         };
         let mut report = FindingBuilder::new(
             name.span,
-            list.index(i).field("name"),
+            paths::MACHINE_CAPABILITIES.index(i).field("name"),
             format!(
                 "capability `{}` begins with `{PREFIX}`, which is reserved since Gardener {}",
                 *name,
@@ -42,26 +39,29 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         )
         .error(ErrorType::Forbidden)
         .value(*name);
-        let free = view.vocabulary.get(rest).is_none();
-        report = if rest.is_empty() || !free {
+        let is_available = view.vocabulary.get(unprefixed).is_none();
+        report = if unprefixed.is_empty() || !is_available {
             report
                 .help("rename it here, in flavors and machine types, and in `spec.providerConfig`")
         } else {
             report.help(format!(
-                "rename it to `{rest}` everywhere: here, in flavors and machine types, and in \
-                 `spec.providerConfig`"
+                "rename it to `{unprefixed}` everywhere: here, in flavors and machine types, and \
+                 in `spec.providerConfig`"
             ))
         };
         // One fix is enough where the name is defined several times.
         let edits = places
             .remove(*name)
-            .filter(|_| free)
-            .map_or_else(Vec::new, |places| rename(view, &places, *name, rest));
+            .filter(|_| is_available)
+            .map_or_else(Vec::new, |places| rename(view, &places, *name, unprefixed));
         if !edits.is_empty() {
             // The fix is safe: the API server never accepted the old name, so no other object can
             // use it.
             report = report.safe_fix(
-                format!("rename `{}` to `{rest}` everywhere in the profile", *name),
+                format!(
+                    "rename `{}` to `{unprefixed}` everywhere in the profile",
+                    *name
+                ),
                 edits,
             );
         }
@@ -73,23 +73,22 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn places<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
     let (profile, tree) = (view.written, &view.item.document.tree);
     let mut places: BTreeMap<&str, Vec<Span>> = BTreeMap::new();
-    let mut see = |name: &'t str, span: Span| {
+    let mut record = |name: &'t str, span: Span| {
         if name.starts_with(PREFIX) {
             places.entry(name).or_default().push(span);
         }
     };
-    profile
-        .machine_capabilities
-        .iter()
-        .for_each(|definition| see(definition.name.value, definition.name.span));
-    let mut see_all = |capabilities: &Capabilities<'t>| {
-        capabilities
-            .iter()
-            .for_each(|capability| see(capability.name.value, capability.name.span));
+    for definition in profile.machine_capabilities.iter() {
+        record(definition.name.value, definition.name.span);
+    }
+    let mut record_all = |capabilities: &Capabilities<'t>| {
+        for capability in capabilities {
+            record(capability.name.value, capability.name.span);
+        }
     };
-    walk::flavors(profile, |_, flavor| see_all(&flavor.capabilities));
+    walk::flavors(profile, |_, flavor| record_all(&flavor.capabilities));
     walk::machine_types(profile, |_, machine_type| {
-        see_all(&machine_type.capabilities);
+        record_all(&machine_type.capabilities);
     });
     // This part of `providerConfig` has the same structure for all providers.
     let below = |nodes: Vec<NodeId>, key: &str| {
@@ -113,7 +112,7 @@ fn places<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
         .into_iter()
         .flat_map(|node| tree.entries(node))
     {
-        see(tree.key(entry.key), tree.span(entry.key));
+        record(tree.key(entry.key), tree.span(entry.key));
     }
     places
 }

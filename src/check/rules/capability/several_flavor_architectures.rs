@@ -17,7 +17,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     walk::flavors(view, |path, flavor| {
         let values = declared_values(&flavor.capabilities, ARCHITECTURE);
-        let ([first, .., last], Some(_)) = (values, values.get(1)) else {
+        let [first, .., last] = values else {
             return;
         };
         let names = || values.iter().map(|value| value.value);

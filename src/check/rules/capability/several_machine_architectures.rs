@@ -17,7 +17,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     walk::first_machine_types(view, |path, machine_type| {
         let values = declared_values(&machine_type.capabilities, ARCHITECTURE);
-        let ([first, .., last], Some(_)) = (values, values.get(1)) else {
+        let [first, .., last] = values else {
             return;
         };
         let names = || values.iter().map(|value| value.value);
@@ -34,8 +34,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .value(names().collect::<Vec<_>>().join(", "))
             .help(
-                "keep the architecture that the hardware has; other hardware needs its own \
-                machine type",
+                "keep the architecture that the hardware has; other hardware needs its own machine \
+                 type",
             ),
         );
     });

@@ -49,12 +49,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              {consequence}",
             messages::quoted(*machine_type.name)
         );
-        let at = if capabilities.is_empty() {
+        let span = if capabilities.is_empty() {
             machine_type.at
         } else {
             capabilities.span
         };
-        let report = FindingBuilder::new(at, path.field("capabilities"), message).also(
+        let report = FindingBuilder::new(span, path.field("capabilities"), message).also(
             definition.values_at,
             "several architectures are defined here",
         );
@@ -67,10 +67,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let report = report.help(format!(
             "add `architecture: [{legacy}]` to `capabilities` to match the legacy field"
         ));
-        reporter.report(match declared(view, machine_type, legacy) {
-            Some(edit) => report.unsafe_fix(format!("add `architecture: [{legacy}]`"), vec![edit]),
-            None => report,
-        });
+        let edit = declared(view, machine_type, legacy);
+        reporter.report(report.maybe_unsafe_fix(format!("add `architecture: [{legacy}]`"), edit));
     });
 }
 
@@ -87,19 +85,9 @@ fn declared(view: &ProfileView<'_>, machine_type: &MachineType<'_>, legacy: &str
         return insert_entry_after(tree, text, node, "name", "capabilities", value);
     };
 
-    machine_type
-        .capabilities
-        .iter()
-        .rev()
-        .find_map(|capability| {
-            let before = *capability.name;
-            insert_entry_after(
-                tree,
-                text,
-                capabilities.value,
-                before,
-                ARCHITECTURE,
-                value.clone(),
-            )
-        })
+    let mut siblings = machine_type.capabilities.iter().rev();
+    siblings.find_map(|sibling| {
+        let (map, key) = (capabilities.value, *sibling.name);
+        insert_entry_after(tree, text, map, key, ARCHITECTURE, value.clone())
+    })
 }

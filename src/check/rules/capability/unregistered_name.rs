@@ -1,10 +1,10 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::path::Path;
-use crate::check::rules::capability::missing_definition;
-use crate::check::rules::capability::{worker_capability, worker_names};
+use crate::check::rules::capability::{missing_definition, worker_capability, worker_names};
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::edit::replace_name;
+use crate::gardener::capability::RESERVED_PREFIX;
 
 rule!(
     "capability/unregistered-name",
@@ -14,23 +14,12 @@ rule!(
     "A flavor or machine type uses a capability that `machineCapabilities` does not define."
 );
 
-/// Names that begin with this belong to Gardener.
-const RESERVED: &str = "gardener-";
-
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {
         return;
     }
-    walk::flavors(view, |path, flavor| {
-        check_capabilities(view, path, &flavor.capabilities, reporter);
-    });
-    walk::first_machine_types(view, |path, machine_type| {
-        check_capabilities(
-            view,
-            &path.field("capabilities"),
-            &machine_type.capabilities,
-            reporter,
-        );
+    walk::capability_maps(view, |path, capabilities| {
+        check_capabilities(view, path, capabilities, reporter);
     });
 }
 
@@ -49,14 +38,14 @@ fn check_capabilities(
             continue;
         }
         // Do not suggest a name that would create a duplicate key.
-        let has = |near: &str| {
+        let is_listed = |near: &str| {
             capabilities
                 .iter()
                 .any(|capability| *capability.name == near)
         };
-        let near = messages::closest_unused_match(*name, view.vocabulary.names(), has);
+        let near = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed);
         let worker_capabilities: Vec<&str> = worker_names(view)
-            .filter(|_| name.starts_with(RESERVED))
+            .filter(|_| name.starts_with(RESERVED_PREFIX))
             .collect();
         let mut help = format!(
             "{}the defined capabilities are {}",
@@ -64,8 +53,11 @@ fn check_capabilities(
             messages::quoted_list(view.vocabulary.names())
         );
         if !worker_capabilities.is_empty() {
-            let near =
-                messages::closest_unused_match(*name, worker_capabilities.iter().copied(), has);
+            let near = messages::closest_unused_match(
+                *name,
+                worker_capabilities.iter().copied(),
+                is_listed,
+            );
             help = format!(
                 "{}the worker capabilities are {}",
                 messages::did_you_mean(near),

@@ -17,16 +17,8 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    walk::flavors(view, |path, flavor| {
-        check_capabilities(view, path, &flavor.capabilities, reporter);
-    });
-    walk::first_machine_types(view, |path, machine_type| {
-        check_capabilities(
-            view,
-            &path.field("capabilities"),
-            &machine_type.capabilities,
-            reporter,
-        );
+    walk::capability_maps(view, |path, capabilities| {
+        check_capabilities(view, path, capabilities, reporter);
     });
 }
 
@@ -49,14 +41,14 @@ fn check_capabilities(
             continue;
         }
         let path = path.field(*capability.name);
-        let named: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
+        let listed: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
         for (n, value) in capability
             .values
             .iter()
             .enumerate()
             .filter(|(_, value)| !definition.has(value.value))
         {
-            reporter.report(report(view, definition, &named, value, &path.index(n)));
+            reporter.report(report(view, definition, &listed, value, &path.index(n)));
         }
     }
 }
@@ -104,13 +96,13 @@ fn worker_values(
 fn report(
     view: &ProfileView<'_>,
     definition: &Definition<'_>,
-    named: &BTreeSet<&str>,
+    listed: &BTreeSet<&str>,
     value: &Spanned<&str>,
     path: &Path<'_>,
 ) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let known = || definition.values.iter().map(|value| value.value);
-    let near = messages::closest_unused_match(value.value, known(), |near| named.contains(near));
+    let near = messages::closest_unused_match(value.value, known(), |near| listed.contains(near));
     let message = format!(
         "Unsupported value: {}: capability {name} does not define this value",
         value.value

@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 use crate::gardener::capability::ARCHITECTURE;
 
 use super::architecture;
@@ -15,38 +14,25 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    for value in view
-        .vocabulary
-        .architectures()
+    let values = view.vocabulary.architectures();
+    let is_defined = |name: &str| values.iter().any(|value| value.value == name);
+    for value in values
         .iter()
         .filter(|value| !architecture::is_known(value.value))
     {
-        let has = |near: &str| {
-            view.vocabulary
-                .architectures()
-                .iter()
-                .any(|value| value.value == near)
-        };
-        let near = architecture::near(value.value).filter(|near| !has(near));
-        reporter.report(edit::write_instead(
-            FindingBuilder::new(
-                value.span,
-                spec.field("machineCapabilities").field(ARCHITECTURE),
-                format!(
-                    "Gardener does not support architecture {}",
-                    messages::quoted(value.value)
-                ),
-            )
+        let near = architecture::near(value.value).filter(|near| !is_defined(near));
+        let path = paths::MACHINE_CAPABILITIES.field(ARCHITECTURE);
+        let message = format!(
+            "Gardener does not support architecture {}",
+            messages::quoted(value.value)
+        );
+        let report = FindingBuilder::new(value.span, path, message)
             .error(ErrorType::Invalid)
             .value(value.value)
             .help(format!(
                 "{}the architectures are `amd64` and `arm64`",
                 messages::did_you_mean(near)
-            )),
-            view.item.text,
-            *value,
-            near,
-        ));
+            ));
+        reporter.report(edit::write_instead(report, view.item.text, *value, near));
     }
 }

@@ -71,14 +71,14 @@ fn image_version(
                 ),
             )
         };
-        let has = |near: &str| {
+        let is_listed = |near: &str| {
             version
                 .architectures
                 .iter()
                 .any(|value| value.value == near)
         };
         let near = architecture::near(value.value)
-            .filter(|near| architecture::is_allowed(view.vocabulary, near) && !has(near));
+            .filter(|near| architecture::is_allowed(view.vocabulary, near) && !is_listed(near));
         let mut report = FindingBuilder::new(value.span, path.index(n), message)
             .error(ErrorType::NotSupported)
             .value(value.value)

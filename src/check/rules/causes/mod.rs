@@ -32,33 +32,25 @@ pub fn link_causes<'f, 's: 'f>(
         .collect();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
     let mut objects: BTreeMap<SubjectId, Vec<usize>> = BTreeMap::new();
-    for (at, finding) in findings.iter().enumerate() {
+    for (index, finding) in findings.iter().enumerate() {
         if finding.severity == Severity::Error {
             let object = finding.subject_id();
-            objects.entry(object).or_default().push(at);
+            objects.entry(object).or_default().push(index);
         }
     }
     for (object, positions) in objects.iter().filter(|(_, errors)| errors.len() > 1) {
         let origin = object_files.get(object).copied();
-        let errors = positions.iter().filter_map(|at| findings.get(*at));
+        let errors = positions.iter().filter_map(|index| findings.get(*index));
         let mut object_errors = ObjectErrors::new(
             errors
                 .map(|error| LocatedError::new(error, origin, &files))
                 .collect(),
         );
         let causes: Vec<Option<FindingCause>> = (0..positions.len())
-            .map(|at| {
-                let cause = object_errors.cause_of(at)?;
-                Some(FindingCause {
-                    subject: None,
-                    rule: cause.rule,
-                    field: cause.field.clone(),
-                    place: cause.place,
-                })
-            })
+            .map(|index| object_errors.cause_of(index).map(to_cause))
             .collect();
-        for (at, cause) in positions.iter().zip(causes) {
-            if let Some(finding) = findings.get_mut(*at) {
+        for (index, cause) in positions.iter().zip(causes) {
+            if let Some(finding) = findings.get_mut(*index) {
                 finding.cause = cause;
             }
         }
@@ -74,35 +66,43 @@ fn link_inherited(findings: &mut [Finding]) {
         return;
     }
     let mut parent_errors: BTreeMap<(&str, Place), Vec<usize>> = BTreeMap::new();
-    for (at, finding) in findings.iter().enumerate() {
+    for (index, finding) in findings.iter().enumerate() {
         if is_error(&finding) && !finding.inherited {
             let key = (finding.rule, finding.place);
-            parent_errors.entry(key).or_default().push(at);
+            parent_errors.entry(key).or_default().push(index);
         }
     }
-    let follows = |finding: &Finding| {
+    let find_cause = |finding: &Finding| {
         let same = parent_errors.get(&(finding.rule, finding.place))?;
-        let all = || same.iter().filter_map(|at| findings.get(*at));
-        let mut alike =
-            all().filter(|other| spec_relative(&other.field) == spec_relative(&finding.field));
-        let cause = alike.next().or_else(|| all().next())?;
+        let candidates = || same.iter().filter_map(|index| findings.get(*index));
+        let mut alike = candidates()
+            .filter(|other| spec_relative(&other.field) == spec_relative(&finding.field));
+        let cause = alike.next().or_else(|| candidates().next())?;
         Some(FindingCause {
             subject: Some(Arc::clone(&cause.subject)),
-            rule: cause.rule,
-            field: cause.field.clone(),
-            place: cause.place,
+            ..to_cause(cause)
         })
     };
-    let found: Vec<(usize, FindingCause)> = findings
+    let causes: Vec<(usize, FindingCause)> = findings
         .iter()
         .enumerate()
         .filter(|(_, finding)| finding.inherited && is_error(finding))
-        .filter_map(|(at, finding)| Some((at, follows(finding)?)))
+        .filter_map(|(index, finding)| Some((index, find_cause(finding)?)))
         .collect();
-    for (at, cause) in found {
-        if let Some(finding) = findings.get_mut(at) {
+    for (index, cause) in causes {
+        if let Some(finding) = findings.get_mut(index) {
             finding.cause = Some(cause);
         }
+    }
+}
+
+/// Refers to `finding` as a cause in the same object.
+fn to_cause(finding: &Finding) -> FindingCause {
+    FindingCause {
+        subject: None,
+        rule: finding.rule,
+        field: finding.field.clone(),
+        place: finding.place,
     }
 }
 
@@ -154,6 +154,12 @@ impl<'f> LocatedError<'f> {
             .value
             .as_deref()
             .filter(|value| !value.is_empty())
+    }
+
+    /// The fields that the error depends on.
+    fn dependencies(&self) -> Vec<SharedLocation> {
+        let paths = self.finding.needs.iter().cloned();
+        paths.map(SharedLocation::At).collect()
     }
 
     /// Returns the entries of `list` that the error is in. With `related`, its labels count too.
@@ -220,18 +226,18 @@ impl<'f> ObjectErrors<'f> {
             indexes: BTreeMap::new(),
             left: COMPARISONS,
         };
-        for (at, located) in all.iter().enumerate() {
+        for (index, located) in all.iter().enumerate() {
             let (finding, field) = (located.finding, located.field());
             let place = finding.place;
             let rule_errors = object_errors.by_rule.entry(finding.rule).or_default();
-            rule_errors.push((place, at));
+            rule_errors.push((place, index));
             match finding.error_type {
                 Some(ErrorType::Required) => {
-                    object_errors.missing.entry((field, place)).or_insert(at);
+                    object_errors.missing.entry((field, place)).or_insert(index);
                 }
                 Some(ErrorType::Invalid) => {
                     let key = (field, place, finding.rule);
-                    object_errors.unreadable.entry(key).or_insert(at);
+                    object_errors.unreadable.entry(key).or_insert(index);
                 }
                 _ => {}
             }
@@ -244,20 +250,20 @@ impl<'f> ObjectErrors<'f> {
         object_errors
     }
 
-    fn cause_of(&mut self, at: usize) -> Option<&'f Finding> {
-        let finding = self.all.get(at)?.finding;
-        if let Some(cause) = self.same_field_cause(at) {
+    fn cause_of(&mut self, index: usize) -> Option<&'f Finding> {
+        let finding = self.all.get(index)?.finding;
+        if let Some(cause) = self.same_field_cause(index) {
             return Some(cause);
         }
         let (_, rows) = CAUSES.iter().find(|(rule, _)| rule.name == finding.rule)?;
         rows.iter()
-            .find_map(|(rule, place)| self.nearest(at, rule.name, *place))
+            .find_map(|(rule, place)| self.nearest(index, rule.name, *place))
     }
 
     /// Finds a more basic error on the same field: `Required` explains any other error, and
     /// `Invalid` explains `NotSupported`.
-    fn same_field_cause(&self, at: usize) -> Option<&'f Finding> {
-        let located = self.all.get(at)?;
+    fn same_field_cause(&self, index: usize) -> Option<&'f Finding> {
+        let located = self.all.get(index)?;
         let (finding, field) = (located.finding, located.field());
         let missing = self.missing.get(&(field, finding.place));
         let missing = missing.filter(|_| finding.error_type != Some(ErrorType::Required));
@@ -269,17 +275,17 @@ impl<'f> ObjectErrors<'f> {
     /// Returns the closest error of `rule` with the given relation.
     fn nearest(
         &mut self,
-        at: usize,
+        position: usize,
         rule: &'static str,
-        place: CauseRelation,
+        relation: CauseRelation,
     ) -> Option<&'f Finding> {
         let rule_errors = self.by_rule.get(rule)?;
         let all = &self.all;
-        let located = all.get(at)?;
-        let index = self.indexes.entry((rule, place)).or_insert_with(|| {
+        let located = all.get(position)?;
+        let index = self.indexes.entry((rule, relation)).or_insert_with(|| {
             let mut index: BTreeMap<RelationKey<'f>, Errors> = BTreeMap::new();
             for error in rule_errors {
-                let keys = all.get(error.1).map(|cause| place.cause_keys(cause));
+                let keys = all.get(error.1).map(|cause| relation.cause_keys(cause));
                 for key in keys.into_iter().flatten() {
                     index.entry(key).or_default().push(*error);
                 }
@@ -287,39 +293,39 @@ impl<'f> ObjectErrors<'f> {
             index
         });
         let here = located.finding.place;
-        let mut found: Option<(Place, usize)> = None;
-        for key in place.consequence_keys(located) {
+        let mut closest: Option<(Place, usize)> = None;
+        for key in relation.consequence_keys(located) {
             let Some(errors) = index.get(&key) else {
                 continue;
             };
-            let one = if place.is_alike() {
-                let like = |(_, cause): &&(Place, usize)| {
+            let candidate = if relation.is_alike() {
+                let is_similar = |(_, cause): &&(Place, usize)| {
                     let values = all
                         .get(*cause)
                         .and_then(LocatedError::value)
                         .zip(located.value());
                     self.left = self.left.saturating_sub(1);
                     self.left > 0
-                        && values.is_some_and(|(a, b)| match place {
+                        && values.is_some_and(|(a, b)| match relation {
                             CauseRelation::OneTypo => differs_by_one_typo(a, b),
                             _ => near(a, [b]).is_some(),
                         })
                 };
                 errors
                     .iter()
-                    .filter(like)
+                    .filter(is_similar)
                     .min_by_key(|error| distance(error.0, here))
             } else {
-                let behind = errors.partition_point(|error| error.0 < here);
-                let around = errors.iter().skip(behind.saturating_sub(1)).take(2);
+                let after = errors.partition_point(|error| error.0 < here);
+                let around = errors.iter().skip(after.saturating_sub(1)).take(2);
                 around.min_by_key(|error| distance(error.0, here))
             };
-            found = found
+            closest = closest
                 .into_iter()
-                .chain(one.copied())
+                .chain(candidate.copied())
                 .min_by_key(|error| distance(error.0, here));
         }
-        Some(all.get(found?.1)?.finding)
+        Some(all.get(closest?.1)?.finding)
     }
 }
 
@@ -345,10 +351,10 @@ fn spec_relative(field: &FieldPath) -> &[PathStep] {
 
 /// The path up to the element of a list.
 fn element(steps: &[PathStep], list: &str) -> Option<FieldPath> {
-    let at = steps
+    let index = steps
         .windows(2)
-        .position(|two| two[0].name() == Some(list) && matches!(two[1], PathStep::Index(_)))?;
-    Some(FieldPath::of(&steps[..at + 2]))
+        .position(|pair| pair[0].name() == Some(list) && matches!(pair[1], PathStep::Index(_)))?;
+    Some(FieldPath::of(&steps[..index + 2]))
 }
 
 fn prefixes(steps: &[PathStep]) -> impl Iterator<Item = FieldPath> {
@@ -362,16 +368,16 @@ impl CauseRelation {
 
     /// The index keys of a potential cause. Empty if it cannot have this relation.
     fn cause_keys<'f>(self, cause: &LocatedError<'f>) -> Vec<RelationKey<'f>> {
-        let at = cause.field();
-        let last = || at.last().and_then(PathStep::name);
+        let field = cause.field();
+        let last = || field.last().and_then(PathStep::name);
         let is_missing = cause.finding.error_type == Some(ErrorType::Required);
         let any = |is: bool| is.then_some(SharedLocation::Any).into_iter().collect();
-        let spots: Vec<SharedLocation> = match self {
-            Self::Near => prefixes(at)
+        let locations: Vec<SharedLocation> = match self {
+            Self::Near => prefixes(field)
                 .map(SharedLocation::Below)
-                .chain([SharedLocation::At(FieldPath::of(at))])
+                .chain([SharedLocation::At(FieldPath::of(field))])
                 .collect(),
-            Self::Beside => at
+            Self::Beside => field
                 .split_last()
                 .map(|(_, entry)| SharedLocation::At(FieldPath::of(entry)))
                 .into_iter()
@@ -386,10 +392,10 @@ impl CauseRelation {
             }
             Self::Shown => {
                 let bytes = cause.shown.first().cloned();
-                let spot = bytes.map(|(text, path)| SharedLocation::Bytes(text, path));
-                spot.into_iter().collect()
+                let location = bytes.map(|(text, path)| SharedLocation::Bytes(text, path));
+                location.into_iter().collect()
             }
-            Self::Place(list) => element(at, list)
+            Self::Place(list) => element(field, list)
                 .map(SharedLocation::At)
                 .into_iter()
                 .collect(),
@@ -406,25 +412,19 @@ impl CauseRelation {
             Self::Value | Self::Alike | Self::OneTypo | Self::Unnamed | Self::Ending(_) => {
                 any(true)
             }
-            Self::Needs => cause
-                .finding
-                .needs
-                .iter()
-                .cloned()
-                .map(SharedLocation::At)
-                .collect(),
+            Self::Needs => cause.dependencies(),
             Self::Empty => any(cause.value().is_none()),
-            Self::In(list) => any(at.first().and_then(PathStep::name) == Some(list)),
+            Self::In(list) => any(field.first().and_then(PathStep::name) == Some(list)),
             Self::Lacks(name) => any(is_missing && last() == Some(name)),
         };
-        self.with_value(spots, cause)
+        self.with_value(locations, cause)
     }
 
     /// The keys under which a consequence looks up its cause.
     fn consequence_keys<'f>(self, located: &LocatedError<'f>) -> Vec<RelationKey<'f>> {
         let field = located.field();
         let any = |is: bool| is.then_some(SharedLocation::Any).into_iter().collect();
-        let spots: Vec<SharedLocation> = match self {
+        let locations: Vec<SharedLocation> = match self {
             Self::Near => prefixes(field)
                 .map(SharedLocation::At)
                 .chain([SharedLocation::Below(FieldPath::of(field))])
@@ -453,13 +453,7 @@ impl CauseRelation {
             Self::Entry(list) | Self::Same(list) | Self::Like(list) | Self::Nameless(list) => {
                 located.elements(list, true)
             }
-            Self::Needs => located
-                .finding
-                .needs
-                .iter()
-                .cloned()
-                .map(SharedLocation::At)
-                .collect(),
+            Self::Needs => located.dependencies(),
             Self::Unnamed => any(located.finding.value.as_deref() == Some("")),
             Self::Ending(end) => any(field.ends_with(FieldPath::from(end).steps())),
             Self::At(_)
@@ -470,13 +464,13 @@ impl CauseRelation {
             | Self::In(_)
             | Self::Lacks(_) => any(true),
         };
-        self.with_value(spots, located)
+        self.with_value(locations, located)
     }
 
     /// Adds the value to the keys, for relations that require equal values.
     fn with_value<'f>(
         self,
-        spots: Vec<SharedLocation>,
+        locations: Vec<SharedLocation>,
         located: &LocatedError<'f>,
     ) -> Vec<RelationKey<'f>> {
         let value = match self {
@@ -488,7 +482,10 @@ impl CauseRelation {
             }
             _ => None,
         };
-        spots.into_iter().map(|spot| (spot, value)).collect()
+        locations
+            .into_iter()
+            .map(|location| (location, value))
+            .collect()
     }
 }
 

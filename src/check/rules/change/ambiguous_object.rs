@@ -13,7 +13,7 @@ rule!(
 const SHOWN: usize = 5;
 
 fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
-    let Some((first, rest)) = ambiguous.new.split_first() else {
+    let Some((first, others)) = ambiguous.new.split_first() else {
         return;
     };
     let meta = &first.object.meta;
@@ -48,7 +48,7 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
         },
     );
     let stored = ambiguous.old.iter().map(|item| (item, "stored here"));
-    for (item, text) in rest
+    for (item, text) in others
         .iter()
         .map(|item| (item, "also defined here"))
         .chain(stored)

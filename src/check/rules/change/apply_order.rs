@@ -58,7 +58,9 @@ pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Find
         "{} is accepted with the old profile, but not with the new one",
         messages::describe_object(item)
     );
-    let report = FindingBuilder::new(item.name_at().span, "", message)
-        .help("if both changes are intended, apply this object first and change the profile in a second pull request");
+    let report = FindingBuilder::new(item.name_at().span, "", message).help(
+        "if both changes are intended, apply this object first and change the profile in a \
+         second pull request",
+    );
     RULE.reporter_of(item, out).report(report);
 }

@@ -1,7 +1,6 @@
 use crate::analysis::uses::in_use::ConflictingChange;
-use crate::base::model::path::Path;
 use crate::check::rules::change::users;
-use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
 rule!(
     "change/claimed-image",
@@ -18,26 +17,18 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         else {
             continue;
         };
-        let Some(index) = view
-            .profile
-            .machine_images
-            .iter()
-            .position(|candidate| *candidate.name == *image)
-        else {
+        let mut images = view.profile.machine_images.iter().enumerate();
+        let Some((index, entry)) = images.find(|(_, entry)| *entry.name == *image) else {
             continue;
         };
-        let at = view.profile.machine_images[index].name.span;
-        let field = Path::new("spec");
-        let field = field.field("machineImages");
-        let field = field.index(index);
         let verb = if users.len() == 1 {
             "defines"
         } else {
             "define"
         };
         let report = FindingBuilder::new(
-            at,
-            field.field("name"),
+            entry.name.span,
+            paths::MACHINE_IMAGES.index(index).field("name"),
             format!(
                 "the update adds image {}, but {} already {verb} an image with this name: the \
                  API server rejects the update",
@@ -49,7 +40,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(
             users::label_references(report, &users, "already defined here").help(
                 "first remove the image from the NamespacedCloudProfile, or use a different name \
-             here",
+                 here",
             ),
         );
     }

@@ -1,7 +1,7 @@
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::Path;
-use crate::base::source::Place;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, messages, walk};
+use crate::check::rules::{
+    FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk,
+};
 
 rule!(
     "change/dropped-vocabulary",
@@ -17,7 +17,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         return;
     }
     let (flavors, types) = users(view.written);
-    let left = if flavors + types == 0 {
+    let remaining = if flavors + types == 0 {
         String::new()
     } else {
         let (flavors, types) = (
@@ -26,24 +26,17 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         );
         format!(" (this file sets them on {flavors} and {types})")
     };
-    let spec = Path::new("spec");
     reporter.report(
         FindingBuilder::new(
             view.written.machine_capabilities.span,
-            spec.field("machineCapabilities"),
+            paths::MACHINE_CAPABILITIES,
             format!(
                 "the update removes `machineCapabilities`, so the API server silently removes all \
-                 `capabilityFlavors` and `capabilities`{left}. Images are then matched by \
+                 `capabilityFlavors` and `capabilities`{remaining}. Images are then matched by \
                  architecture only"
             ),
         )
-        .also_in(
-            Place {
-                file: old.item.file,
-                span: vocabulary.span,
-            },
-            "the stored definitions",
-        )
+        .also_in_object(old.item, vocabulary.span, "the stored definitions")
         .help(format!(
             "keep the definitions of {}. If you want to match by architecture only, remove any \
              `capabilityFlavors` and `capabilities` from the manifest too",

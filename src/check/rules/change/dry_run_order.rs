@@ -1,7 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::Finding;
-use crate::base::model::path::FieldPath;
 use crate::check::rules::FindingBuilder;
 use crate::check::rules::change::apply_order::describe_steps;
 
@@ -34,12 +33,8 @@ pub(crate) fn report(
                   change is applied";
     let report = match rejection {
         Some(rejection) => {
-            let field = rejection.field.below(&item.object.prefix);
-            FindingBuilder::new(
-                rejection.place.span,
-                FieldPath::of(field.unwrap_or_default()),
-                format!("{prefix}. At that point, {}", rejection.message),
-            )
+            let message = format!("{prefix}. At that point, {}", rejection.message);
+            FindingBuilder::for_finding(item, rejection, message)
         }
         None => FindingBuilder::new(
             item.name_at().span,

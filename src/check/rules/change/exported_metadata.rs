@@ -3,6 +3,7 @@ use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::path::FieldPath;
 use crate::check::rules::FindingBuilder;
+use crate::gardener::apply::field_at;
 
 rule!(
     "change/exported-metadata",
@@ -35,18 +36,16 @@ pub(crate) fn report(
     };
     let version = *metadata.field("resourceVersion").string();
     let stored = export.map_or("", |export| {
-        *export
-            .cursor()
-            .field("metadata")
-            .field("resourceVersion")
-            .string()
+        *field_at(export.cursor(), "metadata.resourceVersion").string()
     });
     if !version.is_empty() {
         let is_stale = !stored.is_empty() && stored != version;
         let message = if is_stale {
-            "the apply fails with a conflict, because the stored object has a different `resourceVersion`"
+            "the apply fails with a conflict, because the stored object has a different \
+             `resourceVersion`"
         } else {
-            "the apply fails with a conflict if the object has been modified since this `resourceVersion` was exported"
+            "the apply fails with a conflict if the object has been modified since this \
+             `resourceVersion` was exported"
         };
         add("resourceVersion", is_stale, message);
     }

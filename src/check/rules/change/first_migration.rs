@@ -1,6 +1,6 @@
-use crate::base::model::path::Path;
-use crate::base::source::Place;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, messages, walk};
+use crate::check::rules::{
+    FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk,
+};
 
 rule!(
     "change/first-migration",
@@ -30,27 +30,24 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     );
     let create_fails = "Creating the profile from this file would fail because flavors are \
         missing";
-    let what = match (versions, types) {
+    let conversion = match (versions, types) {
         (0, 0) => return,
         (0, _) => types_get,
         (_, 0) => format!("{versions_get}. {create_fails}"),
         _ => format!("{versions_get}, and {types_get}. {create_fails}"),
     };
-    let spec = Path::new("spec");
     reporter.report(
         FindingBuilder::new(
             view.written.machine_capabilities.span,
-            spec.field("machineCapabilities"),
+            paths::MACHINE_CAPABILITIES,
             format!(
                 "the update adds `machineCapabilities` to a CloudProfile that had none. The API \
-                 server converts the profile: {what}"
+                 server converts the profile: {conversion}"
             ),
         )
-        .also_in(
-            Place {
-                file: old.item.file,
-                span: old.profile.at,
-            },
+        .also_in_object(
+            old.item,
+            old.profile.at,
             "the stored profile has no `machineCapabilities`",
         )
         .help(
@@ -60,10 +57,10 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     );
 }
 
-fn gets(number: usize, what: &str) -> String {
+fn gets(number: usize, noun: &str) -> String {
     format!(
         "{} {}",
-        messages::pluralize(number, what),
+        messages::pluralize(number, noun),
         if number == 1 { "gets" } else { "get" }
     )
 }

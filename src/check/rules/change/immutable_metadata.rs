@@ -1,10 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::ErrorType;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::object::ObjectMeta;
-use crate::base::model::path::Path;
-use crate::base::source::{Place, Span};
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages};
+use crate::base::model::cursor::Spanned;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages, paths};
 
 rule!(
     "change/immutable-metadata",
@@ -16,75 +13,50 @@ rule!(
     Part
 );
 
-/// A field of the metadata in the new and in the stored object.
-struct MetadataField {
-    name: &'static str,
-    new: String,
-    old: String,
-    at: Span,
-    old_at: Span,
-}
-
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some(stored) = view.old else { return };
     let (new, old) = (&view.item.object.meta, &stored.object.meta);
-    let text = |name, new: Spanned<&str>, old: Spanned<&str>| MetadataField {
-        name,
-        new: (*new).to_owned(),
-        old: (*old).to_owned(),
-        at: new.span,
-        old_at: old.span,
-    };
-    let mut changed = vec![text("name", new.name, old.name)];
+    let mut fields = vec![("name", new.name, old.name)];
     // The API server clears the namespace of a cluster-scoped object.
     if view.item.object.kind.namespaced() {
-        changed.push(text("namespace", new.namespace, old.namespace));
+        fields.push(("namespace", new.namespace, old.namespace));
     }
     // An omitted UID is taken from the stored object.
-    let uid = |meta: &ObjectMeta<'_>| meta.uid().value.unwrap_or_default().to_owned();
-    if !uid(new).is_empty() {
-        changed.push(MetadataField {
-            name: "uid",
-            new: uid(new),
-            old: uid(old),
-            at: new.uid().span,
-            old_at: old.uid().span,
-        });
+    let [new_uid, old_uid] =
+        [new.uid(), old.uid()].map(|uid| Spanned::new(uid.value.unwrap_or_default(), uid.span));
+    if !new_uid.is_empty() {
+        fields.push(("uid", new_uid, old_uid));
     }
-    let metadata = Path::new("metadata");
-    let same = view.item.key() == stored.key();
+    let has_same_key = view.item.key() == stored.key();
     let kind = view.item.object.kind.as_str();
-    let compared = if same {
+    let compared = if has_same_key {
         "the stored object".to_owned()
     } else {
         format!("the manifest was compared with the only stored {kind}")
     };
-    for field in changed.into_iter().filter(|field| field.new != field.old) {
-        let name = field.name;
-        let (from, to) = (messages::quoted(&field.old), messages::quoted(&field.new));
+    for (name, new, old) in fields {
+        if *new == *old {
+            continue;
+        }
+        let (from, to) = (messages::quoted(*old), messages::quoted(*new));
         let help = match name {
             "name" | "namespace" => {
                 format!(
-                    "keep the stored `{name}`. With a different one, `kubectl apply` creates a second object instead of updating this one"
+                    "keep the stored `{name}`. With a different one, `kubectl apply` creates a \
+                     second object instead of updating this one"
                 )
             }
             _ => format!("remove `{name}`: the API server sets it"),
         };
         reporter.report(
             FindingBuilder::new(
-                field.at,
-                metadata.field(name),
+                new.span,
+                paths::METADATA.field(name),
                 format!("`{name}` changes from {from} to {to}, but an update cannot change it"),
             )
             .error(ErrorType::Invalid)
-            .value(field.new)
-            .also_in(
-                Place {
-                    file: stored.file,
-                    span: field.old_at,
-                },
-                compared.as_str(),
-            )
+            .value(*new)
+            .also_in_object(stored, old.span, compared.as_str())
             .help(help),
         );
     }
@@ -99,7 +71,6 @@ fn check_deletion(
     reporter: &mut Reporter<'_>,
 ) {
     let (new, old) = (&view.item.object.meta, &stored.object.meta);
-    let metadata = Path::new("metadata");
     let time = new
         .more()
         .deletion_timestamp
@@ -118,23 +89,17 @@ fn check_deletion(
         ),
         ("deletionGracePeriodSeconds", period, new_period.span),
     ];
-    for (name, value, at) in deletion_fields {
+    for (name, value, span) in deletion_fields {
         let Some(value) = value else { continue };
         let message = format!(
             "`{name}` is {}, but the stored object has none, and an update cannot set it",
             messages::quoted(&value)
         );
         reporter.report(
-            FindingBuilder::new(at, metadata.field(name), message)
+            FindingBuilder::new(span, paths::METADATA.field(name), message)
                 .error(ErrorType::Invalid)
                 .value(value)
-                .also_in(
-                    Place {
-                        file: stored.file,
-                        span: old.name.span,
-                    },
-                    label,
-                )
+                .also_in_object(stored, old.name.span, label)
                 .help(format!(
                     "remove `{name}`: the API server sets it when the object is deleted"
                 )),
@@ -144,9 +109,6 @@ fn check_deletion(
 
 /// Reads `deletionGracePeriodSeconds`, which is not part of the model.
 fn grace_period(item: &DecodedObject<'_>) -> Spanned<Option<i64>> {
-    let object = Cursor::new(&item.document.tree, item.text, item.object.node);
-    object
-        .field("metadata")
-        .field("deletionGracePeriodSeconds")
-        .integer()
+    let metadata = item.cursor().field("metadata");
+    metadata.field("deletionGracePeriodSeconds").integer()
 }

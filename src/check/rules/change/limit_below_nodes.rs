@@ -1,5 +1,4 @@
 use crate::analysis::uses::in_use::ConflictingChange;
-use crate::base::model::path::Path;
 use crate::base::release::Behavior;
 use crate::check::rules::change::users;
 use crate::check::rules::{FindingBuilder, ReferencesView, Reporter};
@@ -18,58 +17,47 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         else {
             continue;
         };
-        let most = users
+        let max_nodes = users
             .iter()
-            .map(|user| {
-                if let ConflictingChange::Limit { nodes, .. } = user.what {
-                    nodes
-                } else {
-                    0
-                }
+            .map(|user| match user.what {
+                ConflictingChange::Limit { nodes, .. } => nodes,
+                _ => 0,
             })
             .max()
             .unwrap_or(*limit);
-        if !view.stored.release().has(Behavior::LimitBelowPoolMaximum) {
-            let message = format!(
-                "the node limit becomes {limit}, but {} can reach {most} nodes. A limit below the \
-                 pool maximums {}",
-                users::format_users(&users),
-                Behavior::LimitBelowPoolMaximum.requirement()
-            );
-            let report = FindingBuilder::new(
-                view.profile.max_nodes_total.span,
-                "spec.limits.maxNodesTotal",
-                message,
+        let (message, help) = if view.stored.release().has(Behavior::LimitBelowPoolMaximum) {
+            let nodes = if *limit == 1 { "node" } else { "nodes" };
+            (
+                format!(
+                    "the limit of {limit} {nodes} is too low for {}, whose pool minimums add up to \
+                     {}{max_nodes}",
+                    users::format_users(&users),
+                    if users.len() == 1 { "" } else { "as much as " }
+                ),
+                format!(
+                    "set the limit to at least {max_nodes}, or first lower the pool minimums; \
+                     maximums may exceed the limit"
+                ),
             )
+        } else {
+            (
+                format!(
+                    "the node limit becomes {limit}, but {} can reach {max_nodes} nodes. A limit \
+                     below the pool maximums {}",
+                    users::format_users(&users),
+                    Behavior::LimitBelowPoolMaximum.requirement()
+                ),
+                format!("set the limit to at least {max_nodes}, or shrink the pools first"),
+            )
+        };
+        let span = view.profile.max_nodes_total.span;
+        let report = FindingBuilder::new(span, "spec.limits.maxNodesTotal", message)
             .value(limit)
-            .help(format!(
-                "set the limit to at least {most}, or shrink the pools first"
-            ));
-            reporter.report(users::label_references(
-                report,
-                &users,
-                "these pools exceed the limit",
-            ));
-            continue;
-        }
-        let nodes = if *limit == 1 { "node" } else { "nodes" };
-        let spec = Path::new("spec");
-        let report = FindingBuilder::new(
-            view.profile.max_nodes_total.span,
-            spec.field("limits").field("maxNodesTotal"),
-            format!(
-                "the limit of {limit} {nodes} is too low for {}, whose pool minimums add up to \
-                 {}{most}",
-                users::format_users(&users),
-                if users.len() == 1 { "" } else { "as much as " },
-            ),
-        )
-        .value(limit);
-        reporter.report(
-            users::label_references(report, &users, "these pools exceed the limit").help(format!(
-                "set the limit to at least {most}, or first lower the pool minimums; maximums may \
-                 exceed the limit"
-            )),
-        );
+            .help(help);
+        reporter.report(users::label_references(
+            report,
+            &users,
+            "these pools exceed the limit",
+        ));
     }
 }

@@ -1,6 +1,4 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::base::source::Place;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile};
 
 rule!(
@@ -20,11 +18,10 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     if to >= from {
         return;
     }
-    let spec = Path::new("spec");
     reporter.report(
         FindingBuilder::new(
             new.span,
-            spec.field("limits").field("maxNodesTotal"),
+            "spec.limits.maxNodesTotal",
             format!(
                 "the update lowers the node limit from {from} to {to}, but the limit can only be \
                  raised, because Shoots may already have more than {to} nodes"
@@ -32,16 +29,9 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         )
         .error(ErrorType::Invalid)
         .value(to)
-        .also_in(
-            Place {
-                file: old.item.file,
-                span: stored.span,
-            },
-            "the stored limit",
-        )
+        .also_in_object(old.item, stored.span, "the stored limit")
         .help(format!(
-            "keep at least {from}; a NamespacedCloudProfile can set a lower limit for \
-            its project"
+            "keep at least {from}; a NamespacedCloudProfile can set a lower limit for its project"
         )),
     );
 }

@@ -1,8 +1,6 @@
 use crate::analysis::uses::in_use::ConflictingChange;
-use crate::base::model::path::Path;
-use crate::base::source::Place;
 use crate::check::rules::change::users;
-use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
 rule!(
     "change/machine-type-in-use",
@@ -19,17 +17,14 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let ConflictingChange::MachineType(name) = first.what else {
             continue;
         };
-        let several = users
-            .iter()
-            .any(|user| !user.user.is_same_object(first.user));
-        let (verb, owner) = if several {
+        let (verb, owner) = if users::has_several_objects(&users) {
             ("use", "these Shoots")
         } else {
             ("uses", "this Shoot")
         };
         let report = FindingBuilder::new(
             view.profile.machine_types.span,
-            Path::new("spec").field("machineTypes"),
+            paths::MACHINE_TYPES,
             format!(
                 "the machine type {} is removed, but {} still {verb} it. The API server accepts \
                  the removal, but then fails with an internal error on every update of {owner}",
@@ -37,13 +32,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
                 users::format_users(&users)
             ),
         )
-        .also_in(
-            Place {
-                file: view.stored.file,
-                span: first.at,
-            },
-            "defined here before the change",
-        );
+        .also_in_object(view.stored, first.at, "defined here before the change");
         reporter.report(
             users::label_references(report, &users, "still used here").help(
                 "first switch these worker pools to a different machine type; until then, set \

@@ -3,7 +3,6 @@ use std::collections::BTreeMap;
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
-use crate::base::source::Place;
 use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, walk};
 
@@ -38,25 +37,22 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                 version.version.span,
                 path,
                 format!(
-                    "{} has already been released (it is classified as {was}), so it cannot become unavailable: Shoots \
-                     may be using it",
+                    "{} has already been released (it is classified as {was}), so it cannot \
+                     become unavailable: Shoots may be using it",
                     owner.version(*version.version)
                 ),
             )
             .error(ErrorType::Forbidden)
             .value(*version.version)
             .also(version.because(), "the first stage starts in the future")
-            .also_in(
-                Place {
-                    file: old.item.file,
-                    span: before.because(),
-                },
+            .also_in_object(
+                old.item,
+                before.because(),
                 format!("the version is classified as {was} in the stored profile"),
             )
             .help(
                 "keep the start of the first lifecycle stage in the past. To withdraw a version, \
-                 classify \
-                 it as `deprecated` or let it expire",
+                 classify it as `deprecated` or let it expire",
             ),
         );
     });

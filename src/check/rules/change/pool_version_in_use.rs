@@ -1,7 +1,6 @@
 use crate::analysis::uses::in_use::ConflictingChange;
-use crate::base::model::path::FieldPath;
 use crate::check::rules::change::users;
-use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
 rule!(
     "change/pool-version-in-use",
@@ -30,9 +29,11 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             },
             users::format_users(&pools)
         );
-        let field = FieldPath::from("spec.kubernetes.versions");
-        reporter.report(FindingBuilder::new(view.profile.kubernetes_versions.span, field, message).help(
-            "set an `expirationDate` now, and remove the version once the pools have been upgraded",
+        let span = view.profile.kubernetes_versions.span;
+        let report = FindingBuilder::new(span, paths::KUBERNETES_VERSIONS, message);
+        reporter.report(report.help(
+            "set an `expirationDate` now, and remove the version once the pools have been \
+             upgraded",
         ));
     }
 }

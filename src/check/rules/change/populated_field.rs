@@ -26,7 +26,8 @@ pub(crate) fn report_removal(
             _ => String::new(),
         };
         let message = format!(
-            "`{name}` is immutable (was {}), and removing it from the manifest resets it to {}{usual}",
+            "`{name}` is immutable (was {}), and removing it from the manifest resets it to \
+             {}{usual}",
             quoted(stored),
             field.describe_default()
         );

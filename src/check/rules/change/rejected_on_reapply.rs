@@ -1,6 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
-use crate::base::model::path::FieldPath;
 use crate::check::rules::FindingBuilder;
 
 rule!(
@@ -12,18 +11,12 @@ rule!(
 );
 
 pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
-    let field = FieldPath::of(
-        rejection
-            .field
-            .below(&item.object.prefix)
-            .unwrap_or_default(),
-    );
     let message = format!(
         "this update is accepted, but applying the same manifest again will fail. The second \
          apply reports: {}",
         rejection.message
     );
-    let report = FindingBuilder::new(rejection.place.span, field, message);
+    let report = FindingBuilder::for_finding(item, rejection, message);
     let help = match rejection.field.last_name() {
         _ if item.body.profile().is_some() => {
             "write the images in the parent's format. The API server converts them only if the \

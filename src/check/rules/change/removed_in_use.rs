@@ -1,9 +1,12 @@
+use std::collections::BTreeSet;
+
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::path::FieldPath;
 use crate::base::release::Behavior;
-use crate::base::source::{Place, Span};
+use crate::base::source::Span;
 use crate::check::rules::change::users;
-use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -19,40 +22,29 @@ rule!(
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
     for users in users::group_by_entry(view.in_use) {
         let Some(first) = users.first() else { continue };
-        let Some((what, field, at)) = removed(view, &users) else {
+        let Some((entry, field, span)) = describe_removal(view.profile, &users) else {
             continue;
         };
-        let all = users::format_users(&users);
-        let several = users
-            .iter()
-            .any(|user| !user.user.is_same_object(first.user));
-        let verb = if several { "use" } else { "uses" };
+        let user_list = users::format_users(&users);
+        let verb = if users::has_several_objects(&users) {
+            "use"
+        } else {
+            "uses"
+        };
         let report = FindingBuilder::new(
-            at,
+            span,
             field,
-            format!("{what} cannot be removed, because {all} still {verb} it"),
+            format!("{entry} cannot be removed, because {user_list} still {verb} it"),
         )
-        .also_in(
-            Place {
-                file: view.stored.file,
-                span: first.at,
-            },
-            "defined here before the change",
-        );
-        let (mut help, behavior) = (
-            help(&first.what).to_owned(),
-            Behavior::RemovableArchitectureCapability,
-        );
-        if matches!(
-            first.what,
-            ConflictingChange::Capability {
-                name: ARCHITECTURE,
-                ..
-            }
-        ) && !view.stored.release().has(behavior)
+        .also_in_object(view.stored, first.at, "defined here before the change");
+        let mut help = help_for(&first.what).to_owned();
+        let behavior = Behavior::RemovableArchitectureCapability;
+        if let ConflictingChange::Capability { name, .. } = first.what
+            && name == ARCHITECTURE
+            && !view.stored.release().has(behavior)
         {
-            help = format!(
-                "{help}; removing an architecture in use {}",
+            help += &format!(
+                "; removing an architecture in use {}",
                 behavior.requirement()
             );
         }
@@ -61,93 +53,64 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Describes the removed entry, and locates the list it was removed from.
-fn removed(
-    view: &ReferencesView<'_>,
+fn describe_removal(
+    profile: &CloudProfile<'_>,
     users: &[&UsageConflict<'_>],
 ) -> Option<(String, FieldPath, Span)> {
-    let (profile, spec) = (view.profile, Path::new("spec"));
-    let image_list = || {
-        (
-            spec.field("machineImages").into(),
-            profile.machine_images.span,
-        )
-    };
-    let (what, (field, at)) = match &users.first()?.what {
-        ConflictingChange::KubernetesVersion(version) => {
-            let field = spec.field("kubernetes").field("versions").into();
-            (
-                format!("Kubernetes version {}", messages::quoted(version)),
-                (field, profile.kubernetes_versions.span),
-            )
-        }
-        ConflictingChange::Image(image) => (
+    let images = &profile.machine_images;
+    match &users.first()?.what {
+        ConflictingChange::KubernetesVersion(version) => Some((
+            format!("Kubernetes version {}", messages::quoted(version)),
+            paths::KUBERNETES_VERSIONS.into(),
+            profile.kubernetes_versions.span,
+        )),
+        ConflictingChange::Image(image) => Some((
             format!("the image {}", messages::quoted(image)),
-            image_list(),
-        ),
+            paths::MACHINE_IMAGES.into(),
+            images.span,
+        )),
         ConflictingChange::ImageVersion { image, version } => {
-            let place = profile
-                .machine_images
-                .iter()
-                .position(|entry| *entry.name == *image)
-                .map(|index| {
-                    let field = spec
-                        .field("machineImages")
-                        .index(index)
-                        .field("versions")
-                        .into();
-                    (field, profile.machine_images[index].versions.span)
-                });
-            (
-                format!(
-                    "version {} of the image {}",
-                    messages::quoted(version),
-                    messages::quoted(image)
-                ),
-                place.unwrap_or_else(image_list),
-            )
+            let entry = format!(
+                "version {} of the image {}",
+                messages::quoted(version),
+                messages::quoted(image)
+            );
+            let Some(index) = images.iter().position(|entry| *entry.name == *image) else {
+                return Some((entry, paths::MACHINE_IMAGES.into(), images.span));
+            };
+            let field = paths::MACHINE_IMAGES.index(index).field("versions").into();
+            Some((entry, field, images[index].versions.span))
         }
         ConflictingChange::Capability { name, .. } => {
-            let values: std::collections::BTreeSet<&str> = users
-                .iter()
-                .filter_map(|user| {
-                    if let ConflictingChange::Capability { values, .. } = &user.what {
-                        Some(values)
-                    } else {
-                        None
-                    }
-                })
-                .flatten()
-                .copied()
-                .collect();
-            let value = if values.len() == 1 {
+            let mut removed: BTreeSet<&str> = BTreeSet::new();
+            for user in users {
+                if let ConflictingChange::Capability { values, .. } = &user.what {
+                    removed.extend(values.iter().copied());
+                }
+            }
+            let noun = if removed.len() == 1 {
                 "the value"
             } else {
                 "the set of values"
             };
-            let field = spec.field("machineCapabilities").into();
-            let at = profile
-                .machine_capabilities
-                .iter()
-                .find(|entry| *entry.name == *name)
-                .map_or(profile.machine_capabilities.span, |entry| entry.name.span);
-            (
-                format!(
-                    "{value} {} of the capability {}",
-                    messages::quoted_list(values),
-                    messages::quoted(name)
-                ),
-                (field, at),
-            )
+            let entry = format!(
+                "{noun} {} of the capability {}",
+                messages::quoted_list(removed),
+                messages::quoted(name)
+            );
+            let definitions = &profile.machine_capabilities;
+            let definition = definitions.iter().find(|entry| *entry.name == *name);
+            let span = definition.map_or(definitions.span, |entry| entry.name.span);
+            Some((entry, paths::MACHINE_CAPABILITIES.into(), span))
         }
         ConflictingChange::ImageAdded(_)
         | ConflictingChange::MachineType(_)
-        | ConflictingChange::Limit { .. } => return None,
-    };
-    Some((what, field, at))
+        | ConflictingChange::Limit { .. } => None,
+    }
 }
 
-fn help(what: &ConflictingChange<'_>) -> &'static str {
-    match what {
+fn help_for(change: &ConflictingChange<'_>) -> &'static str {
+    match change {
         ConflictingChange::Capability { .. } => {
             "first remove the values from the flavors and machine types that use them"
         }

@@ -71,15 +71,9 @@ pub(crate) fn doubt_expired_overrides<'a>(
             && dates.contains(&finding.place.span)
     };
     for rejection in findings.extract_if(.., is_doubtful).collect::<Vec<_>>() {
-        let field = FieldPath::of(
-            rejection
-                .field
-                .below(&new.object.prefix)
-                .unwrap_or_default(),
-        );
-        let report = FindingBuilder::new(
-            rejection.place.span,
-            field,
+        let report = FindingBuilder::for_finding(
+            new,
+            &rejection,
             "the old and the new expiration date are both in the past. The API server may have \
              dropped this expired version from the live object. If the version is still there, \
              the change is rejected",
@@ -112,8 +106,8 @@ pub(crate) fn report_dependency(
         ),
         StoredDependency::SeedOwner => (
             "spec.seedName".into(),
-            "`seedName` cannot be removed. Server-side apply keeps it only if the scheduler set it \
-             before the manifest did"
+            "`seedName` cannot be removed. Server-side apply keeps it only if the scheduler set \
+             it before the manifest did"
                 .to_owned(),
             format!("{EXPORT}, exported with `--show-managed-fields`"),
         ),
@@ -127,15 +121,15 @@ pub(crate) fn report_dependency(
         ),
         StoredDependency::Overlay => (
             "spec.networking.ipFamilies".into(),
-            "IPv6 is rejected if the live Shoot has an overlay network. The webhook keeps that \
-             setting even after it is removed from the manifest"
+            "IPv6 is rejected if the live Shoot has an overlay network. The webhook keeps \
+             that setting even after it is removed from the manifest"
                 .to_owned(),
             format!("set `networking.providerConfig.overlay.enabled: false`, or {EXPORT}"),
         ),
         StoredDependency::RotationPhase(annotation) => (
             FieldPath::from("metadata.annotations").field(annotation),
-            "the API server accepts this operation only in a particular phase of the credentials \
-             rotation, which only the Shoot's status shows"
+            "the API server accepts this operation only in a particular phase of the \
+             credentials rotation, which only the Shoot's status shows"
                 .to_owned(),
             EXPORT.to_owned(),
         ),
@@ -150,16 +144,11 @@ pub(crate) fn report_assumed_version(
     rejection: &Finding,
     out: &mut Vec<Finding>,
 ) {
-    let field = rejection.field.below(&profile.object.prefix);
     let message = format!(
         "a Shoot omits a version. If it runs the default of the old profile, {}",
         rejection.message
     );
-    let report = FindingBuilder::new(
-        rejection.place.span,
-        FieldPath::of(field.unwrap_or_default()),
-        message,
-    )
-    .help("set the version in the Shoot, or supply the live objects with `--stored FILE`");
+    let report = FindingBuilder::for_finding(profile, rejection, message)
+        .help("set the version in the Shoot, or supply the live objects with `--stored FILE`");
     RULE.reporter_of(profile, out).report(report);
 }

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
 use crate::base::model::natural::natural_all;
-use crate::base::source::Place;
 use crate::check::rules::{FindingBuilder, messages};
 
 /// Maximum number of objects listed.
@@ -15,11 +14,11 @@ const SHOWN: usize = 5;
 /// Groups references by entry, each group sorted by kind and name. All values of a capability form
 /// one group.
 pub(super) fn group_by_entry<'g, 'a>(
-    all: &'g [UsageConflict<'a>],
+    conflicts: &'g [UsageConflict<'a>],
 ) -> Vec<Vec<&'g UsageConflict<'a>>> {
     let mut groups: BTreeMap<ConflictingChange<'a>, Vec<&UsageConflict<'a>>> = BTreeMap::new();
-    for one in all {
-        let key = match &one.what {
+    for conflict in conflicts {
+        let key = match &conflict.what {
             ConflictingChange::Capability { name, .. } => ConflictingChange::Capability {
                 name,
                 values: Vec::new(),
@@ -30,7 +29,7 @@ pub(super) fn group_by_entry<'g, 'a>(
             },
             other => other.clone(),
         };
-        groups.entry(key).or_default().push(one);
+        groups.entry(key).or_default().push(conflict);
     }
     for users in groups.values_mut() {
         users.sort_by(|a, b| compare_names(a.user, b.user));
@@ -38,20 +37,27 @@ pub(super) fn group_by_entry<'g, 'a>(
     groups.into_values().collect()
 }
 
+/// Whether the references come from more than one object.
+pub(super) fn has_several_objects(users: &[&UsageConflict<'_>]) -> bool {
+    users
+        .windows(2)
+        .any(|pair| !pair[0].user.is_same_object(pair[1].user))
+}
+
 /// `Shoot garden-x/a (pools blue, green) and NamespacedCloudProfile garden-x/b`
 pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
     let objects: Vec<&[&UsageConflict<'_>]> = users
         .chunk_by(|a, b| a.user.is_same_object(b.user))
         .collect();
-    let several = messages::names_in_several_files(
+    let ambiguous_names = messages::names_in_several_files(
         users
             .iter()
             .map(|user| (messages::describe_object(user.user), user.user.file)),
     );
-    let one = |object: &&[&UsageConflict<'_>]| {
+    let format_object = |object: &&[&UsageConflict<'_>]| {
         let pools: Vec<&str> = object.iter().filter_map(|user| user.pool).collect();
         let mut name = messages::describe_object(object[0].user);
-        if several.contains(&name) {
+        if ambiguous_names.contains(&name) {
             name += &format!(" in {}", object[0].user.source.name());
         }
         let noun = if pools.len() == 1 { "pool" } else { "pools" };
@@ -62,7 +68,11 @@ pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
             format!("{name} ({noun} {pools})")
         }
     };
-    messages::join_with_and(&messages::truncate_list(objects.iter().map(one), SHOWN, ""))
+    messages::join_with_and(&messages::truncate_list(
+        objects.iter().map(format_object),
+        SHOWN,
+        "",
+    ))
 }
 
 fn compare_names(a: &DecodedObject<'_>, b: &DecodedObject<'_>) -> Ordering {
@@ -83,16 +93,12 @@ pub(super) fn label_references(
     users: &[&UsageConflict<'_>],
     text: &str,
 ) -> FindingBuilder {
-    for (number, user) in users.iter().take(SHOWN).enumerate() {
-        let more = users.len().saturating_sub(SHOWN);
-        let rest = match more {
-            1 => ", and in 1 more place".to_owned(),
-            _ => format!(", and in {more} more places"),
-        };
-        let rest = if number + 1 == SHOWN && more > 0 {
-            rest.as_str()
+    let omitted = users.len().saturating_sub(SHOWN);
+    for (index, user) in users.iter().take(SHOWN).enumerate() {
+        let suffix = if index + 1 == SHOWN && omitted > 0 {
+            format!(", and in {}", messages::pluralize(omitted, "more place"))
         } else {
-            ""
+            String::new()
         };
         let stored = match (&user.what, user.written) {
             (
@@ -108,13 +114,7 @@ pub(super) fn label_references(
             }
             _ => String::new(),
         };
-        report = report.also_in(
-            Place {
-                file: user.user.file,
-                span: user.used_at,
-            },
-            format!("{text}{stored}{rest}"),
-        );
+        report = report.also_in_object(user.user, user.used_at, format!("{text}{stored}{suffix}"));
     }
     report
 }

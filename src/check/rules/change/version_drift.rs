@@ -2,7 +2,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
-use crate::base::source::Place;
 use crate::check::rules::FindingBuilder;
 use crate::gardener::apply::VersionField;
 
@@ -28,8 +27,11 @@ pub(crate) fn report_actual(
     );
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(*stored.version)
-        .also_in(Place { file: export.file, span: stored.version.span }, "stored version")
-        .help(format!("if Gardener updated the Shoot during maintenance, set {version} in the manifest to keep that update"));
+        .also_in_object(export, stored.version.span, "stored version")
+        .help(format!(
+            "if Gardener updated the Shoot during maintenance, set {version} in the manifest to \
+             keep that update"
+        ));
     RULE.reporter_of(shoot, out).report(report);
 }
 

@@ -57,11 +57,7 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &DecodedObject<'_>, reporter: 
         );
         let entry = path.index(repeated.index);
         let path = entry.field("type");
-        let report = FindingBuilder::new(repeated.name.span, path, message)
-            .error(ErrorType::Duplicate)
-            .value(*repeated.name)
-            .also(repeated.first.span, "first listed here")
-            .help("remove one of the two");
+        let report = repeated.report(path, message).help("remove one of the two");
         reporter.report(edit::without_repetition(
             report,
             item,

@@ -1,11 +1,70 @@
 //! Requirements for the bastion's machine image, shared by the bastion rules.
 
+use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::{
     CloudProfile, MachineImage, MachineImageVersion, MachineType,
 };
+use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::check::rules::ProfileView;
+use crate::base::model::spelling::near;
+use crate::check::rules::{FindingBuilder, ProfileView, edit, messages, paths};
 use crate::gardener::capability::ARCHITECTURE;
+
+/// Returns the name and version in `spec.bastion.machineImage`.
+pub(in crate::check::rules) fn requested_image<'t>(
+    profile: &CloudProfile<'t>,
+) -> Option<(Spanned<&'t str>, Spanned<Option<&'t str>>)> {
+    profile.bastion.as_ref()?.machine_image
+}
+
+/// Returns the name in `spec.bastion.machineType`.
+pub(in crate::check::rules) fn requested_machine_type<'t>(
+    profile: &CloudProfile<'t>,
+) -> Option<Spanned<&'t str>> {
+    profile.bastion.as_ref()?.machine_type
+}
+
+/// Returns the index of the machine type that `spec.bastion` requests.
+pub(super) fn find_machine_type(profile: &CloudProfile<'_>) -> Option<usize> {
+    let name = requested_machine_type(profile)?;
+    let mut machine_types = profile.machine_types.iter();
+    machine_types.position(|machine_type| *machine_type.name == *name)
+}
+
+/// Reports that `name`, in `spec.bastion.<field>`, is not among the `names` of the profile's list.
+pub(super) fn report_unknown_name(
+    view: &ProfileView<'_>,
+    noun: &str,
+    field: &str,
+    name: Spanned<&str>,
+    names: &Spanned<Vec<&str>>,
+) -> FindingBuilder {
+    let list = format!("{field}s");
+    let message = if name.is_empty() {
+        format!("the bastion's {noun} has no name, so no bastion can start")
+    } else {
+        format!(
+            "{noun} `{}` of the bastion is not in `spec.{list}`, so no bastion can start",
+            *name
+        )
+    };
+    let help = match near(*name, names.iter().copied()) {
+        Some(intended) => format!("did you mean `{intended}`?"),
+        None => format!("use a {noun} listed in this CloudProfile, or add this one"),
+    };
+    let report = FindingBuilder::new(
+        name.span,
+        paths::BASTION.field(field).field("name"),
+        message,
+    )
+    .error(ErrorType::Invalid)
+    .value(*name)
+    .also(names.span, format!("the {noun}s are listed here"))
+    .help(help)
+    .needs(paths::SPEC.field(&list));
+    let intended = messages::unique_closest_match(*name, names.iter().copied());
+    edit::write_instead(report, view.item.text, name, intended)
+}
 
 /// Looks up a machine image by name.
 pub(in crate::check::rules) fn find_image<'a, 't>(
@@ -50,17 +109,8 @@ pub(in crate::check::rules) enum BastionImageProblem<'t> {
 impl<'a, 't> BastionRequirements<'a, 't> {
     /// Collects the requirements. An unknown machine type imposes none.
     pub(in crate::check::rules) fn new(view: &'a ProfileView<'t>) -> Self {
-        let name = view
-            .profile
-            .bastion
-            .as_ref()
-            .and_then(|bastion| bastion.machine_type);
-        let machine_type = name.and_then(|name| {
-            view.profile
-                .machine_types
-                .iter()
-                .find(|machine_type| *machine_type.name == *name)
-        });
+        let machine_type =
+            find_machine_type(view.profile).map(|index| &view.profile.machine_types[index]);
         let architecture = machine_type.map(|machine_type| {
             match view
                 .vocabulary
@@ -107,19 +157,12 @@ impl<'a, 't> BastionRequirements<'a, 't> {
                 .iter()
                 .any(|value| value.value == architecture);
         }
-        let flavors = version
-            .capability_flavors
-            .iter()
-            .flat_map(|flavor| &flavor.capabilities);
-        let mut flavor_architectures = flavors
+        let flavors = version.capability_flavors.iter();
+        flavors
+            .flat_map(|flavor| &flavor.capabilities)
             .filter(|capability| *capability.name == ARCHITECTURE)
-            .flat_map(|capability| capability.values.iter());
-        flavor_architectures.any(|value| value.value == architecture)
-            || self
-                .view
-                .vocabulary
-                .architectures()
-                .iter()
-                .any(|value| value.value == architecture)
+            .flat_map(|capability| capability.values.iter())
+            .chain(self.view.vocabulary.architectures())
+            .any(|value| value.value == architecture)
     }
 }

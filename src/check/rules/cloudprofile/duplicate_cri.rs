@@ -1,6 +1,5 @@
-use crate::base::finding::ErrorType;
 use crate::check::rules::cloudprofile::duplicates;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, walk};
+use crate::check::rules::{ProfileView, Reporter, edit, walk};
 
 rule!(
     "cloudprofile/duplicate-cri",
@@ -23,10 +22,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 image
             );
             let path = cri.index(repeated.index);
-            let report = FindingBuilder::new(repeated.name.span, path, message)
-                .error(ErrorType::Duplicate)
-                .value(*repeated.name)
-                .also(repeated.first.span, "first listed here")
+            let report = repeated
+                .report(path, message)
                 .help("merge the `containerRuntimes` of both into one entry");
             reporter.report(edit::without_repetition(
                 report,

@@ -1,6 +1,5 @@
-use crate::base::finding::ErrorType;
 use crate::check::rules::cloudprofile::duplicates;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{ProfileView, Reporter};
 
 rule!(
     "cloudprofile/duplicate-image",
@@ -26,15 +25,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 *repeated.name
             )
         };
-        reporter.report(
-            FindingBuilder::new(repeated.name.span, list.index(repeated.index), message)
-                .error(ErrorType::Duplicate)
-                .value(*repeated.name)
-                .also(repeated.first.span, "first listed here")
-                .help(
-                    "move all versions into one entry and remove the other, or rename one of the \
-                     images",
-                ),
-        );
+        reporter.report(repeated.report(list.index(repeated.index), message).help(
+            "move all versions into one entry and remove the other, or rename one of the images",
+        ));
     }
 }

@@ -1,6 +1,5 @@
 use std::collections::BTreeSet;
 
-use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Zone;
 use crate::base::model::path::Path;
 use crate::check::rules::cloudprofile::duplicates::{self, DuplicateName};
@@ -22,12 +21,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let spec = view.spec();
     let machine_types = spec.field("machineTypes");
-    for repeated in duplicates::find(
-        profile
-            .machine_types
-            .iter()
-            .map(|machine_type| machine_type.name),
-    ) {
+    let names = profile.machine_types.iter().map(|entry| entry.name);
+    for repeated in duplicates::find(names) {
         let path = machine_types.index(repeated.index);
         reporter.report(
             report(view, "machine type", &repeated, &path)
@@ -35,26 +30,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         );
     }
     let volume_types = spec.field("volumeTypes");
+    let names = profile.volume_types.iter().map(|entry| entry.name);
     // The API server stops at the first duplicate.
-    for repeated in duplicates::find(
-        profile
-            .volume_types
-            .iter()
-            .map(|volume_type| volume_type.name),
-    )
-    .iter()
-    .take(1)
-    {
-        let rest = profile.volume_types.len() - repeated.index - 1;
-        let unseen = if rest == 0 {
+    if let Some(repeated) = duplicates::find(names).first() {
+        let remaining = profile.volume_types.len() - repeated.index - 1;
+        let remark = if remaining == 0 {
             String::new()
         } else {
-            format!(". Until then, the rest of the list ({rest} more) is not validated")
+            format!(". Until then, the rest of the list ({remaining} more) is not validated")
         };
         let path = volume_types.index(repeated.index);
         reporter.report(
             report(view, "volume type", repeated, &path)
-                .help(format!("remove or rename one of the two entries{unseen}")),
+                .help(format!("remove or rename one of the two entries{remark}")),
         );
     }
     if !matches!(view.part, ValidatedPart::CloudProfile) {
@@ -83,13 +71,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for (index, region) in profile.regions.iter().enumerate() {
         let path = regions.index(index);
         let zones = path.field("zones");
-        let lacks = |zone: &&Zone<'_>| {
+        let has_unavailable_types = |zone: &&Zone<'_>| {
             !zone.unavailable_machine_types.is_empty() || !zone.unavailable_volume_types.is_empty()
         };
         let limited: BTreeSet<&str> = region
             .zones
             .iter()
-            .filter(lacks)
+            .filter(has_unavailable_types)
             .map(|zone| *zone.name)
             .collect();
         for repeated in duplicates::find(region.zones.iter().map(|zone| zone.name))
@@ -115,22 +103,19 @@ fn is_named(repeated: &&DuplicateName<'_>) -> bool {
 
 fn report(
     view: &ProfileView<'_>,
-    what: &str,
+    noun: &str,
     repeated: &DuplicateName<'_>,
     path: &Path<'_>,
 ) -> FindingBuilder {
     let name = repeated.name;
     let message = if name.is_empty() {
-        format!("two {what}s have no name, so they count as duplicates")
+        format!("two {noun}s have no name, so they count as duplicates")
     } else {
         format!(
-            "{what} `{}` is listed twice, but names must be unique",
+            "{noun} `{}` is listed twice, but names must be unique",
             *name
         )
     };
-    let report = FindingBuilder::new(name.span, path.field("name"), message)
-        .error(ErrorType::Duplicate)
-        .value(*name)
-        .also(repeated.first.span, "first listed here");
+    let report = repeated.report(path.field("name"), message);
     edit::without_repetition(report, view.item, path, name.span)
 }

@@ -43,19 +43,10 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
             "Kubernetes version `{}` is listed twice, but versions must be unique",
             *repeated.name
         );
-        reporter.report(
-            FindingBuilder::new(
-                repeated.name.span,
-                list.index(repeated.index).field("version"),
-                message,
-            )
-            .error(ErrorType::Duplicate)
-            .value(*repeated.name)
-            .also(repeated.first.span, "first listed here")
-            .help(
-                "keep the entry with the intended classification and dates, and remove the other",
-            ),
-        );
+        let report = repeated.report(list.index(repeated.index).field("version"), message);
+        reporter.report(report.help(
+            "keep the entry with the intended classification and dates, and remove the other",
+        ));
     }
 }
 
@@ -103,14 +94,14 @@ fn images(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) 
 
 fn explain(key: &str, first_image: &str, image: &str, version: &str) -> (String, &'static str) {
     if first_image == image {
-        let what = if version.is_empty() {
+        let subject = if version.is_empty() {
             "an entry without a version".to_owned()
         } else {
             format!("version `{version}`")
         };
         return (
             format!(
-                "{what} is listed twice for machine image `{image}`, but versions must be unique"
+                "{subject} is listed twice for machine image `{image}`, but versions must be unique"
             ),
             "merge the two entries into one",
         );

@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
+use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
+use crate::base::model::path::FieldPath;
+use crate::check::rules::FindingBuilder;
 
 /// A duplicate of an earlier name.
 pub(in crate::check::rules) struct DuplicateName<'t> {
@@ -12,6 +15,16 @@ pub(in crate::check::rules) struct DuplicateName<'t> {
     pub(in crate::check::rules) name: Spanned<&'t str>,
     /// The first occurrence.
     pub(in crate::check::rules) first: Spanned<&'t str>,
+}
+
+impl DuplicateName<'_> {
+    /// Starts an error at the duplicate that labels the first occurrence.
+    pub(super) fn report(&self, path: impl Into<FieldPath>, message: String) -> FindingBuilder {
+        FindingBuilder::new(self.name.span, path, message)
+            .error(ErrorType::Duplicate)
+            .value(*self.name)
+            .also(self.first.span, "first listed here")
+    }
 }
 
 /// Returns all duplicates in list order.

@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule!(
     "cloudprofile/empty-bastion",
@@ -19,8 +18,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
-    let spec = Path::new("spec");
-    let path = spec.field("bastion");
+    let path = paths::BASTION;
     // A value of the wrong type is undecodable, not missing.
     if view.refused.has(&path.field("machineImage")) || view.refused.has(&path.field("machineType"))
     {

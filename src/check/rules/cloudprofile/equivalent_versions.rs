@@ -1,10 +1,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule!(
     "cloudprofile/equivalent-versions",
@@ -16,34 +16,14 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let kubernetes = spec.field("kubernetes");
-    let versions = view
-        .profile
-        .kubernetes_versions
-        .iter()
-        .map(|version| version.version);
-    check_versions(
-        "Kubernetes",
-        versions,
-        &kubernetes.field("versions"),
-        reporter,
-    );
-    let list = spec.field("machineImages");
-    for (index, image) in view.profile.machine_images.iter().enumerate() {
-        let path = list.index(index);
-        let what = format!("machine image `{}`", *image.name);
-        check_versions(
-            &what,
-            image.versions.iter().map(MachineImageVersion::version),
-            &path.field("versions"),
-            reporter,
-        );
-    }
+    walk::version_lists(view.profile, |path, owner, versions| {
+        let versions = versions.iter().map(|version| version.version);
+        check_versions(owner, versions, path, reporter);
+    });
 }
 
 fn check_versions<'t>(
-    owner: &str,
+    owner: VersionOwner<'_>,
     versions: impl Iterator<Item = Spanned<&'t str>>,
     path: &Path<'_>,
     reporter: &mut Reporter<'_>,
@@ -58,6 +38,10 @@ fn check_versions<'t>(
             .entry(value)
             .or_insert_with(|| (version, BTreeSet::from([version.value])));
         if spellings.insert(version.value) {
+            let owner = match owner {
+                VersionOwner::Kubernetes => "Kubernetes".to_owned(),
+                VersionOwner::Image(image) => format!("machine image `{image}`"),
+            };
             let message = format!(
                 "`{}` and `{}` are the same version of {owner}, but Gardener treats the two \
                  spellings as separate entries",

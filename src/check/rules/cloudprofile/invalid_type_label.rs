@@ -23,7 +23,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "the API server derives a label from `spec.type`. The label key {} {fault}",
             quoted(&key)
         );
-        reporter.report(FindingBuilder::new(provider_type.span, "metadata.labels", message).error(ErrorType::Invalid).value(&key).needs("spec.type")
-.help("use at most 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or digit"));
+        reporter.report(
+            FindingBuilder::new(provider_type.span, "metadata.labels", message)
+                .error(ErrorType::Invalid)
+                .value(&key)
+                .needs("spec.type")
+                .help(
+                    "use at most 63 letters, digits, `-`, `_` and `.`, starting and ending with \
+                     a letter or digit",
+                ),
+        );
     }
 }

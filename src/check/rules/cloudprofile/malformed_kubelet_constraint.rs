@@ -21,13 +21,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let Err(error) = Constraint::parse(text) else {
             return;
         };
-        let why = if is_about_range(text, &error) {
+        let reason = if is_about_range(text, &error) {
             "unexpected text before or after a range such as `1.30 - 1.33`".to_owned()
         } else {
             error.to_string()
         };
         let message = format!(
-            "the kubelet version constraint of version `{}` of `{}` is invalid: {why}",
+            "the kubelet version constraint of version `{}` of `{}` is invalid: {reason}",
             *version.version(),
             image
         );

@@ -50,10 +50,8 @@ fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> Fi
         .filter(|bare| is_kubernetes_version(bare))
     {
         let report = report.help(format!("write `{bare}`, without the `v`"));
-        return match replace_scalar(view.item.text, version, bare) {
-            Some(edit) => report.safe_fix("remove the leading `v`", vec![edit]),
-            None => report,
-        };
+        let edit = replace_scalar(view.item.text, version, bare);
+        return report.maybe_safe_fix("remove the leading `v`", edit);
     }
     if is_kubernetes_version(&format!("{}.0", *version)) {
         return report.help(format!(

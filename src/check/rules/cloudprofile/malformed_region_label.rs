@@ -1,6 +1,5 @@
-use crate::base::model::path::Path;
 use crate::check::rules::cloudprofile::labels;
-use crate::check::rules::{ProfileView, Reporter};
+use crate::check::rules::{ProfileView, Reporter, paths};
 
 rule!(
     "cloudprofile/malformed-region-label",
@@ -12,10 +11,8 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let list = spec.field("regions");
     for (index, region) in view.profile.regions.iter().enumerate() {
-        let path = list.index(index);
+        let path = paths::REGIONS.index(index);
         let path = path.field("labels");
         for (key, value) in region.labels.iter() {
             labels::validate_key(*key, &path, reporter);

@@ -4,8 +4,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::spelling::near;
 use crate::check::rules::cloudprofile::labels;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
-use crate::edit::replace_scalar;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, paths};
 
 rule!(
     "cloudprofile/malformed-seed-selector",
@@ -20,8 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(selector) = &view.profile.seed_selector else {
         return;
     };
-    let spec = Path::new("spec");
-    let path = spec.field("seedSelector");
+    let path = paths::SPEC.field("seedSelector");
     let labels_path = path.field("matchLabels");
     for (key, value) in selector.match_labels.iter() {
         labels::validate_key(*key, &labels_path, reporter);
@@ -62,8 +60,8 @@ fn expression(
                     .error(ErrorType::Required)
                     .also(operator.span, "this operator needs values")
                     .help(
-                        "list `values`, or use `Exists` or `DoesNotExist` where only the \
-                        label's presence matters",
+                        "list `values`, or use `Exists` or `DoesNotExist` where only the label's \
+                         presence matters",
                     ),
             );
         }
@@ -116,11 +114,5 @@ fn unknown_operator(
         return report.help(choice);
     };
     let report = report.help(format!("did you mean `{intended}`? {choice}"));
-    match replace_scalar(view.item.text, operator, intended) {
-        Some(edit) if operator.eq_ignore_ascii_case(intended) => {
-            report.safe_fix(format!("write `{intended}`"), vec![edit])
-        }
-        Some(edit) => report.unsafe_fix(format!("write `{intended}`"), vec![edit]),
-        None => report,
-    }
+    edit::correct_keyword(report, view.item.text, operator, intended)
 }

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -17,32 +17,23 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.vocabulary.is_empty() || !view.part.is_whole() {
         return;
     }
-    let spec = view.spec();
-    let list = spec.field("machineTypes");
-    for (index, machine_type) in view.profile.machine_types.iter().enumerate() {
+    walk::machine_types(view, |path, machine_type| {
         let architecture = machine_type.architecture;
         if architecture
             .value
             .is_some_and(|architecture| !architecture.is_empty())
         {
-            continue;
+            return;
         }
         let message = format!(
             "the architecture of machine type `{}` is an empty string, so no machine image is \
              compatible",
             *machine_type.name
         );
-        let report = FindingBuilder::new(
-            architecture.span,
-            list.index(index).field("architecture"),
-            message,
-        )
-        .error(ErrorType::Required)
-        .help("write `amd64` or `arm64`, or omit the field to default to `amd64`");
+        let report = FindingBuilder::new(architecture.span, path.field("architecture"), message)
+            .error(ErrorType::Required)
+            .help("write `amd64` or `arm64`, or omit the field to default to `amd64`");
         let edit = replace_scalar(view.item.text, Spanned::new("", architecture.span), "amd64");
-        reporter.report(match edit {
-            Some(edit) => report.unsafe_fix("write `amd64`", vec![edit]),
-            None => report,
-        });
-    }
+        reporter.report(report.maybe_unsafe_fix("write `amd64`", edit));
+    });
 }

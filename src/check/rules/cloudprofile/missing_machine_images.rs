@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule!(
     "cloudprofile/missing-machine-images",
@@ -13,11 +12,10 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let images = &view.profile.machine_images;
     if images.is_empty() {
-        let spec = Path::new("spec");
         reporter.report(
             FindingBuilder::new(
                 images.span,
-                spec.field("machineImages"),
+                paths::MACHINE_IMAGES,
                 "the CloudProfile must list at least one machine image",
             )
             .error(ErrorType::Required)

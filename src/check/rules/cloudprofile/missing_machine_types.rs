@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule!(
     "cloudprofile/missing-machine-types",
@@ -13,11 +12,10 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let machine_types = &view.profile.machine_types;
     if machine_types.is_empty() {
-        let spec = Path::new("spec");
         reporter.report(
             FindingBuilder::new(
                 machine_types.span,
-                spec.field("machineTypes"),
+                paths::MACHINE_TYPES,
                 "the CloudProfile must list at least one machine type",
             )
             .error(ErrorType::Required)

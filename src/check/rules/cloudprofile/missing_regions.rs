@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule!(
     "cloudprofile/missing-regions",
@@ -13,11 +12,10 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let regions = &view.profile.regions;
     if regions.is_empty() {
-        let spec = Path::new("spec");
         reporter.report(
             FindingBuilder::new(
                 regions.span,
-                spec.field("regions"),
+                paths::REGIONS,
                 "the CloudProfile must list at least one region",
             )
             .error(ErrorType::Required)

@@ -1,5 +1,4 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
@@ -13,11 +12,10 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let provider_type = view.profile.provider_type;
     if provider_type.is_empty() {
-        let spec = Path::new("spec");
         reporter.report(
             FindingBuilder::new(
                 provider_type.span,
-                spec.field("type"),
+                "spec.type",
                 "the provider type is missing, so no provider extension handles this CloudProfile",
             )
             .error(ErrorType::Required)

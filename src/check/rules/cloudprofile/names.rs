@@ -2,7 +2,7 @@
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, ValidatedPart, walk};
+use crate::check::rules::{ProfileView, ValidatedPart, paths, walk};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RequiredName {
@@ -57,60 +57,44 @@ impl RequiredName {
 /// Visits every name that the API server validates.
 pub(super) fn visit<'a>(
     view: &ProfileView<'a>,
-    mut see: impl FnMut(RequiredName, Spanned<&'a str>, &Path<'_>),
+    mut visit_name: impl FnMut(RequiredName, Spanned<&'a str>, &Path<'_>),
 ) {
+    let mut visit_entry = |kind: RequiredName, name: Spanned<&'a str>, entry: &Path<'_>| {
+        visit_name(kind, name, &entry.field(kind.field()));
+    };
     walk::images(view, |path, image| {
-        see(RequiredName::MachineImage, image.name, &path.field("name"));
+        visit_entry(RequiredName::MachineImage, image.name, path);
     });
     walk::machine_types(view, |path, machine_type| {
-        see(
-            RequiredName::MachineType,
-            machine_type.name,
-            &path.field("name"),
-        );
+        visit_entry(RequiredName::MachineType, machine_type.name, path);
     });
     let mut validated = 0;
     walk::validated_volume_types(view, |path, volume_type| {
-        see(
-            RequiredName::VolumeType,
-            volume_type.name,
-            &path.field("name"),
-        );
-        see(
-            RequiredName::VolumeClass,
-            volume_type.class,
-            &path.field("class"),
-        );
+        visit_entry(RequiredName::VolumeType, volume_type.name, path);
+        visit_entry(RequiredName::VolumeClass, volume_type.class, path);
         validated += 1;
     });
-    let spec = view.spec();
     // The name of the first repeated volume type is the last value that the API server checks.
-    if let Some(repeated) = view
-        .profile
-        .volume_types
-        .get(validated)
-        .filter(|_| view.part.has_all_lists())
+    if view.part.has_all_lists()
+        && let Some(repeated) = view.profile.volume_types.get(validated)
     {
-        see(
+        let spec = view.spec();
+        let list = spec.field("volumeTypes");
+        visit_entry(
             RequiredName::VolumeType,
             repeated.name,
-            &spec.field("volumeTypes").index(validated).field("name"),
+            &list.index(validated),
         );
     }
     if !matches!(view.part, ValidatedPart::CloudProfile) {
         return;
     }
-    let list = spec.field("regions");
     for (index, region) in view.profile.regions.iter().enumerate() {
-        let path = list.index(index);
-        see(RequiredName::Region, region.name, &path.field("name"));
+        let path = paths::REGIONS.index(index);
+        visit_entry(RequiredName::Region, region.name, &path);
         let zones = path.field("zones");
         for (index, zone) in region.zones.iter().enumerate() {
-            see(
-                RequiredName::Zone,
-                zone.name,
-                &zones.index(index).field("name"),
-            );
+            visit_entry(RequiredName::Zone, zone.name, &zones.index(index));
         }
     }
 }

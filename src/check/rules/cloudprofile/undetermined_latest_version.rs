@@ -30,35 +30,30 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .help("adding a Kubernetes version also fixes this error"),
         );
-    } else if let Some(bad) = first_unreadable(versions.iter().map(|version| version.version)) {
+    } else if let Some(invalid) = first_unreadable(versions.iter().map(|version| version.version)) {
         let message = format!(
             "the API server cannot determine the latest Kubernetes version because {} is not a \
              version number",
-            named(*bad)
+            named(*invalid)
         );
-        reporter.report(report(bad, &kubernetes.field("versions"), message));
+        reporter.report(report(invalid, &kubernetes.field("versions"), message));
     }
     if !view.part.has_all_lists() {
         return;
     }
     // The API server stops at the first image for which it fails.
-    let images = view.profile.machine_images.iter();
-    let failing = images
-        .filter_map(|image| {
-            Some((
-                image,
-                first_unreadable(image.versions.iter().map(MachineImageVersion::version))?,
-            ))
-        })
-        .next();
-    if let Some((image, bad)) = failing {
+    let failing = view.profile.machine_images.iter().find_map(|image| {
+        let versions = image.versions.iter().map(MachineImageVersion::version);
+        Some((image, first_unreadable(versions)?))
+    });
+    if let Some((image, invalid)) = failing {
         let message = format!(
             "the API server cannot determine the latest version of machine image `{}`, because \
              {} is not a version number",
             *image.name,
-            named(*bad)
+            named(*invalid)
         );
-        reporter.report(report(bad, &spec.field("machineImages"), message));
+        reporter.report(report(invalid, &spec.field("machineImages"), message));
     }
 }
 

@@ -1,8 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::spelling::near;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, walk};
-use crate::edit::replace_scalar;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
 
 rule!(
     "cloudprofile/unknown-update-strategy",
@@ -48,17 +47,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         let report = report.help(format!("did you mean `{intended}`? {choice}"));
-        let edit = replace_scalar(
-            view.item.text,
-            Spanned::new(strategy, image.update_strategy.span),
-            intended,
-        );
-        reporter.report(match edit {
-            Some(edit) if strategy.eq_ignore_ascii_case(intended) => {
-                report.safe_fix(format!("write `{intended}`"), vec![edit])
-            }
-            Some(edit) => report.unsafe_fix(format!("write `{intended}`"), vec![edit]),
-            None => report,
-        });
+        let old = Spanned::new(strategy, image.update_strategy.span);
+        reporter.report(edit::correct_keyword(report, view.item.text, old, intended));
     });
 }

@@ -3,8 +3,8 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::spelling::near;
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, walk};
-use crate::edit::{remove_list_item, replace_scalar};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
+use crate::edit::remove_list_item;
 
 rule!(
     "cloudprofile/unsupported-cri",
@@ -70,13 +70,7 @@ fn report(
         .value(*name);
     if near(*name, [CONTAINERD]).is_some() {
         let report = report.help("did you mean `containerd`?");
-        return match replace_scalar(view.item.text, name, CONTAINERD) {
-            Some(edit) if name.eq_ignore_ascii_case(CONTAINERD) => {
-                report.safe_fix("write `containerd`", vec![edit])
-            }
-            Some(edit) => report.unsafe_fix("write `containerd`", vec![edit]),
-            None => report,
-        };
+        return edit::correct_keyword(report, view.item.text, name, CONTAINERD);
     }
     if !has_containerd {
         // The default applies only to CloudProfiles.
@@ -89,8 +83,5 @@ fn report(
         });
     }
     let report = report.help("remove the entry");
-    match removal {
-        Some(edit) => report.safe_fix(format!("remove the entry `{}`", *name), vec![edit]),
-        None => report,
-    }
+    report.maybe_safe_fix(format!("remove the entry `{}`", *name), removal)
 }

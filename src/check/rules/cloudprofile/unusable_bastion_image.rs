@@ -1,8 +1,8 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::path::FieldPath;
 use crate::check::rules::cloudprofile::bastion::{self, BastionImageProblem, BastionRequirements};
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule!(
     "cloudprofile/unusable-bastion-image",
@@ -17,38 +17,31 @@ rule!(
 const MOST_LISTED: usize = 5;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some((name, wanted)) = view
-        .profile
-        .bastion
-        .as_ref()
-        .and_then(|bastion| bastion.machine_image)
-    else {
+    let Some((name, wanted)) = bastion::requested_image(view.profile) else {
         return;
     };
     let Some(image) = bastion::find_image(view.profile, *name) else {
         return;
     };
-    let need = BastionRequirements::new(view);
-    let spec = Path::new("spec");
-    let bastion = spec.field("bastion");
-    let path = bastion.field("machineImage");
+    let requirements = BastionRequirements::new(view);
+    let path = paths::BASTION.field("machineImage");
     if let Some(text) = wanted.value {
         let Some(version) = bastion::find_version(image, text) else {
             return;
         };
-        let Some(fault) = need.fault(version) else {
+        let Some(fault) = requirements.fault(version) else {
             return;
         };
         let message = format!(
             "version `{text}` of machine image `{}` cannot be used for the bastion: {}",
             *name,
-            explain(&fault, &need, view)
+            explain(&fault, &requirements, view)
         );
         let report = FindingBuilder::new(wanted.span, path.field("version"), message)
             .error(ErrorType::Invalid)
             .value(text);
         reporter.report(
-            add_labels(report, version, &fault, &need)
+            add_labels(report, version, &fault, &requirements)
                 .help(advice(&fault))
                 .needs(architecture_source(view)),
         );
@@ -56,14 +49,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let mut reasons = Vec::new();
     for version in image.versions.iter() {
-        let Some(fault) = need.fault(version) else {
+        let Some(fault) = requirements.fault(version) else {
             return;
         };
         if reasons.len() < MOST_LISTED {
             reasons.push(format!(
                 "`{}` is unusable because {}",
                 *version.version(),
-                explain(&fault, &need, view)
+                explain(&fault, &requirements, view)
             ));
         }
     }
@@ -74,16 +67,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let report = FindingBuilder::new(name.span, path.field("name"), message)
         .error(ErrorType::Invalid)
         .value(*name);
-    let more = match image.versions.len() - reasons.len() {
+    let omitted = match image.versions.len() - reasons.len() {
         0 => String::new(),
-        more => format!(". The image has {more} more, also unusable"),
+        omitted => format!(". The image has {omitted} more, also unusable"),
     };
     let help = "use an image that has a compatible version with `classification: supported`, or \
      classify a version of this image as supported";
     let help = if reasons.is_empty() {
         help.to_owned()
     } else {
-        format!("{}{more}. To fix this, {help}", reasons.join(". "))
+        format!("{}{omitted}. To fix this, {help}", reasons.join(". "))
     };
     reporter.report(
         report
@@ -95,31 +88,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 /// The path that decides the architecture that the bastion needs.
 fn architecture_source(view: &ProfileView<'_>) -> FieldPath {
-    let name = view
-        .profile
-        .bastion
-        .as_ref()
-        .and_then(|bastion| bastion.machine_type);
-    let index = name.and_then(|name| {
-        view.profile
-            .machine_types
-            .iter()
-            .position(|machine_type| *machine_type.name == *name)
-    });
-    let spec = Path::new("spec");
-    let list = spec.field("machineTypes");
-    index.map_or_else(
-        || list.into(),
-        |index| list.index(index).field("capabilities").into(),
-    )
+    let list = FieldPath::from(paths::MACHINE_TYPES);
+    match bastion::find_machine_type(view.profile) {
+        Some(index) => list.index(index).field("capabilities"),
+        None => list,
+    }
 }
 
 fn explain(
     fault: &BastionImageProblem<'_>,
-    need: &BastionRequirements<'_, '_>,
+    requirements: &BastionRequirements<'_, '_>,
     view: &ProfileView<'_>,
 ) -> String {
-    match (fault, need.machine_type()) {
+    match (fault, requirements.machine_type()) {
         (BastionImageProblem::Architecture(""), Some(machine_type)) => {
             format!(
                 "the architecture of machine type `{}` is unknown",
@@ -147,17 +128,14 @@ fn add_labels(
     report: FindingBuilder,
     version: &MachineImageVersion<'_>,
     fault: &BastionImageProblem<'_>,
-    need: &BastionRequirements<'_, '_>,
+    requirements: &BastionRequirements<'_, '_>,
 ) -> FindingBuilder {
     match fault {
         BastionImageProblem::Architecture(_) => {
-            let report = report.also(version.version().span, "the version is defined here");
-            match need.machine_type() {
-                Some(machine_type) => {
-                    report.also(machine_type.name.span, "the bastion's machine type")
-                }
-                None => report,
-            }
+            let machine_type = requirements.machine_type().map(|entry| entry.name.span);
+            report
+                .also(version.version().span, "the version is defined here")
+                .maybe_also(machine_type, "the bastion's machine type")
         }
         BastionImageProblem::Unclassified => {
             report.also(version.version().span, "this version has no classification")

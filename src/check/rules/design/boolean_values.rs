@@ -1,5 +1,5 @@
-use crate::base::model::path::{FieldPath, Path};
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::base::model::path::Path;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::gardener::capability::Definition;
 
 rule!(
@@ -22,16 +22,8 @@ const QUESTIONS: [&str; 4] = ["supports", "has", "is", "no"];
 const NEGATIONS: [&str; 4] = ["no", "non", "not", "without"];
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let definitions = spec.field("machineCapabilities");
-    for (i, written) in view.profile.machine_capabilities.iter().enumerate() {
-        let definition = view
-            .vocabulary
-            .get(*written.name)
-            .filter(|definition| definition.name.span == written.name.span);
-        if let Some(report) =
-            definition.and_then(|definition| report(definition, &definitions.index(i)))
-        {
+    for (path, definition) in walk::effective_definitions(view) {
+        if let Some(report) = report(definition, &path) {
             reporter.report(report);
         }
     }
@@ -39,16 +31,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder> {
     let name = messages::quoted(*definition.name);
-    let answers = !definition.values.is_empty()
+    let is_boolean = !definition.values.is_empty()
         && definition.values.iter().all(|value| is_answer(value.value));
-    let why = "An image or machine type that works either way must list both values, and a third \
-     option cannot be added";
-    let (span, path, message) = if answers {
+    let consequence = "An image or machine type that works either way must list both \
+        values, and a third option cannot be added";
+    let (span, field, message) = if is_boolean {
         let values = messages::quoted_list(definition.values.iter().map(|value| value.value));
         (
             definition.values.first()?.span,
-            FieldPath::from(path.field("values")),
-            format!("capability {name} is a yes/no flag with the values {values}. {why}"),
+            "values",
+            format!("capability {name} is a yes/no flag with the values {values}. {consequence}"),
         )
     } else if let Some(value) = definition
         .values
@@ -57,35 +49,35 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
     {
         (
             value.span,
-            FieldPath::from(path.field("values")),
+            "values",
             format!(
-                "capability {name} has the negated value {}. {why}",
+                "capability {name} has the negated value {}. {consequence}",
                 messages::quoted(value.value)
             ),
         )
     } else {
-        let question = QUESTIONS
+        let prefix = QUESTIONS
             .into_iter()
-            .find(|question| is_question(*definition.name, question))?;
+            .find(|prefix| is_question(*definition.name, prefix))?;
         (
             definition.name.span,
-            path.field("name").into(),
+            "name",
             format!(
-                "capability {name} looks like a yes/no flag because it starts with `{question}`. \
-                 {why}"
+                "capability {name} looks like a yes/no flag because it starts with `{prefix}`. \
+                 {consequence}"
             ),
         )
     };
-    Some(FindingBuilder::new(span, path, message).value(*definition.name).help(
-        "name the feature and list the supported values in order of preference. For example, \
-         write `storageAccess: [NVMe, SCSI]` rather than `supportsNVMe: [true, false]`",
-    ))
+    let help = "name the feature and list the supported values in order of preference. For \
+        example, write `storageAccess: [NVMe, SCSI]` rather than `supportsNVMe: [true, false]`";
+    let report = FindingBuilder::new(span, path.field(field), message).value(*definition.name);
+    Some(report.help(help))
 }
 
 fn is_answer(value: &str) -> bool {
     ANSWERS
         .iter()
-        .any(|answer| value.eq_ignore_ascii_case(answer))
+        .any(|boolean| value.eq_ignore_ascii_case(boolean))
 }
 
 /// `no-nvme` and `withoutTPM`, but neither `normal` nor `nonce`.
@@ -94,11 +86,11 @@ fn is_negated(value: &str) -> bool {
 }
 
 /// `isMetal` and `has-gpu`, but neither `isolation` nor `hash`.
-fn is_question(name: &str, question: &str) -> bool {
-    let (Some(begin), Some(rest)) = (name.get(..question.len()), name.get(question.len()..)) else {
+fn is_question(name: &str, prefix: &str) -> bool {
+    let (Some(begin), Some(rest)) = (name.get(..prefix.len()), name.get(prefix.len()..)) else {
         return false;
     };
-    begin.eq_ignore_ascii_case(question)
+    begin.eq_ignore_ascii_case(prefix)
         && rest
             .starts_with(|next: char| next.is_ascii_uppercase() || matches!(next, '-' | '_' | '.'))
 }

@@ -39,7 +39,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         })
         .filter(|value| value.len() > 1 && value.bytes().any(|b| b.is_ascii_alphabetic()))
         .collect();
-    let mut found: BTreeMap<&str, SuffixedVersions<'_>> = BTreeMap::new();
+    let mut by_image: BTreeMap<&str, SuffixedVersions<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
         let traits: Vec<String> = Version::parse(*version.version())
             .map_or_else(Vec::new, |parsed| traits(parsed.pre, &values));
@@ -49,13 +49,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 versions: Vec::new(),
                 traits: BTreeSet::new(),
             };
-            let found = found.entry(image).or_insert_with(new);
-            found.versions.push(version);
-            found.traits.extend(traits);
+            let group = by_image.entry(image).or_insert_with(new);
+            group.versions.push(version);
+            group.traits.extend(traits);
         }
     });
-    for (image, found) in found {
-        if let Some(report) = report(view, image, &found) {
+    for (image, group) in by_image {
+        if let Some(report) = report(view, image, &group) {
             reporter.report(report);
         }
     }
@@ -72,18 +72,18 @@ fn traits(pre: &str, values: &BTreeSet<String>) -> Vec<String> {
 fn report(
     view: &ProfileView<'_>,
     image: &str,
-    found: &SuffixedVersions<'_>,
+    group: &SuffixedVersions<'_>,
 ) -> Option<FindingBuilder> {
-    let first = found.versions.first()?;
-    let traits = messages::quoted_list(found.traits.iter().map(String::as_str));
+    let first = group.versions.first()?;
+    let traits = messages::quoted_list(group.traits.iter().map(String::as_str));
     let message = format!(
         "image {} has {traits} in the suffix of version{} {}. Gardener treats a suffix as a \
          pre-release, so defaulting and automatic updates can switch worker pools between the \
          variants",
         messages::quoted(image),
-        if found.versions.len() == 1 { "" } else { "s" },
+        if group.versions.len() == 1 { "" } else { "s" },
         messages::quoted_short_list(
-            found.versions.iter().map(|version| *version.version()),
+            group.versions.iter().map(|version| *version.version()),
             NAMED
         ),
     );
@@ -97,10 +97,10 @@ fn report(
          the right flavor for each machine type"
             .to_owned()
     };
-    let mut report = FindingBuilder::new(first.version().span, &found.path, message)
+    let mut report = FindingBuilder::new(first.version().span, &group.path, message)
         .value(*first.version())
         .help(help);
-    if let Some(second) = found.versions.get(1) {
+    if let Some(second) = group.versions.get(1) {
         report = report.also(second.version().span, "this version is also affected");
     }
     Some(report)

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::path::FieldPath;
+use crate::base::source::Span;
 use crate::check::rules::size::measure::{self, ByteSize};
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -19,30 +20,32 @@ const FEW: u64 = 2 * 1024;
 /// Flavors must make up at least `1 / SHARE` of the object.
 const SHARE: u64 = 5;
 
+/// The use of one capability in all flavors.
+struct CapabilityUsage {
+    flavors: u64,
+    bytes: u64,
+    /// The location of the first use.
+    span: Span,
+    path: FieldPath,
+}
+
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut flavors = 0u64;
-    // For each capability: the number of flavors, its compact JSON size and its first location.
-    let mut capabilities: BTreeMap<&str, (u64, u64, crate::base::source::Span, FieldPath)> =
-        BTreeMap::new();
+    let mut capabilities: BTreeMap<&str, CapabilityUsage> = BTreeMap::new();
     walk::flavors(view.written, |path, flavor| {
         flavors += 1;
         for capability in &flavor.capabilities {
-            let values: usize = capability
-                .values
-                .iter()
-                .map(|value| value.value.len() + 3)
-                .sum();
-            let new = || {
-                (
-                    0,
-                    0,
-                    capability.name.span,
-                    path.field(*capability.name).into(),
-                )
+            let first_use = || CapabilityUsage {
+                flavors: 0,
+                bytes: 0,
+                span: capability.name.span,
+                path: path.field(*capability.name).into(),
             };
-            let entry = capabilities.entry(*capability.name).or_insert_with(new);
-            entry.0 += 1;
-            entry.1 += (capability.name.len() + 5 + values) as u64;
+            let usage = capabilities
+                .entry(*capability.name)
+                .or_insert_with(first_use);
+            usage.flavors += 1;
+            usage.bytes += measure::capability_size(capability);
         }
     });
     let bytes = measure::flavors_size(view.item);
@@ -50,9 +53,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let size = view.item.size();
-    let Some((name, (count, most, span, path))) = capabilities
+    let Some((name, usage)) = capabilities
         .into_iter()
-        .max_by_key(|(_, (_, most, ..))| *most)
+        .max_by_key(|(_, usage)| usage.bytes)
     else {
         return;
     };
@@ -62,17 +65,18 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let name = messages::quoted(name);
     let message = format!(
         "{} use {}, which is {}% of the object ({} per flavor). {name} takes the most space: {} \
-         in total, in {count} of the flavors",
+         in total, in {} of the flavors",
         messages::pluralize(usize::try_from(flavors).unwrap_or(usize::MAX), "flavor"),
         ByteSize(bytes),
         bytes * 100 / size.max(1),
         ByteSize(bytes / flavors),
-        ByteSize(most),
+        ByteSize(usage.bytes),
+        usage.flavors,
     );
-    reporter.report(FindingBuilder::new(span, path, message).value(bytes).help(
+    let report = FindingBuilder::new(usage.span, usage.path, message).value(bytes);
+    reporter.report(report.help(
         "remove values that do not affect compatibility. If a flavor supports every value of a \
          capability, omit the capability. You can also replace a long feature list with one \
-         value that names the hardware. YAML anchors do not reduce \
-         the stored size",
+         value that names the hardware. YAML anchors do not reduce the stored size",
     ));
 }

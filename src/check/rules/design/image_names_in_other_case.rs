@@ -1,7 +1,6 @@
 use std::collections::BTreeMap;
 
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule!(
     "design/image-names-in-other-case",
@@ -13,12 +12,10 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut known = BTreeMap::new();
-    let spec = Path::new("spec");
-    let list = spec.field("machineImages");
-    for (index, image) in view.written.machine_images.iter().enumerate() {
+    walk::images(view.written, |path, image| {
         let other = *known.entry(image.name.to_lowercase()).or_insert(image.name);
         if *other == *image.name {
-            continue;
+            return;
         }
         let message = format!(
             "images {} and {} differ only in case: Gardener treats them as separate images, and \
@@ -27,7 +24,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(*image.name)
         );
         reporter.report(
-            FindingBuilder::new(image.name.span, list.index(index).field("name"), message)
+            FindingBuilder::new(image.name.span, path.field("name"), message)
                 .value(*image.name)
                 .also(other.span, "the other image")
                 .help(
@@ -35,5 +32,5 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                      remove the other image",
                 ),
         );
-    }
+    });
 }

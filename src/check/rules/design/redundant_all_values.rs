@@ -4,7 +4,7 @@ use crate::base::finding::Edit;
 use crate::base::model::cloudprofile::{Capability, Flavor};
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
-use crate::check::rules::size::measure::ByteSize;
+use crate::check::rules::size::measure::{ByteSize, capability_size};
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 use crate::edit::remove_entry_at;
 use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
@@ -32,7 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {
         return;
     }
-    let mut found: BTreeMap<&str, RedundantLists<'_>> = BTreeMap::new();
+    let mut by_image: BTreeMap<&str, RedundantLists<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
         for (k, flavor) in version.capability_flavors.iter().enumerate() {
             let redundant = redundant(view.vocabulary, flavor);
@@ -52,14 +52,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 bytes: 0,
                 edits: Vec::new(),
             };
-            let found = found.entry(image).or_insert_with(new);
+            let redundancy = by_image.entry(image).or_insert_with(new);
             for capability in &redundant {
-                found.capabilities.insert(*capability.name);
-                found.lists += 1;
-                found.bytes += bytes(capability);
+                redundancy.capabilities.insert(*capability.name);
+                redundancy.lists += 1;
+                redundancy.bytes += capability_size(capability);
                 // A flavor must stay a map.
                 if redundant.len() < flavor.capabilities.len() {
-                    found.edits.extend(remove_entry_at(
+                    redundancy.edits.extend(remove_entry_at(
                         &view.item.document.tree,
                         view.item.text,
                         capability.name.span,
@@ -68,8 +68,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             }
         }
     });
-    for (image, found) in found {
-        reporter.report(report(view, image, found));
+    for (image, redundancy) in by_image {
+        reporter.report(report(view, image, redundancy));
     }
 }
 
@@ -78,7 +78,7 @@ fn redundant<'a, 't>(
     vocabulary: &Vocabulary<'t>,
     flavor: &'a Flavor<'t>,
 ) -> Vec<&'a Capability<'t>> {
-    let all = |capability: &&Capability<'t>| {
+    let has_all_values = |capability: &&Capability<'t>| {
         let Some(definition) = vocabulary
             .get(*capability.name)
             .filter(|definition| *definition.name != ARCHITECTURE)
@@ -93,56 +93,36 @@ fn redundant<'a, 't>(
                 .iter()
                 .all(|value| listed.contains(value.value))
     };
-    flavor.capabilities.iter().filter(all).collect()
+    flavor.capabilities.iter().filter(has_all_values).collect()
 }
 
-/// The size of the entry as compact JSON, with its comma.
-fn bytes(capability: &Capability<'_>) -> u64 {
-    let values: usize = capability
-        .values
-        .iter()
-        .map(|value| value.value.len() + 3)
-        .sum();
-    (capability.name.len() + 5 + values) as u64
-}
-
-fn report(view: &ProfileView<'_>, image: &str, found: RedundantLists<'_>) -> FindingBuilder {
-    let names = messages::quoted_list(found.capabilities.iter().copied());
-    let (lists, they) = if found.lists == 1 {
-        (
-            format!("a flavor of image {} lists", messages::quoted(image)),
-            "The list",
-        )
-    } else {
-        (
-            format!(
-                "{} lists in flavors of image {} have",
-                found.lists,
-                messages::quoted(image)
-            ),
-            "The lists",
-        )
+fn report(view: &ProfileView<'_>, image: &str, redundancy: RedundantLists<'_>) -> FindingBuilder {
+    let names = messages::quoted_list(redundancy.capabilities.iter().copied());
+    let (image, bytes) = (messages::quoted(image), ByteSize(redundancy.bytes));
+    let message = match redundancy.lists {
+        1 => format!(
+            "a flavor of image {image} lists all values of {names}, which is the same as omitting \
+             it. The list wastes {bytes}"
+        ),
+        count => format!(
+            "{count} lists in flavors of image {image} have all values of {names}, which is the \
+             same as omitting them. The lists waste {bytes}"
+        ),
     };
-    let message = format!(
-        "{lists} all values of {names}, which is the same as omitting {}. {they} waste{} {}",
-        if found.lists == 1 { "it" } else { "them" },
-        if found.lists == 1 { "s" } else { "" },
-        ByteSize(found.bytes)
-    );
-    let mut report = FindingBuilder::new(found.at, found.path, message)
-        .value(found.lists)
+    let mut report = FindingBuilder::new(redundancy.at, redundancy.path, message)
+        .value(redundancy.lists)
         .help(
             "omit the capability here and in `providerConfig`. The flavor will then also support \
              any value that you add to the definition later",
         );
-    if let Some(definition) = found
+    if let Some(definition) = redundancy
         .capabilities
         .first()
         .and_then(|name| view.vocabulary.get(name))
     {
         report = report.also(definition.name.span, "the capability is defined here");
     }
-    let edits = edit::sorted(found.edits);
+    let edits = edit::sorted(redundancy.edits);
     if edits.is_empty() {
         report
     } else {

@@ -1,5 +1,4 @@
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -12,17 +11,10 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let definitions = spec.field("machineCapabilities");
-    for (i, written) in view.profile.machine_capabilities.iter().enumerate() {
-        let definition = view
-            .vocabulary
-            .get(*written.name)
-            .filter(|definition| definition.name.span == written.name.span);
-        let Some(definition) = definition.filter(|definition| *definition.name != ARCHITECTURE)
-        else {
+    for (path, definition) in walk::effective_definitions(view) {
+        if *definition.name == ARCHITECTURE {
             continue;
-        };
+        }
         let Some((first, rest)) = definition.values.split_first() else {
             continue;
         };
@@ -36,7 +28,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(first.value)
         );
         reporter.report(
-            FindingBuilder::new(first.span, definitions.index(i).field("values"), message)
+            FindingBuilder::new(first.span, path.field("values"), message)
                 .value(first.value)
                 .help(
                     "define the other values that your machine types and flavors need, or remove \

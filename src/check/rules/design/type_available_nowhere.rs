@@ -1,7 +1,9 @@
 use crate::base::model::cloudprofile::Zone;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages};
+use crate::check::rules::{
+    FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, paths, walk,
+};
 
 rule!(
     "design/type-available-nowhere",
@@ -24,46 +26,28 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .flat_map(|region| region.zones.iter())
         .collect();
-    let spec = Path::new("spec");
-    let (machines, volumes) = (spec.field("machineTypes"), spec.field("volumeTypes"));
-    let zone = match view.part {
+    let remedy = match view.part {
         ValidatedPart::Merged => "ask the parent's owner to make it available in a zone",
         _ => "make it available in a zone",
     };
-    let machine_types = profile
-        .machine_types
-        .iter()
-        .enumerate()
-        .filter(|(_, entry)| *entry.usable != Some(false));
-    for (index, entry) in machine_types {
-        let unavailable = zones.iter().map(|zone| &zone.unavailable_machine_types[..]);
-        report_if_unavailable(
-            ("machine type", zone),
-            entry.name,
-            &machines.index(index),
-            unavailable,
-            reporter,
-        );
-    }
-    let volume_types = profile
-        .volume_types
-        .iter()
-        .enumerate()
-        .filter(|(_, entry)| *entry.usable != Some(false));
-    for (index, entry) in volume_types {
-        let unavailable = zones.iter().map(|zone| &zone.unavailable_volume_types[..]);
-        report_if_unavailable(
-            ("volume type", zone),
-            entry.name,
-            &volumes.index(index),
-            unavailable,
-            reporter,
-        );
+    walk::machine_types(profile, |path, entry| {
+        if *entry.usable != Some(false) {
+            let lists = zones.iter().map(|zone| &zone.unavailable_machine_types[..]);
+            report_if_unavailable("machine type", remedy, entry.name, path, lists, reporter);
+        }
+    });
+    for (index, entry) in profile.volume_types.iter().enumerate() {
+        if *entry.usable != Some(false) {
+            let lists = zones.iter().map(|zone| &zone.unavailable_volume_types[..]);
+            let path = paths::VOLUME_TYPES.index(index);
+            report_if_unavailable("volume type", remedy, entry.name, &path, lists, reporter);
+        }
     }
 }
 
 fn report_if_unavailable<'z, 't: 'z>(
-    (what, zone): (&str, &str),
+    noun: &str,
+    remedy: &str,
     name: Spanned<&str>,
     path: &Path<'_>,
     zones: impl Iterator<Item = Unavailable<'z, 't>>,
@@ -76,7 +60,7 @@ fn report_if_unavailable<'z, 't: 'z>(
         return;
     };
     let message = format!(
-        "{what} {} is marked as unavailable in every zone of every region",
+        "{noun} {} is marked as unavailable in every zone of every region",
         messages::quoted(name.value)
     );
     reporter.report(
@@ -86,6 +70,8 @@ fn report_if_unavailable<'z, 't: 'z>(
                 first.span,
                 "one of the zones that mark the type as unavailable",
             )
-            .help(format!("remove the {what}, set `usable: false`, or {zone}")),
+            .help(format!(
+                "remove the {noun}, set `usable: false`, or {remedy}"
+            )),
     );
 }

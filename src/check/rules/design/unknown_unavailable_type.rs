@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 
 rule!(
     "design/unknown-unavailable-type",
@@ -13,24 +13,13 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let machines: BTreeSet<&str> = view
-        .written
-        .machine_types
-        .iter()
-        .map(|machine_type| *machine_type.name)
-        .collect();
-    let volumes: BTreeSet<&str> = view
-        .written
-        .volume_types
-        .iter()
-        .map(|volume_type| *volume_type.name)
-        .collect();
+    let profile = view.written;
+    let machines = BTreeSet::from_iter(profile.machine_types.iter().map(|entry| *entry.name));
+    let volumes = BTreeSet::from_iter(profile.volume_types.iter().map(|entry| *entry.name));
     // Report each name once, since it usually appears in several zones.
     let mut reported = BTreeSet::new();
-    let spec = Path::new("spec");
-    let regions = spec.field("regions");
-    for (index, region) in view.written.regions.iter().enumerate() {
-        let path = regions.index(index);
+    for (index, region) in profile.regions.iter().enumerate() {
+        let path = paths::REGIONS.index(index);
         let zones = path.field("zones");
         for (index, zone) in region.zones.iter().enumerate() {
             let path = zones.index(index);
@@ -48,23 +37,23 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     &volumes,
                 ),
             ];
-            for (what, field, list, known) in lists {
+            for (noun, field, list, known) in lists {
                 let path = path.field(field);
                 for (index, name) in list
                     .iter()
                     .enumerate()
                     .filter(|(_, name)| !name.is_empty() && !known.contains(name.value))
                 {
-                    if reported.insert((what, name.value)) {
-                        let fresh = || {
+                    if reported.insert((noun, name.value)) {
+                        let unlisted = || {
                             known
                                 .iter()
                                 .copied()
                                 .filter(|known| list.iter().all(|name| name.value != *known))
                         };
                         let path = path.index(index);
-                        let report = report(what, *name, &path, *zone.name, fresh());
-                        let intended = messages::unique_closest_match(name.value, fresh());
+                        let report = report(noun, *name, &path, *zone.name, unlisted());
+                        let intended = messages::unique_closest_match(name.value, unlisted());
                         let text = view.item.text;
                         reporter.report(edit::write_instead(report, text, *name, intended));
                     }
@@ -75,34 +64,23 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn report<'a>(
-    what: &str,
+    noun: &str,
     name: Spanned<&str>,
     path: &Path<'_>,
     zone: &str,
     known: impl Iterator<Item = &'a str>,
 ) -> FindingBuilder {
     let message = format!(
-        "zone {} marks {what} {} as unavailable, but the profile does not list that type. If \
+        "zone {} marks {noun} {} as unavailable, but the profile does not list that type. If \
          this is a typo, the real type is still offered in this zone",
         messages::quoted(zone),
         messages::quoted(name.value)
     );
     let near = messages::closest_match(name.value, known);
-    FindingBuilder::new(
-        name.span,
-        path,
-        message.replace(
-            "get no machines",
-            if what == "volume type" {
-                "get no volumes"
-            } else {
-                "get no machines"
-            },
-        ),
-    )
-    .value(name.value)
-    .help(format!(
-        "{}use a {what} listed in the profile, or remove the entry",
-        messages::did_you_mean(near)
-    ))
+    FindingBuilder::new(name.span, path, message)
+        .value(name.value)
+        .help(format!(
+            "{}use a {noun} listed in the profile, or remove the entry",
+            messages::did_you_mean(near)
+        ))
 }

@@ -1,7 +1,6 @@
 use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::path::Path;
 use crate::base::model::version::Version;
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
 use crate::gardener::matching::VersionPrefix;
 
 rule!(
@@ -20,9 +19,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some(profile) = view.item.body.profile() else {
         return;
     };
-    let spec = Path::new("spec");
-    let list = spec.field("machineImages");
-    for (index, image) in profile.machine_images.iter().enumerate() {
+    walk::images(profile, |path, image| {
         // Other rules report versions that are not version numbers.
         let is_long =
             |text: &str| VersionPrefix::drops_parts(text) && Version::parse(text).is_some();
@@ -32,12 +29,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .enumerate()
             .filter(|(_, version)| is_long(*version.version()))
             .collect();
-        let Some((at, first)) = long.first().copied() else {
-            continue;
+        let Some((index, first)) = long.first().copied() else {
+            return;
         };
         let written = first.version();
         let major = Version::parse(*written).map_or(0, |number| number.major);
-        let path = list.index(index);
         let path = path.field("versions");
         let message = format!(
             "there are more than three dot-separated parts in version{} {} of image {}. If such \
@@ -48,7 +44,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(*image.name),
         );
         let mut report =
-            FindingBuilder::new(written.span, path.index(at).field("version"), message)
+            FindingBuilder::new(written.span, path.index(index).field("version"), message)
                 .value(*written)
                 .help(format!(
                     "use at most two dots, as in {}",
@@ -58,7 +54,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             report = report.also(second.version().span, "this version is also affected");
         }
         reporter.report(report);
-    }
+    });
 }
 
 /// Replaces the dots after the third part with hyphens.

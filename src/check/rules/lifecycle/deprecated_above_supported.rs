@@ -59,7 +59,7 @@ fn report(
         "clusters"
     };
     let names = messages::quoted_short_list(from.iter().map(|version| *version.version), NAMED);
-    let why = if withdrawn.only == AffectedPoolFilter::default() {
+    let reason = if withdrawn.only == AffectedPoolFilter::default() {
         "because there is no newer supported version".to_owned()
     } else {
         format!(
@@ -68,7 +68,7 @@ fn report(
         )
     };
     let message = format!(
-        "maintenance updates {subject} from {names} (supported) to the deprecated {}, {why}",
+        "maintenance updates {subject} from {names} (supported) to the deprecated {}, {reason}",
         owner.version(*to.version)
     );
     let mut report = FindingBuilder::new(to.version.span, path, message)
@@ -87,26 +87,26 @@ fn report(
 }
 
 /// Describes the affected pools, as a phrase that follows "pools".
-fn describe_affected_pools(matcher: &Matcher<'_, '_>, only: &AffectedPoolFilter<'_>) -> String {
-    let mut all = Vec::new();
-    if !only.machines.is_empty() {
-        let names = only
+fn describe_affected_pools(matcher: &Matcher<'_, '_>, filter: &AffectedPoolFilter<'_>) -> String {
+    let mut phrases = Vec::new();
+    if !filter.machines.is_empty() {
+        let names = filter
             .machines
             .iter()
-            .map(|at| *matcher.machines()[*at].machine_type.name);
-        all.push(format!(
+            .map(|index| *matcher.machines()[*index].machine_type.name);
+        phrases.push(format!(
             "with machine type {}",
             messages::quoted_short_list(names, NAMED)
         ));
     }
-    if !only.kubernetes.is_empty() {
-        all.push(format!(
+    if !filter.kubernetes.is_empty() {
+        phrases.push(format!(
             "with Kubernetes {}",
-            messages::quoted_short_list(only.kubernetes.iter().copied(), NAMED)
+            messages::quoted_short_list(filter.kubernetes.iter().copied(), NAMED)
         ));
     }
-    if only.in_place {
-        all.push("that are updated in place".to_owned());
+    if filter.in_place {
+        phrases.push("that are updated in place".to_owned());
     }
-    all.join(" and ")
+    phrases.join(" and ")
 }

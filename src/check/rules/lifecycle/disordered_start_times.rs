@@ -31,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             }
             // Timestamps are printed in whole seconds, so the two would look equal.
-            let by = if start.unix() == before.unix() {
+            let fraction = if start.unix() == before.unix() {
                 "a fraction of a second "
             } else {
                 ""
@@ -40,18 +40,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 stage.start_time.span,
                 lifecycle.index(k),
                 format!(
-                    "stage {} of {} starts at {start}, {by}before a stage that is listed above it",
+                    "stage {} of {} starts at {start}, {fraction}before a stage that is listed \
+                     above it",
                     messages::quoted(*stage.classification),
                     owner.version(*version.version)
                 ),
             )
             .error(ErrorType::Invalid)
             .value(start)
-            .help(if by.is_empty() {
+            .help(if fraction.is_empty() {
                 "change the start times so that they follow the order of the stages"
             } else {
-                "change the start times so that they follow the order of the stages; a fraction of a second counts, although \
-                 it is not stored"
+                "change the start times so that they follow the order of the stages; a fraction \
+                 of a second counts, although it is not stored"
             });
             if !before.span.is_empty() {
                 report = report.also(before.span, "this stage is listed earlier but starts later");

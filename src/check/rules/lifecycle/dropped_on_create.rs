@@ -23,7 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let dropped: Vec<DroppedVersion<'_, '_>> = dropped.versions_of(view.written).collect();
     let mut lists: BTreeMap<Option<usize>, Vec<&DroppedVersion<'_, '_>>> = BTreeMap::new();
     for version in &dropped {
-        let image = version.image.map(|(at, _)| at);
+        let image = version.image.map(|(index, _)| index);
         lists.entry(image).or_default().push(version);
     }
     for (image, dropped) in &lists {
@@ -40,11 +40,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn report(view: &ProfileView<'_>, dropped: &DroppedVersion<'_, '_>) -> FindingBuilder {
-    let how = match view.settings.operation {
+    let outcome = match view.settings.operation {
         Operation::Create => "the API server silently drops it on create",
         Operation::Update => "the API server silently drops it on create, but keeps it on update",
     };
-    versions::report_dropped(dropped, how, view.settings.now).help(
+    versions::report_dropped(dropped, outcome, view.settings.now).help(
         "if you use this file to create a new CloudProfile, remove the version or change its \
          dates. An existing CloudProfile needs no change",
     )
@@ -57,7 +57,7 @@ fn emptied(
     dropped: &[&DroppedVersion<'_, '_>],
     reporter: &mut Reporter<'_>,
 ) {
-    let (span, count, what) = match image {
+    let (span, count, owner) = match image {
         None => {
             let list = &view.written.kubernetes_versions;
             (list.span, list.len(), "Kubernetes".to_owned())
@@ -67,8 +67,8 @@ fn emptied(
                 return;
             };
             let list = &image.versions;
-            let what = format!("image {}", messages::quoted(*image.name));
-            (list.span, list.len(), what)
+            let owner = format!("image {}", messages::quoted(*image.name));
+            (list.span, list.len(), owner)
         }
     };
     if dropped.len() < count {
@@ -80,7 +80,7 @@ fn emptied(
     );
     let now = view.settings.now.date();
     let message = format!(
-        "no version of {what} is active as of {now}. On create, the API server drops {names} and \
+        "no version of {owner} is active as of {now}. On create, the API server drops {names} and \
          then rejects the profile because no version is left"
     );
     reporter.report(

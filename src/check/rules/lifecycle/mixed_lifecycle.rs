@@ -17,7 +17,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if version.stages().is_empty() {
             return;
         }
-        let older = [
+        let legacy_fields = [
             version
                 .classification
                 .is_some()
@@ -27,8 +27,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .is_set()
                 .then_some(("expirationDate", version.expiration_date.span)),
         ];
-        let older: Vec<_> = older.into_iter().flatten().collect();
-        let Some((_, span)) = older.first() else {
+        let legacy_fields: Vec<_> = legacy_fields.into_iter().flatten().collect();
+        let Some((_, span)) = legacy_fields.first() else {
             return;
         };
         reporter.report(
@@ -38,7 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 format!(
                     "{} has a `lifecycle`, which cannot be combined with {}",
                     owner.version(*version.version),
-                    messages::quoted_list(older.iter().map(|(name, _)| *name))
+                    messages::quoted_list(legacy_fields.iter().map(|(name, _)| *name))
                 ),
             )
             .error(ErrorType::Forbidden)

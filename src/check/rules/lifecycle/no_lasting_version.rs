@@ -1,9 +1,8 @@
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::Path;
 use crate::base::model::time::Time;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule!(
     "lifecycle/no-lasting-version",
@@ -16,9 +15,7 @@ rule!(
 const SOON: i64 = 365 * 24 * 60 * 60;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let images = spec.field("machineImages");
-    for (i, image) in view.profile.machine_images.iter().enumerate() {
+    walk::images(view.profile, |path, image| {
         // Find the latest expiration, unless some version never expires.
         let ends: Option<Vec<_>> = image
             .versions
@@ -27,7 +24,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .collect();
         let Some((end, last)) = ends.and_then(|ends| ends.into_iter().max_by_key(|(end, _)| *end))
         else {
-            continue;
+            return;
         };
         let name = messages::quoted(*image.name);
         let now = view.settings.now;
@@ -49,7 +46,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(
             FindingBuilder::new(
                 last.because(),
-                images.index(i).field("versions"),
+                path.field("versions"),
                 format!(
                     "{when}. New worker pools cannot use the image{then}, and maintenance of \
                      existing pools fails"
@@ -63,7 +60,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                  pool uses it",
             ),
         );
-    }
+    });
 }
 
 /// When the version expires permanently: `Time::MIN` if it always was expired, `None` if it never

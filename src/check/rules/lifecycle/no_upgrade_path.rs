@@ -7,6 +7,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::model::version::Version;
+use crate::check::rules::selection::names;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::maintenance::{Maintenance, StuckOn, UpdateFailure};
 
@@ -49,14 +50,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .filter_map(|entry| Version::parse(*entry.version))
         .max();
     // `lifecycle/no-lasting-version` covers images whose versions all expire.
-    let mut positions = Vec::new();
-    for (i, image) in profile.machine_images.iter().enumerate() {
-        let lasts = image
-            .versions
-            .iter()
-            .any(|version| !is_expired(&version.expirable, Time::MAX));
-        positions.extend((0..matcher.range_of(i).len()).map(|j| lasts.then_some((i, j))));
-    }
+    let has_lasting_version: Vec<bool> = profile
+        .machine_images
+        .iter()
+        .map(|image| {
+            let mut versions = image.versions.iter();
+            versions.any(|version| !is_expired(&version.expirable, Time::MAX))
+        })
+        .collect();
     let mut reported = HashSet::new();
     for dead_end in Maintenance::new(matcher).dead_ends(now, until) {
         let Some(date) = dead_end
@@ -85,11 +86,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 kubernetes,
                 in_place,
             } => {
-                let Some((i, j)) =
-                    positions[version].filter(|_| !in_place && reported.insert(version))
-                else {
+                let entry = &matcher.versions()[version];
+                if in_place || !reported.insert(version) || !has_lasting_version[entry.image_index]
+                {
                     continue;
-                };
+                }
                 let names = machines
                     .iter()
                     .map(|index| *matcher.machines()[*index].machine_type.name);
@@ -100,14 +101,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                         messages::join_truncated(&kubernetes, 3, 3)
                     );
                 }
-                let entry = &matcher.versions()[version];
                 (
                     *entry.image.name,
                     &entry.version.expirable,
-                    FieldPath::from("spec.machineImages")
-                        .index(i)
-                        .field("versions")
-                        .index(j),
+                    names::version_path(entry),
                     scope,
                 )
             }

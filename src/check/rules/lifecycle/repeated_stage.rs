@@ -20,7 +20,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let mut first = BTreeMap::new();
         for (k, stage) in version.stages().iter().enumerate() {
             let word = stage.classification;
-            let (earlier, at) = *first.entry(*word).or_insert((k, word.span));
+            let (earlier, first_span) = *first.entry(*word).or_insert((k, word.span));
             if earlier == k {
                 continue;
             }
@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 )
                 .error(ErrorType::Duplicate)
                 .value(*word)
-                .also(at, "first listed here")
+                .also(first_span, "first listed here")
                 .help("remove one of the two stages"),
             );
         }

@@ -68,7 +68,7 @@ fn report(
     (major, minor): (u64, u64),
     versions: &Minor<'_, '_>,
 ) -> FindingBuilder {
-    let possessive = match owner {
+    let minor_name = match owner {
         VersionOwner::Kubernetes => format!("Kubernetes {major}.{minor}"),
         VersionOwner::Image(image) => {
             format!("{major}.{minor} of image {}", messages::quoted(image))
@@ -81,7 +81,7 @@ fn report(
     let all_staged = versions
         .values()
         .all(|(_, version)| version.classification.is_none() && !version.stages().is_empty());
-    let why = if all_staged {
+    let reason = if all_staged {
         "The API server checks for overlaps only if `classification` is set"
     } else {
         "A version without `classification` counts as supported, but is exempt from the API \
@@ -95,8 +95,8 @@ fn report(
         newest.map_or_else(Default::default, |version| version.version.span),
         list.index(index),
         format!(
-            "{} versions of {possessive} are supported at once ({names}), so users cannot tell which \
-             to avoid. {why}",
+            "{} versions of {minor_name} are supported at once ({names}), so users cannot \
+             tell which to avoid. {reason}",
             versions.len()
         ),
     )

@@ -13,18 +13,14 @@ rule!(
     "Two patch versions of the same minor version are `supported` at the same time."
 );
 
-const HELP: &str = "classify the older version as `deprecated`";
-const HELP_OF_MANY: &str = "classify all but the newest as `deprecated`";
-
 /// The API server reports every pair. Above this many overlaps, a version gets one combined
 /// finding.
 const MOST_PEERS: usize = 20;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let release = view.item.release();
     walk::version_lists(view, |list, owner, versions| {
-        for overlaps in
-            supported_overlaps_in(view.item.release(), versions, view.settings.now, MOST_PEERS)
-        {
+        for overlaps in supported_overlaps_in(release, versions, view.settings.now, MOST_PEERS) {
             let Some(subject) = versions.get(overlaps.subject) else {
                 continue;
             };
@@ -32,42 +28,31 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let path = list.index(overlaps.subject);
             // `peers` holds either all overlapping versions or one representative.
             let count = overlaps.count - overlaps.peers.len();
-            let errors = if view
-                .item
-                .release()
-                .has(Behavior::PairwiseSupportedConflicts)
-            {
+            let errors = if release.has(Behavior::PairwiseSupportedConflicts) {
                 usize::MAX
             } else {
                 1
             };
             for (peer, reason) in overlaps.peers.iter().take(errors) {
                 if let Some(peer) = versions.get(*peer) {
-                    let others = OverlappingVersions { peer, count };
-                    reporter.report(report(&name, &path, subject, others, *reason));
+                    reporter.report(report(&name, &path, subject, peer, count, *reason));
                 }
             }
         }
     });
 }
 
-/// The versions whose support period overlaps.
-#[derive(Clone, Copy)]
-struct OverlappingVersions<'v, 't> {
-    peer: &'v ExpirableVersion<'t>,
-    /// The number of further overlaps that the finding covers.
-    count: usize,
-}
-
+/// `count` is the number of further overlaps that the finding covers.
 fn report(
     name: &str,
     path: &Path<'_>,
     subject: &ExpirableVersion<'_>,
-    OverlappingVersions { peer, count }: OverlappingVersions<'_, '_>,
+    peer: &ExpirableVersion<'_>,
+    count: usize,
     reason: OverlapReason,
 ) -> FindingBuilder {
     let other = messages::quoted(*peer.version);
-    let why = match reason {
+    let detail = match reason {
         OverlapReason::NoLifecycle => String::new(),
         OverlapReason::BothEndless => ", and neither lifecycle ends its support".to_owned(),
         OverlapReason::AlwaysSupported => {
@@ -77,9 +62,9 @@ fn report(
             format!(", starting {begin} while the other is supported until {end}")
         }
     };
-    let message = if count == 0 {
+    let mut message = if count == 0 {
         format!(
-            "{name} is `supported` at the same time as {other}{why}: only one version per minor \
+            "{name} is `supported` at the same time as {other}{detail}: only one version per minor \
              can be supported"
         )
     } else {
@@ -89,24 +74,24 @@ fn report(
             messages::pluralize(count, "other version")
         )
     };
-    let message = if subject.classification.is_none() && !peer.stages().is_empty() {
-        format!(
-            "{message}; overlapping lifecycle support {}",
-            Behavior::OverlappingLifecycles.requirement()
+    if subject.classification.is_none() && !peer.stages().is_empty() {
+        let requirement = Behavior::OverlappingLifecycles.requirement();
+        message += &format!("; overlapping lifecycle support {requirement}");
+    }
+    let (label, help) = if count == 0 {
+        (
+            "the other supported version",
+            "classify the older version as `deprecated`",
         )
     } else {
-        message
+        (
+            "another supported version",
+            "classify all but the newest as `deprecated`",
+        )
     };
     FindingBuilder::new(subject.classification.span, path, message)
         .error(ErrorType::Forbidden)
         .value(*subject.version)
-        .also(
-            peer.version.span,
-            if count == 0 {
-                "the other supported version"
-            } else {
-                "another supported version"
-            },
-        )
-        .help(if count == 0 { HELP } else { HELP_OF_MANY })
+        .also(peer.version.span, label)
+        .help(help)
 }

@@ -28,10 +28,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
         let lifecycle = path.field("lifecycle");
         for (k, stage) in version.stages().iter().enumerate() {
-            let what = format!("a stage of {}", owner.version(*version.version));
+            let subject = format!("a stage of {}", owner.version(*version.version));
             check_classification(
                 view,
-                &what,
+                &subject,
                 &lifecycle.index(k).field("classification"),
                 stage.classification,
                 reporter,
@@ -42,7 +42,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 fn check_classification(
     view: &ProfileView<'_>,
-    what: &str,
+    subject: &str,
     path: &Path<'_>,
     word: Spanned<&str>,
     reporter: &mut Reporter<'_>,
@@ -53,14 +53,14 @@ fn check_classification(
     let unavailable = Classification::Unavailable.as_str();
     let message = if *word == unavailable {
         format!(
-            "{what} has the classification `{unavailable}`, which cannot be set explicitly: a \
+            "{subject} has the classification `{unavailable}`, which cannot be set explicitly: a \
              version is unavailable until its first stage starts"
         )
     } else if word.is_empty() {
-        format!("{what} has an empty classification")
+        format!("{subject} has an empty classification")
     } else {
         format!(
-            "{what} has the classification `{}`, which does not exist",
+            "{subject} has the classification `{}`, which does not exist",
             *word
         )
     };

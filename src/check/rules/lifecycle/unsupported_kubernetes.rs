@@ -1,8 +1,12 @@
+use std::cell::LazyCell;
+use std::collections::HashSet;
+
 use crate::base::finding::Severity;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::FieldPath;
 use crate::base::release::GardenerRelease;
-use crate::check::rules::{FindingBuilder, ProfileUsageView, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileUsageView, Reporter, paths};
+use crate::gardener::apply::field_at;
 
 rule!(
     "lifecycle/unsupported-kubernetes",
@@ -16,7 +20,7 @@ fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     let release = view.item.release();
     let Some(profile) = view.item.body.profile() else {
         let version = shoot_version(view.item.cursor());
-        if let Some(report) = describe(release, version, || "spec.kubernetes.version".into()) {
+        if let Some(report) = describe(release, version, "spec.kubernetes.version") {
             let breaks_cluster = view
                 .previous_release
                 .is_some_and(|previous| is_supported(previous, *version));
@@ -30,19 +34,15 @@ fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
         }
         return;
     };
-    let used = std::cell::LazyCell::new(|| {
+    let used = LazyCell::new(|| {
         view.shoots
             .iter()
             .map(|shoot| *shoot_version(shoot.cursor()))
-            .collect::<std::collections::HashSet<_>>()
+            .collect::<HashSet<_>>()
     });
     for (index, entry) in profile.kubernetes_versions.iter().enumerate() {
-        let path = || {
-            FieldPath::from("spec.kubernetes.versions")
-                .index(index)
-                .field("version")
-        };
-        if let Some(report) = describe(release, entry.version, path)
+        let path = paths::KUBERNETES_VERSIONS.index(index);
+        if let Some(report) = describe(release, entry.version, path.field("version"))
             && (entry.classification_at(view.now).is_active() || used.contains(*entry.version))
         {
             reporter.report(report);
@@ -51,11 +51,7 @@ fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn shoot_version(shoot: Cursor<'_>) -> Spanned<&str> {
-    shoot
-        .field("spec")
-        .field("kubernetes")
-        .field("version")
-        .string()
+    field_at(shoot, "spec.kubernetes.version").string()
 }
 
 fn parse_minor(version: &str) -> Option<u64> {
@@ -73,7 +69,7 @@ fn is_supported(release: GardenerRelease, version: &str) -> bool {
 fn describe(
     release: GardenerRelease,
     version: Spanned<&str>,
-    path: impl FnOnce() -> FieldPath,
+    path: impl Into<FieldPath>,
 ) -> Option<FindingBuilder> {
     let minor = parse_minor(*version)?;
     let (oldest, newest) = release
@@ -92,17 +88,19 @@ fn describe(
         )
     } else {
         format!(
-            "Kubernetes 1.{minor} may be new in Gardener {release}: cpcap only knows of support up to 1.{newest}"
+            "Kubernetes 1.{minor} may be new in Gardener {release}: cpcap only knows of support up \
+             to 1.{newest}"
         )
     };
     let help = if minor < oldest {
-        "upgrade the Shoots and expire the version, or set --gardener-version if you run an older release"
+        "upgrade the Shoots and expire the version, or set --gardener-version if you run an older \
+         release"
     } else {
         "use a Gardener release that supports this Kubernetes version. Otherwise, the cluster \
          will not start"
     };
     Some(
-        FindingBuilder::new(version.span, path(), message)
+        FindingBuilder::new(version.span, path, message)
             .value(*version)
             .help(help),
     )

@@ -40,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .also(version.expiration_date.span, "the expiration date")
                 .help(
                     "classify the version as `deprecated`. It expires automatically on its \
-                 `expirationDate`",
+                     `expirationDate`",
                 )
         } else {
             report.help(

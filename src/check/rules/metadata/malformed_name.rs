@@ -1,9 +1,7 @@
-use crate::base::finding::{Edit, ErrorType};
-use crate::base::model::cursor::Spanned;
+use crate::base::finding::ErrorType;
 use crate::base::model::name::subdomain_faults;
-use crate::check::rules::metadata::uses_generic_validation;
+use crate::check::rules::metadata::{add_lowercase_fix, uses_generic_validation};
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
-use crate::edit::replace_scalar;
 
 rule!(
     "metadata/malformed-name",
@@ -43,10 +41,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 "use at most 253 lower-case letters, digits, `-` and `.`, and start and end each \
                  dot-separated part with a letter or digit",
             );
-            reporter.report(match lower(view, name) {
-                Some(edit) => report.unsafe_fix("write it in lower case", vec![edit]),
-                None => report,
-            });
+            let is_valid = |name: &str| subdomain_faults(name).is_empty();
+            reporter.report(add_lowercase_fix(report, view, name, is_valid));
         }
     }
 }
@@ -64,22 +60,12 @@ fn generated(prefix: &str) -> String {
         None => {
             let kept = prefix
                 .char_indices()
-                .map(|(at, _)| at)
-                .take_while(|at| *at < cut)
+                .map(|(offset, _)| offset)
+                .take_while(|offset| *offset < cut)
                 .last()
                 .unwrap_or(0);
             format!("{}{}a", &prefix[..kept], "?".repeat(cut - kept))
         }
-    }
-}
-
-/// Builds a fix if lower-casing alone makes the name valid.
-fn lower(view: &ObjectView<'_>, name: Spanned<&str>) -> Option<Edit> {
-    let intended = name.to_lowercase();
-    if subdomain_faults(&intended).is_empty() {
-        replace_scalar(view.item.text, name, &intended)
-    } else {
-        None
     }
 }
 

@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::label_faults;
+use crate::check::rules::metadata::add_lowercase_fix;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
-use crate::edit::replace_scalar;
 
 rule!(
     "metadata/malformed-namespace",
@@ -29,15 +29,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             "use the namespace of the project: at most 63 lower-case letters, digits and `-`, \
              starting and ending with a letter or digit",
         );
-        let intended = namespace.to_lowercase();
-        let edit = if label_faults(&intended).is_empty() {
-            replace_scalar(view.item.text, namespace, &intended)
-        } else {
-            None
-        };
-        reporter.report(match edit {
-            Some(edit) => report.unsafe_fix("write it in lower case", vec![edit]),
-            None => report,
-        });
+        let is_valid = |name: &str| label_faults(name).is_empty();
+        reporter.report(add_lowercase_fix(report, view, namespace, is_valid));
     }
 }

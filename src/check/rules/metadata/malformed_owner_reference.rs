@@ -1,8 +1,7 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::check::rules::metadata::report_twice_on_update;
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, paths};
 
 rule!(
     "metadata/malformed-owner-reference",
@@ -13,10 +12,8 @@ rule!(
     Part
 );
 
-const PATH: Path<'static> = Path::new("metadata");
-
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let owners = PATH.field("ownerReferences");
+    let owners = paths::METADATA.field("ownerReferences");
     let mut controller: Option<Span> = None;
     for owner in view.item.object.meta.more().owner_references.iter() {
         let parts = [
@@ -30,8 +27,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ("name", owner.name, !owner.name.is_empty(), "is empty"),
             ("uid", owner.uid, !owner.uid.is_empty(), "is empty"),
         ];
-        for (field, part, good, fault) in parts {
-            if !good {
+        for (field, part, is_valid, fault) in parts {
+            if !is_valid {
                 let report = FindingBuilder::new(
                     part.span,
                     owners.field(field),

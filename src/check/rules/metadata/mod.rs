@@ -13,10 +13,10 @@ mod repeated_object;
 mod unexpected_namespace;
 
 use crate::base::config::Operation;
-use crate::base::finding::Edit;
+use crate::base::model::cursor::Spanned;
 use crate::base::model::object::ObjectKind;
 use crate::check::rules::{FieldDependencies, FindingBuilder, ObjectView, Reporter, Rule};
-use crate::edit::remove_entry;
+use crate::edit::replace_scalar;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
@@ -61,10 +61,14 @@ fn report_twice_on_update(
     reporter.report(report);
 }
 
-/// Builds the edit that removes a metadata field, if it is on its own line.
-fn removal(view: &ObjectView<'_>, name: &str) -> Option<Edit> {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
-    let meta = tree.get(view.item.object.node, "metadata")?.value;
-    let entry = tree.get(meta, name)?;
-    remove_entry(tree, text, tree.target(meta), entry.key)
+/// Adds a fix that writes `name` in lower case, if that alone makes it valid.
+fn add_lowercase_fix(
+    report: FindingBuilder,
+    view: &ObjectView<'_>,
+    name: Spanned<&str>,
+    is_valid: fn(&str) -> bool,
+) -> FindingBuilder {
+    let intended = name.to_lowercase();
+    let edit = replace_scalar(view.item.text, name, &intended).filter(|_| is_valid(&intended));
+    report.maybe_unsafe_fix("write it in lower case", edit)
 }

@@ -1,5 +1,5 @@
-use crate::check::rules::metadata::removal;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::edit::remove_entry;
 
 rule!(
     "metadata/unexpected-namespace",
@@ -23,10 +23,13 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     )
     .value(*namespace)
     .help(
-        "remove the namespace, or use a NamespacedCloudProfile to restrict the profile to one project",
+        "remove the namespace, or use a NamespacedCloudProfile to restrict the profile to one \
+         project",
     );
-    reporter.report(match removal(view, "namespace") {
-        Some(edit) => report.unsafe_fix("remove the namespace", vec![edit]),
-        None => report,
+    let tree = &view.item.document.tree;
+    let edit = tree.get(object.node, "metadata").and_then(|metadata| {
+        let key = tree.get(metadata.value, "namespace")?.key;
+        remove_entry(tree, view.item.text, tree.target(metadata.value), key)
     });
+    reporter.report(report.maybe_unsafe_fix("remove the namespace", edit));
 }

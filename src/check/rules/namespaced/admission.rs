@@ -4,8 +4,12 @@ use std::collections::BTreeMap;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::parents::{MergedChild, ParentMatch};
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::path::FieldPath;
 use crate::check::rules::namespaced::view::{MergeResults, NamespacedView};
 use crate::check::rules::namespaced::{kubernetes, overrides};
+use crate::check::rules::paths;
+use crate::check::rules::walk::VersionOwner;
 
 /// A NamespacedCloudProfile together with its parent.
 #[derive(Debug)]
@@ -22,18 +26,26 @@ pub struct AdmissionView<'a> {
     pub overrides: Vec<overrides::ImageOverrideError<'a>>,
 }
 
+/// An error in an override, with the version that it is about.
+pub(super) struct RejectedVersion<'v, K> {
+    pub(super) kind: &'v K,
+    pub(super) owner: VersionOwner<'v>,
+    pub(super) version: &'v ExpirableVersion<'v>,
+    pub(super) path: FieldPath,
+}
+
 impl<'a> AdmissionView<'a> {
     /// Merges the profile into its parent and runs the admission checks.
     #[must_use]
     pub fn new(own: &'a NamespacedView<'a>, parent: Option<ParentMatch<'a, 'a>>) -> Self {
-        let family = parent.map(|found| {
-            let new = own.prepared.merge(found.parent);
+        let family = parent.map(|parent_match| {
+            let new = own.prepared.merge(parent_match.parent);
             let old = own
                 .old_profile
                 .as_ref()
-                .map(|old| MergedChild::new(old, found.parent));
+                .map(|old| MergedChild::new(old, parent_match.parent));
             MergeResults {
-                parent: found.parent,
+                parent: parent_match.parent,
                 new,
                 old,
             }
@@ -56,9 +68,39 @@ impl<'a> AdmissionView<'a> {
         }
     }
 
+    /// Returns the Kubernetes version at which the API server stops.
+    pub(super) fn rejected_kubernetes_version(
+        &self,
+    ) -> Option<RejectedVersion<'_, kubernetes::KubernetesOverrideErrorKind>> {
+        let (family, error) = (self.family.as_ref()?, self.kubernetes.as_ref()?);
+        Some(RejectedVersion {
+            kind: &error.kind,
+            owner: VersionOwner::Kubernetes,
+            version: family.new.uniform.kubernetes_versions.get(error.index)?,
+            path: paths::KUBERNETES_VERSIONS.index(error.index).into(),
+        })
+    }
+
+    /// Returns the errors in overrides of the parent's image versions.
+    pub(super) fn rejected_image_versions(
+        &self,
+    ) -> impl Iterator<Item = RejectedVersion<'_, overrides::ImageOverrideErrorKind<'a>>> {
+        self.overrides.iter().filter_map(|error| {
+            let images = &self.family.as_ref()?.new.uniform.machine_images;
+            let image = images.get(error.image)?;
+            let path = paths::MACHINE_IMAGES.index(error.image);
+            Some(RejectedVersion {
+                kind: &error.kind,
+                owner: VersionOwner::Image(*image.name),
+                version: &image.versions.get(error.version)?.expirable,
+                path: path.field("versions").index(error.version).into(),
+            })
+        })
+    }
+
     /// Visits the errors hidden behind the first rejected Kubernetes version: the other versions,
     /// then the images.
-    pub fn go_on(mut self, mut options: impl FnMut(&Self)) {
+    pub fn go_on(mut self, mut visit: impl FnMut(&Self)) {
         let others = self.family.as_ref().map_or_else(Vec::new, |family| {
             kubernetes::validate_versions(family, self.own.settings.now)
                 .skip(1)
@@ -66,12 +108,12 @@ impl<'a> AdmissionView<'a> {
         });
         for fault in others {
             self.kubernetes = Some(fault);
-            options(&self);
+            visit(&self);
         }
         self.kubernetes = None;
         self.overrides = self.family.as_ref().map_or_else(Vec::new, |family| {
             overrides::validate_overrides(self.own, family)
         });
-        options(&self);
+        visit(&self);
     }
 }

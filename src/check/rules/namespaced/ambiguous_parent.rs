@@ -1,6 +1,4 @@
 use crate::base::finding::Severity;
-use crate::base::model::path::Path;
-use crate::base::source::Place;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
@@ -17,48 +15,42 @@ rule!(
 const SHOWN: usize = 3;
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(found) = view.parent.filter(|found| found.candidates.len() > 1) else {
+    let Some(lookup) = view.parent.filter(|lookup| lookup.candidates.len() > 1) else {
         return;
     };
     let name = view.own.child.parent.name;
-    let spec = Path::new("spec");
-    let parent = spec.field("parent");
-    let used = found.parent.item;
-    let place = |item: &crate::analysis::landscape::DecodedObject<'_>| Place {
-        file: item.file,
-        span: item.object.meta.name.span,
-    };
+    let used = lookup.parent.item;
     let others = || {
-        let candidates = found.candidates.iter();
+        let candidates = lookup.candidates.iter();
         candidates.filter(|candidate| !candidate.item.is_same_object(used))
     };
-    let is_open = found.tied && others().any(|other| !other.item.has_the_spec_of(used));
+    let is_undecided = lookup.tied && others().any(|other| !other.item.has_the_spec_of(used));
     let mut report = FindingBuilder::new(
         name.span,
-        parent.field("name"),
+        "spec.parent.name",
         format!(
             "{} CloudProfiles in the input are named {}. cpcap {}",
-            found.candidates.len(),
+            lookup.candidates.len(),
             messages::quoted(*name),
-            if is_open {
+            if is_undecided {
                 "skipped the checks that need the parent, because several different profiles are \
                  equally close in the directory tree"
-            } else if found.tied {
+            } else if lookup.tied {
                 "used the first of the closest profiles as the parent"
             } else {
                 "used the profile in the nearest directory as the parent"
             }
         ),
     )
-    .severity(if found.tied {
+    .severity(if lookup.tied {
         Severity::Warning
     } else {
         Severity::Note
     })
     .value(*name)
     .also_in(
-        place(used),
-        if is_open {
+        used.name_at(),
+        if is_undecided {
             "a possible parent"
         } else {
             "cpcap used this profile"
@@ -70,12 +62,12 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         "check each landscape in its own run, or pass only the right CloudProfile"
     });
     for other in others().take(SHOWN) {
-        let description = if is_open {
+        let description = if is_undecided {
             "another possible parent"
         } else {
             "cpcap did not use this profile"
         };
-        report = report.also_in(place(other.item), description);
+        report = report.also_in(other.item.name_at(), description);
     }
     reporter.report(report);
 }

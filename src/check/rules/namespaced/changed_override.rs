@@ -1,8 +1,5 @@
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::base::source::Place;
-use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
@@ -15,45 +12,29 @@ rule!(
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
-    let (Some(family), Some(stored)) = (&view.family, view.own.old) else {
-        return;
-    };
-    let spec = Path::new("spec");
-    let images = spec.field("machineImages");
-    for fault in &view.overrides {
-        let ImageOverrideErrorKind::Changed { fields, old } = &fault.kind else {
+    let Some(stored) = view.own.old else { return };
+    for rejected in view.rejected_image_versions() {
+        let ImageOverrideErrorKind::Changed { fields, old } = rejected.kind else {
             continue;
         };
-        let Some(image) = family.new.uniform.machine_images.get(fault.image) else {
-            continue;
-        };
-        let Some(version) = image.versions.get(fault.version) else {
-            continue;
-        };
-        let path = images.index(fault.image);
+        let version = rejected.version.version;
         reporter.report(
             FindingBuilder::new(
-                version.version().span,
-                path.field("versions").index(fault.version),
+                version.span,
+                rejected.path,
                 format!(
                     "the update changes {} for {}. The parent also defines this \
                      version, so an update may only change its expiration date",
                     messages::quoted_list(fields.iter().copied()),
-                    VersionOwner::Image(*image.name).version(*version.version()),
+                    rejected.owner.version(*version),
                 ),
             )
             .error(ErrorType::Forbidden)
-            .value(*version.version())
-            .also_in(
-                Place {
-                    file: stored.item.file,
-                    span: *old,
-                },
-                "stored entry",
-            )
+            .value(*version)
+            .also_in_object(stored.item, *old, "stored entry")
             .help(
-                "change only `expirationDate` and restore the other fields, or remove the entry. Replacing an \
-                 omitted list with `[]`, or the reverse, counts as a change",
+                "change only `expirationDate` and restore the other fields, or remove the entry. \
+                 Replacing an omitted list with `[]`, or the reverse, counts as a change",
             ),
         );
     }

@@ -1,6 +1,4 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::base::source::Place;
 use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages};
 
 rule!(
@@ -18,39 +16,32 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     if (*new.kind, *new.name) == (*old.kind, *old.name) {
         return;
     }
-    let (at, old_at) = if *new.name == *old.name {
+    let (span, old_span) = if *new.name == *old.name {
         (new.kind.span, old.kind.span)
     } else {
         (new.name.span, old.name.span)
     };
-    let named = |kind: &str, name: &str| {
+    let describe_parent = |kind: &str, name: &str| {
         format!("{kind} {}", messages::quoted(name))
             .trim_start()
             .to_owned()
     };
-    let spec = Path::new("spec");
     reporter.report(
         FindingBuilder::new(
-            at,
-            spec.field("parent"),
+            span,
+            "spec.parent",
             format!(
                 "the parent changes from {} to {}, but `spec.parent` is immutable",
-                named(*old.kind, *old.name),
-                named(*new.kind, *new.name)
+                describe_parent(*old.kind, *old.name),
+                describe_parent(*new.kind, *new.name)
             ),
         )
         .error(ErrorType::Invalid)
         .value(*new.name)
-        .also_in(
-            Place {
-                file: stored.item.file,
-                span: old_at,
-            },
-            "the stored parent",
-        )
+        .also_in_object(stored.item, old_span, "the stored parent")
         .help(
-            "keep the parent, or create a NamespacedCloudProfile under another name and move \
-            the Shoots to it",
+            "keep the parent, or create a NamespacedCloudProfile under another name and move the \
+             Shoots to it",
         ),
     );
 }

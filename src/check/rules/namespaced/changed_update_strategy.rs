@@ -1,8 +1,6 @@
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::base::source::Place;
-use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages, paths};
 
 rule!(
     "namespaced/changed-update-strategy",
@@ -16,8 +14,6 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let (Some(family), Some(stored)) = (&view.family, view.own.old) else {
         return;
     };
-    let spec = Path::new("spec");
-    let images = spec.field("machineImages");
     for fault in &view.overrides {
         let ImageOverrideErrorKind::UpdateStrategy { old } = fault.kind else {
             continue;
@@ -25,7 +21,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let Some(image) = family.new.uniform.machine_images.get(fault.image) else {
             continue;
         };
-        let shown = |strategy: Option<&str>| {
+        let format_strategy = |strategy: Option<&str>| {
             strategy
                 .filter(|name| !name.is_empty())
                 .map_or("unset".to_owned(), messages::quoted)
@@ -33,24 +29,20 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(
             FindingBuilder::new(
                 image.update_strategy.span,
-                images.index(fault.image).field("updateStrategy"),
+                paths::MACHINE_IMAGES
+                    .index(fault.image)
+                    .field("updateStrategy"),
                 format!(
                     "`updateStrategy` of image {} was {} and is now {}. The strategy is \
                      immutable because the parent also defines this image",
                     messages::quoted(*image.name),
-                    shown(old.value),
-                    shown(image.update_strategy.value)
+                    format_strategy(old.value),
+                    format_strategy(image.update_strategy.value)
                 ),
             )
             .error(ErrorType::Forbidden)
             .value(image.update_strategy.unwrap_or_default())
-            .also_in(
-                Place {
-                    file: stored.item.file,
-                    span: old.span,
-                },
-                "the stored image",
-            )
+            .also_in_object(stored.item, old.span, "the stored image")
             .help("revert the change to `updateStrategy`"),
         );
     }

@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages, walk};
 
 rule!(
     "namespaced/classified-kubernetes-version",
@@ -12,17 +11,14 @@ rule!(
 );
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
-    let spec = Path::new("spec");
-    let kubernetes = spec.field("kubernetes");
-    let list = kubernetes.field("versions");
-    for (index, version) in view.prepared.profile.kubernetes_versions.iter().enumerate() {
+    walk::kubernetes_versions(&view.prepared.profile, |path, version| {
         let Some(classification) = version.classification.value else {
-            continue;
+            return;
         };
         reporter.report(
             FindingBuilder::new(
                 version.classification.span,
-                list.index(index).field("classification"),
+                path.field("classification"),
                 format!(
                     "Kubernetes version {} sets `classification`, but a NamespacedCloudProfile \
                      can override only the expiration date",
@@ -33,5 +29,5 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             .value(classification)
             .help("remove `classification`; the entry needs only `version` and `expirationDate`"),
         );
-    }
+    });
 }

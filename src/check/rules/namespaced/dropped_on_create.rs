@@ -55,25 +55,19 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> FindingBuilder {
     let state = dropped.version.classification_at(view.settings.now);
-    let help = "set an `expirationDate` in the future, or remove the entry";
-    let (how, help) = match (view.settings.operation, view.old.is_some()) {
-        (Operation::Create, _) => (
-            "the API server silently drops it on create",
-            help.to_owned(),
-        ),
-        (Operation::Update, true) => (
+    let mut help = "set an `expirationDate` in the future, or remove the entry".to_owned();
+    let outcome = match view.settings.operation {
+        Operation::Create => "the API server silently drops it on create",
+        Operation::Update if view.old.is_some() => {
             "the API server silently drops it from this update because it is not in the stored \
-             object",
-            help.to_owned(),
-        ),
-        (Operation::Update, false) if state == Classification::Expired => (
-            "the API server silently drops the version unless it is already stored",
-            format!("{help}. To validate an update, pass the stored object with `--old`"),
-        ),
-        (Operation::Update, false) => (
-            "the API server silently drops the version unless it is already stored",
-            help.to_owned(),
-        ),
+             object"
+        }
+        Operation::Update => {
+            if state == Classification::Expired {
+                help += ". To validate an update, pass the stored object with `--old`";
+            }
+            "the API server silently drops the version unless it is already stored"
+        }
     };
-    versions::report_dropped(dropped, how, view.settings.now).help(help)
+    versions::report_dropped(dropped, outcome, view.settings.now).help(help)
 }

@@ -1,7 +1,6 @@
 use std::collections::BTreeMap;
 
-use crate::base::model::path::Path;
-use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
 
 rule!(
     "namespaced/image-name-in-other-case",
@@ -14,24 +13,14 @@ rule!(
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
-    let images = family.parent.profile.machine_images.iter();
-    let mut known: BTreeMap<String, _> = images
+    let inherited = || family.parent.profile.machine_images.iter();
+    let mut known: BTreeMap<String, _> = inherited()
         .map(|image| (image.name.to_lowercase(), image.name))
         .collect();
-    let exact = |name: &str| {
-        family
-            .parent
-            .profile
-            .machine_images
-            .iter()
-            .any(|image| *image.name == name)
-    };
-    let spec = Path::new("spec");
-    let list = spec.field("machineImages");
-    for (index, image) in view.own.child.spec.machine_images.iter().enumerate() {
+    walk::images(&view.own.child.spec, |path, image| {
         let other = *known.entry(image.name.to_lowercase()).or_insert(image.name);
-        if *other == *image.name || exact(*image.name) {
-            continue;
+        if *other == *image.name || inherited().any(|parent| *parent.name == *image.name) {
+            return;
         }
         let message = format!(
             "image {} is added as a separate image instead of extending {}, because names are \
@@ -40,7 +29,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(*other)
         );
         reporter.report(
-            FindingBuilder::new(image.name.span, list.index(index).field("name"), message)
+            FindingBuilder::new(image.name.span, path.field("name"), message)
                 .value(*image.name)
                 .also(other.span, "the other image")
                 .help(format!(
@@ -48,5 +37,5 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                     messages::quoted(*other)
                 )),
         );
-    }
+    });
 }

@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::{FieldPath, Path};
@@ -15,7 +17,7 @@ rule!(
 /// Maximum number of capabilities listed.
 const NAMED: usize = 3;
 
-fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
+fn check<'t>(view: &AdmissionView<'t>, reporter: &mut Reporter<'_>) {
     let Some(family) = view
         .family
         .as_ref()
@@ -24,60 +26,39 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let profile = &view.own.prepared.profile;
-    let mut lost: Vec<(Spanned<&str>, FieldPath)> = Vec::new();
-    walk::flavors(profile, |path, flavor| {
-        lost.extend(without_architecture(&flavor.capabilities, path));
-    });
+    let mut dropped: Vec<(Spanned<&str>, FieldPath)> = Vec::new();
+    let mut collect = |path: &Path<'_>, capabilities: &Capabilities<'t>| {
+        let names = capabilities.iter().map(|capability| capability.name);
+        let names = names.filter(|name| **name != ARCHITECTURE);
+        dropped.extend(names.map(|name| (name, FieldPath::from(path))));
+    };
+    walk::flavors(profile, |path, flavor| collect(path, &flavor.capabilities));
     walk::machine_types(profile, |path, entry| {
-        lost.extend(without_architecture(
-            &entry.capabilities,
-            &path.field("capabilities"),
-        ));
+        collect(&path.field("capabilities"), &entry.capabilities);
     });
-    let Some((first, path)) = lost.first() else {
+    let Some((first, path)) = dropped.first() else {
         return;
     };
-    let names: std::collections::BTreeSet<&str> = lost.iter().map(|(name, _)| name.value).collect();
+    let names: BTreeSet<&str> = dropped.iter().map(|(name, _)| name.value).collect();
+    let verb = if names.len() == 1 { "is" } else { "are" };
     let parent = messages::quoted(*family.parent.item.object.meta.name);
     reporter.report(
         FindingBuilder::new(
             first.span,
             path,
             format!(
-                "{} because the parent {parent} defines no capabilities. Images are matched to \
-                 machine types by architecture only",
-                if names.len() == 1 {
-                    format!(
-                        "{} is dropped",
-                        messages::quoted_list(names.iter().copied())
-                    )
-                } else {
-                    format!(
-                        "{} are dropped",
-                        messages::quoted_short_list(names.iter().copied(), NAMED)
-                    )
-                }
+                "{} {verb} dropped because the parent {parent} defines no capabilities. Images are \
+                 matched to machine types by architecture only",
+                messages::quoted_short_list(names, NAMED)
             ),
         )
         .also(
             family.parent.item.object.meta.name.span.elsewhere(),
-            "the parent has no \
-            `machineCapabilities`",
+            "the parent has no `machineCapabilities`",
         )
         .help(format!(
             "define the capabilities in `spec.machineCapabilities` of {parent} first, or use \
              only `architectures` and `architecture` here"
         )),
     );
-}
-
-fn without_architecture<'a, 't>(
-    entry: &'a Capabilities<'t>,
-    path: &Path<'_>,
-) -> impl Iterator<Item = (Spanned<&'t str>, FieldPath)> + use<'a, 't> {
-    let path = FieldPath::from(path);
-    entry
-        .iter()
-        .filter(|capability| *capability.name != ARCHITECTURE)
-        .map(move |capability| (capability.name, path.clone()))
 }

@@ -30,7 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .error(ErrorType::Required)
                 .help(
                     "list the architectures that the version supports, such as `architectures: \
-                 [amd64]`",
+                     [amd64]`",
                 ),
             );
         }

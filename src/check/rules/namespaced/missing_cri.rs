@@ -14,23 +14,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, image, version| {
         // Never empty in a CloudProfile, where the field is defaulted.
         if version.cri.is_empty() {
-            let item = view.item;
+            let (tree, text) = (&view.item.document.tree, view.item.text);
             // An inherited version is in another file and cannot be fixed here.
             let node = version
                 .expirable
                 .node
                 .filter(|_| !version.version().span.is_elsewhere());
             let written = serde_json::json!([{"name": "containerd"}]);
-            let edit = node.and_then(|node| {
-                insert_entry_after(
-                    &item.document.tree,
-                    item.text,
-                    node,
-                    "version",
-                    "cri",
-                    written,
-                )
-            });
+            let edit = node
+                .and_then(|node| insert_entry_after(tree, text, node, "version", "cri", written));
             let message = format!(
                 "version {} of image {} must set `cri`. The field has no default in a \
                  NamespacedCloudProfile",
@@ -40,10 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let report = FindingBuilder::new(version.version().span, path.field("cri"), message)
                 .error(ErrorType::Required)
                 .help("add `cri: [{name: containerd}]`");
-            reporter.report(match edit {
-                Some(edit) => report.safe_fix("add `cri: [{name: containerd}]`", vec![edit]),
-                None => report,
-            });
+            reporter.report(report.maybe_safe_fix("add `cri: [{name: containerd}]`", edit));
         }
     });
 }

@@ -1,4 +1,3 @@
-use crate::base::model::path::Path;
 use crate::check::rules::{FindingBuilder, NamespacedView, Reporter};
 
 rule!(
@@ -14,12 +13,10 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     if !name.is_empty() {
         return;
     }
-    let spec = Path::new("spec");
-    let parent = spec.field("parent");
     reporter.report(
         FindingBuilder::new(
             name.span,
-            parent.field("name"),
+            "spec.parent.name",
             "the name of the parent CloudProfile is missing",
         )
         .help("set `spec.parent.name` to the name of the CloudProfile"),

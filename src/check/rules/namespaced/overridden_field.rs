@@ -1,7 +1,5 @@
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
-use crate::base::model::path::Path;
-use crate::check::rules::walk::VersionOwner;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
@@ -13,26 +11,16 @@ rule!(
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(family) = &view.family else { return };
-    let spec = Path::new("spec");
-    let images = spec.field("machineImages");
-    for fault in &view.overrides {
+    for rejected in view.rejected_image_versions() {
         let ImageOverrideErrorKind::Field {
             name,
             span,
             derived,
-        } = fault.kind
+        } = *rejected.kind
         else {
             continue;
         };
-        let Some(image) = family.new.uniform.machine_images.get(fault.image) else {
-            continue;
-        };
-        let Some(version) = image.versions.get(fault.version) else {
-            continue;
-        };
-        let path = images.index(fault.image);
-        let version_name = VersionOwner::Image(*image.name).version(*version.version());
+        let version_name = rejected.owner.version(*rejected.version.version);
         let message = if derived {
             format!(
                 "this override of {version_name} sets `architectures`, from which the API server \
@@ -47,15 +35,11 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         };
         let field = if derived { "architectures" } else { name };
         reporter.report(
-            FindingBuilder::new(
-                span,
-                path.field("versions").index(fault.version).field(name),
-                message,
-            )
-            .error(ErrorType::Forbidden)
-            .help(format!(
-                "remove `{field}`, or choose a version that the parent does not have"
-            )),
+            FindingBuilder::new(span, rejected.path.field(name), message)
+                .error(ErrorType::Forbidden)
+                .help(format!(
+                    "remove `{field}`, or choose a version that the parent does not have"
+                )),
         );
     }
 }

@@ -119,18 +119,13 @@ pub(super) fn validate_overrides<'a>(
                 != image.update_strategy.unwrap_or_default()
         {
             // Without a stored strategy, point at the image name.
-            let none = Spanned::new(None, before.name.span);
-            fault(
-                0,
-                ImageOverrideErrorKind::UpdateStrategy {
-                    old: before
-                        .update_strategy
-                        .value
-                        .map_or(none, |_| before.update_strategy),
-                },
-            );
+            let old = match *before.update_strategy {
+                Some(_) => before.update_strategy,
+                None => Spanned::new(None, before.name.span),
+            };
+            fault(0, ImageOverrideErrorKind::UpdateStrategy { old });
         }
-        for (at, version) in image.versions.iter().enumerate() {
+        for (version_index, version) in image.versions.iter().enumerate() {
             let name = *version.version();
             if !known.contains_key(name) {
                 continue;
@@ -144,18 +139,16 @@ pub(super) fn validate_overrides<'a>(
                         !family.parent.vocabulary.is_empty(),
                     );
                     if !fields.is_empty() {
+                        let old = before.version().span;
                         fault(
-                            at,
-                            ImageOverrideErrorKind::Changed {
-                                fields,
-                                old: before.version().span,
-                            },
+                            version_index,
+                            ImageOverrideErrorKind::Changed { fields, old },
                         );
                     }
                 }
                 _ => new_override(version)
                     .into_iter()
-                    .for_each(|kind| fault(at, kind)),
+                    .for_each(|kind| fault(version_index, kind)),
             }
             let status = status
                 .get(*image.name)
@@ -164,12 +157,8 @@ pub(super) fn validate_overrides<'a>(
                 && version.expirable.classification_at(own.settings.now) == Classification::Expired
                 && *status.expirable.expiration_date != *version.expirable.expiration_date
             {
-                fault(
-                    at,
-                    ImageOverrideErrorKind::Expired {
-                        status: status.expirable.expiration_date,
-                    },
-                );
+                let status = status.expirable.expiration_date;
+                fault(version_index, ImageOverrideErrorKind::Expired { status });
             }
         }
     }
@@ -187,53 +176,38 @@ fn new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<ImageOverrideError
         .capability_flavors
         .iter()
         .all(|flavor| flavor.span.is_empty());
-    let flavors_at = if derived {
+    let flavors_span = if derived {
         version.architectures.span
     } else {
         version.capability_flavors.span
     };
-    let fields = [
-        (
-            "classification",
-            text(version.expirable.classification),
-            false,
-        ),
-        (
-            "cri",
-            (!version.cri.is_empty()).then_some(version.cri.span),
-            false,
-        ),
-        (
-            "architectures",
-            (!version.architectures.is_empty()).then_some(version.architectures.span),
-            false,
-        ),
-        (
-            "capabilityFlavors",
-            (!version.capability_flavors.is_empty()).then_some(flavors_at),
-            derived,
-        ),
-        (
-            "kubeletVersionConstraint",
-            text(version.kubelet_version_constraint),
-            false,
-        ),
-        (
-            "inPlaceUpdates",
-            version.in_place_updates.as_ref().map(|updates| updates.at),
-            false,
-        ),
-    ];
-    let fields = fields.into_iter().filter_map(|(name, span, derived)| {
+    let field = |name, span: Option<Span>, derived| {
         Some(ImageOverrideErrorKind::Field {
             name,
             span: span?,
             derived,
         })
-    });
+    };
+    let cri = (!version.cri.is_empty()).then_some(version.cri.span);
+    let architectures = (!version.architectures.is_empty()).then_some(version.architectures.span);
+    let flavors = (!version.capability_flavors.is_empty()).then_some(flavors_span);
+    let constraint = text(version.kubelet_version_constraint);
+    let in_place = version.in_place_updates.as_ref().map(|updates| updates.at);
+    let fields = [
+        field(
+            "classification",
+            text(version.expirable.classification),
+            false,
+        ),
+        field("cri", cri, false),
+        field("architectures", architectures, false),
+        field("capabilityFlavors", flavors, derived),
+        field("kubeletVersionConstraint", constraint, false),
+        field("inPlaceUpdates", in_place, false),
+    ];
     let date = (!version.expirable.expiration_date.is_set())
         .then_some(ImageOverrideErrorKind::NoExpirationDate);
-    fields.chain(date).collect()
+    fields.into_iter().flatten().chain(date).collect()
 }
 
 // Names from earlier releases.

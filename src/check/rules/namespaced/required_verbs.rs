@@ -1,5 +1,4 @@
-use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages, paths};
 use crate::gardener::merge;
 
 rule!(
@@ -18,18 +17,17 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         let spec = tree.get(view.item.object.node, "spec")?.value;
         tree.get(spec, name).map(|entry| tree.span(entry.key))
     };
-    let doing = if view.old.is_some() {
+    let action = if view.old.is_some() {
         "changing"
     } else {
         "setting"
     };
     let verbs = || needed.iter().map(|verb| verb.name);
-    let root = Path::new("spec");
     let mut report = FindingBuilder::new(
         key(first.field).unwrap_or(view.child.spec.at),
-        root.field(first.field),
+        paths::SPEC.field(first.field),
         format!(
-            "{doing} {} requires more than write access to NamespacedCloudProfiles: the user \
+            "{action} {} requires more than write access to NamespacedCloudProfiles: the user \
              also needs {} {}",
             messages::quoted_list(needed.iter().map(|verb| verb.field)),
             if needed.len() == 1 {

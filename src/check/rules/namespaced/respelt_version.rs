@@ -1,7 +1,6 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::path::Path;
 use crate::base::model::version::Version;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
@@ -15,33 +14,13 @@ rule!(
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
-    let spec = Path::new("spec");
-    let images = spec.field("machineImages");
-    let parents: BTreeMap<&str, _> = family
-        .parent
-        .profile
-        .machine_images
-        .iter()
-        .map(|image| (*image.name, image))
-        .collect();
-    for (index, image) in family.new.uniform.machine_images.iter().enumerate() {
-        let Some(parent) = parents.get(*image.name) else {
-            continue;
-        };
-        let spelt: BTreeMap<&str, _> = parent
-            .versions
-            .iter()
-            .map(|version| (*version.version(), version.version()))
+    for (path, image, parent) in family.extended_images() {
+        let inherited = || parent.versions.iter().map(MachineImageVersion::version);
+        let spellings: BTreeSet<&str> = inherited().map(|version| version.value).collect();
+        let values: BTreeMap<Version<'_>, _> = inherited()
+            .filter_map(|version| Some((Version::parse(version.value)?, version)))
             .collect();
-        let values: BTreeMap<Version<'_>, _> = parent
-            .versions
-            .iter()
-            .filter_map(|version| {
-                Some((Version::parse(version.version().value)?, version.version()))
-            })
-            .collect();
-        let image_path = images.index(index);
-        let list = image_path.field("versions");
+        let list = path.field("versions");
         for (index, version) in image
             .versions
             .iter()
@@ -49,7 +28,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .enumerate()
         {
             let same = Version::parse(version.value).and_then(|value| values.get(&value));
-            let Some(theirs) = same.filter(|_| !spelt.contains_key(*version)) else {
+            let Some(parent_version) = same.filter(|_| !spellings.contains(*version)) else {
                 continue;
             };
             let message = format!(
@@ -57,15 +36,15 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                  entry adds a separate version instead of overriding the parent's version",
                 messages::quoted(*version),
                 messages::quoted(*image.name),
-                messages::quoted(**theirs)
+                messages::quoted(**parent_version)
             );
             reporter.report(
                 FindingBuilder::new(version.span, list.index(index).field("version"), message)
                     .value(*version)
-                    .also(theirs.span, "the parent's spelling")
+                    .also(parent_version.span, "the parent's spelling")
                     .help(format!(
                         "write {} to override the parent's version, or use another version number",
-                        messages::quoted(**theirs)
+                        messages::quoted(**parent_version)
                     )),
             );
         }

@@ -13,7 +13,7 @@ use crate::base::model::path::Path;
 use crate::base::model::schema;
 use crate::base::yaml::NodeId;
 use crate::check::rules::walk::VersionOwner;
-use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages, paths};
 use crate::gardener::merge;
 
 rule!(
@@ -41,7 +41,6 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         parent: family.parent.item,
         reporter,
     };
-    let spec = Path::new("spec");
     // Merging defaults the architectures.
     let alone = merge::alone(parent);
     let (before, after) = (
@@ -63,7 +62,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         parent_entries,
         own_entries,
         name,
-        &spec.field("machineTypes"),
+        &paths::MACHINE_TYPES,
     );
 
     let name = |name: &str| format!("volume type {}", messages::quoted(name));
@@ -74,19 +73,10 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         parent_entries,
         own_entries,
         name,
-        &spec.field("volumeTypes"),
+        &paths::VOLUME_TYPES,
     );
 
-    let images = spec.field("machineImages");
-    let known: BTreeMap<&str, _> = parent
-        .machine_images
-        .iter()
-        .map(|image| (*image.name, image))
-        .collect();
-    for (index, image) in own.machine_images.iter().enumerate() {
-        let Some(old) = known.get(*image.name) else {
-            continue;
-        };
+    for (path, image, old) in family.extended_images() {
         // An override of the date alone replaces nothing.
         let nameless = Spanned::new("", image.name.span);
         let own_entries = image.versions.iter().map(|element| {
@@ -111,7 +101,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             parent_entries,
             own_entries,
             name,
-            &images.index(index).field("versions"),
+            &path.field("versions"),
         );
     }
 }
@@ -227,45 +217,46 @@ impl ShadowReporter<'_, '_, '_> {
 
 fn report(
     parent: &DecodedObject<'_>,
-    what: &str,
+    subject: &str,
     own: Spanned<&str>,
     before: Spanned<&str>,
     new: &Map<String, Json>,
     old: &Map<String, Json>,
     path: &Path<'_>,
 ) -> FindingBuilder {
-    let all = |names: &[&String]| messages::quoted_list(names.iter().map(|name| name.as_str()));
-    let lost: Vec<&String> = old.keys().filter(|name| !new.contains_key(*name)).collect();
-    let other: Vec<&String> = old
+    let format_fields =
+        |names: &[&String]| messages::quoted_list(names.iter().map(|name| name.as_str()));
+    let dropped: Vec<&String> = old.keys().filter(|name| !new.contains_key(*name)).collect();
+    let changed: Vec<&String> = old
         .keys()
         .filter(|name| {
             new.get(*name)
                 .is_some_and(|value| old.get(*name) != Some(value))
         })
         .collect();
-    let are = if lost.len() == 1 { "is" } else { "are" };
-    let effect = match (lost.is_empty(), other.is_empty()) {
+    let are = if dropped.len() == 1 { "is" } else { "are" };
+    let effect = match (dropped.is_empty(), changed.is_empty()) {
         (true, true) => ". The parent's values are unchanged".to_owned(),
-        (true, false) => format!(". The entries differ in {}", all(&other)),
-        (false, true) => format!(". The parent's {} {are} lost", all(&lost)),
+        (true, false) => format!(". The entries differ in {}", format_fields(&changed)),
+        (false, true) => format!(". The parent's {} {are} lost", format_fields(&dropped)),
         (false, false) => format!(
             ". The entries differ in {}, and the parent's {} {are} lost",
-            all(&other),
-            all(&lost)
+            format_fields(&changed),
+            format_fields(&dropped)
         ),
     };
     let message = format!(
-        "{what} completely replaces the entry in the parent {}{effect}",
+        "{subject} completely replaces the entry in the parent {}{effect}",
         messages::quoted(*parent.object.meta.name)
     );
     let report = FindingBuilder::new(own.span, path, message)
         .value(*own)
         .also(before.span, "the parent's entry")
         .help(
-            "remove this entry to inherit the parent's entry, or copy the fields that you want \
-         to keep",
+            "remove this entry to inherit the parent's entry, or copy the fields that you want to \
+             keep",
         );
-    if lost.is_empty() {
+    if dropped.is_empty() {
         report.severity(Severity::Note)
     } else {
         report

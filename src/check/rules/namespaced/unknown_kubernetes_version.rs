@@ -1,5 +1,4 @@
 use super::kubernetes::KubernetesOverrideErrorKind;
-use crate::base::model::path::Path;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
@@ -14,43 +13,23 @@ rule!(
 const NAMED: usize = 10;
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
-    let (Some(family), Some(fault)) = (
-        &view.family,
-        view.kubernetes
-            .filter(|fault| fault.kind == KubernetesOverrideErrorKind::Unknown),
-    ) else {
+    let (Some(family), Some(rejected)) = (&view.family, view.rejected_kubernetes_version()) else {
         return;
     };
-    let Some(version) = family.new.uniform.kubernetes_versions.get(fault.index) else {
+    if *rejected.kind != KubernetesOverrideErrorKind::Unknown {
         return;
-    };
-    let known = || {
-        family
-            .parent
-            .profile
-            .kubernetes_versions
-            .iter()
-            .map(|version| *version.version)
-    };
-    let has = |near: &str| {
-        family
-            .new
-            .uniform
-            .kubernetes_versions
-            .iter()
-            .any(|version| *version.version == near)
-    };
-    let near = messages::closest_unused_match(*version.version, known(), has);
-    let spec = Path::new("spec");
-    let kubernetes = spec.field("kubernetes");
+    }
+    let version = rejected.version;
+    let inherited = &family.parent.profile.kubernetes_versions;
+    let known = || inherited.iter().map(|version| *version.version);
+    let listed = &family.new.uniform.kubernetes_versions;
+    let is_listed = |near: &str| listed.iter().any(|version| *version.version == near);
+    let near = messages::closest_unused_match(*version.version, known(), is_listed);
     let parent = *family.parent.item.object.meta.name;
     reporter.report(
         FindingBuilder::new(
             version.version.span,
-            kubernetes
-                .field("versions")
-                .index(fault.index)
-                .field("version"),
+            rejected.path.field("version"),
             format!(
                 "the parent does not have Kubernetes version {}. A NamespacedCloudProfile can \
                  override the expiration dates in its parent {}, but cannot add Kubernetes \
@@ -60,10 +39,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             ),
         )
         .value(*version.version)
-        .also(
-            family.parent.profile.kubernetes_versions.span,
-            "the versions of the parent",
-        )
+        .also(inherited.span, "the versions of the parent")
         .help(format!(
             "{}the versions of the parent are {}",
             messages::did_you_mean(near),

@@ -1,6 +1,4 @@
 use crate::base::model::object::ObjectKind;
-use crate::base::model::path::Path;
-use crate::base::source::Place;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
 
 // Not an admission error: the parent may exist in the cluster.
@@ -18,8 +16,6 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if view.parent.is_some() || name.is_empty() {
         return;
     }
-    let spec = Path::new("spec");
-    let parent = spec.field("parent");
     let kind = ObjectKind::CloudProfile.as_str();
     let near = view
         .known
@@ -27,7 +23,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let did_you_mean = messages::did_you_mean(near.map(|near| *near.object.meta.name));
     let report = FindingBuilder::new(
         name.span,
-        parent.field("name"),
+        "spec.parent.name",
         format!(
             "the parent {kind} {} is not in the input, so cpcap did not check overrides, \
              capabilities or the merged result",
@@ -36,20 +32,15 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     )
     .value(*name)
     .help(format!(
-        "{did_you_mean}add the {kind} to the input, or use `--with FILE`, `--stored FILE` or `--live`"
+        "{did_you_mean}add the {kind} to the input, or use `--with FILE`, `--stored FILE` or \
+         `--live`"
     ));
-    let only = view
+    let intended = view
         .known
         .and_then(|known| messages::unique_closest_match(*name, known.keys().copied()));
-    let report = edit::write_instead(report, view.own.item.text, name, only);
+    let report = edit::write_instead(report, view.own.item.text, name, intended);
     reporter.report(match near {
-        Some(near) => report.also_in(
-            Place {
-                file: near.file,
-                span: near.object.meta.name.span,
-            },
-            format!("similarly named {kind}"),
-        ),
+        Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
         None => report,
     });
 }

@@ -1,5 +1,4 @@
 use crate::base::model::object::ObjectKind;
-use crate::base::model::path::Path;
 use crate::check::rules::{FindingBuilder, NamespacedView, Reporter};
 use crate::edit::replace_name;
 
@@ -17,8 +16,6 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     if *kind == cloud_profile {
         return;
     }
-    let spec = Path::new("spec");
-    let parent = spec.field("parent");
     let message = match *kind {
         "" => "the parent has no kind; it must be a CloudProfile".to_owned(),
         "NamespacedCloudProfile" => {
@@ -29,13 +26,9 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             other.escape_debug()
         ),
     };
-    let report = FindingBuilder::new(kind.span, parent.field("kind"), message)
+    let report = FindingBuilder::new(kind.span, "spec.parent.kind", message)
         .value(*kind)
         .help(format!("set `kind: {cloud_profile}`"));
-    reporter.report(
-        match replace_name(view.item.text, kind.span, *kind, cloud_profile) {
-            Some(edit) => report.unsafe_fix(format!("replace with `{cloud_profile}`"), vec![edit]),
-            None => report,
-        },
-    );
+    let edit = replace_name(view.item.text, kind.span, *kind, cloud_profile);
+    reporter.report(report.maybe_unsafe_fix(format!("replace with `{cloud_profile}`"), edit));
 }

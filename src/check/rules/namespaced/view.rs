@@ -1,12 +1,15 @@
 //! The view of a NamespacedCloudProfile by itself, and of its merged result.
 
+use std::collections::BTreeMap;
+
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::parents::{DefaultedChild, MergedChild, ParentProfile};
 use crate::base::config::{Operation, Settings};
 use crate::base::model::canonical::SerializationPurpose;
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
 use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::check::rules::WebhookMutation;
+use crate::base::model::path::Path;
+use crate::check::rules::{WebhookMutation, paths};
 use crate::gardener::merge::{self, DroppedVersions};
 
 #[derive(Clone, Copy, Debug)]
@@ -85,6 +88,21 @@ pub struct MergeResults<'a> {
     pub new: MergedChild<'a>,
     /// The same for the stored object.
     pub old: Option<MergedChild<'a>>,
+}
+
+impl<'a> MergeResults<'a> {
+    /// Returns the path of each image that the parent also has, the image, and the parent's image.
+    pub(super) fn extended_images(
+        &self,
+    ) -> impl Iterator<Item = (Path<'static>, &MachineImage<'a>, &MachineImage<'a>)> {
+        let inherited = self.parent.profile.machine_images.iter();
+        let inherited: BTreeMap<&str, _> = inherited.map(|image| (*image.name, image)).collect();
+        let images = self.new.uniform.machine_images.iter().enumerate();
+        images.filter_map(move |(index, image)| {
+            let parent = *inherited.get(*image.name)?;
+            Some((paths::MACHINE_IMAGES.index(index), image, parent))
+        })
+    }
 }
 
 // Names from earlier releases.

@@ -12,9 +12,12 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let why = match &view.item.patch {
-        Some(PatchEvidence::Listed(by)) => {
-            format!("{} lists this file as a patch", messages::quoted(by))
+    let evidence = match &view.item.patch {
+        Some(PatchEvidence::Listed(kustomization)) => {
+            format!(
+                "{} lists this file as a patch",
+                messages::quoted(kustomization)
+            )
         }
         Some(PatchEvidence::Directive(key)) => {
             format!("{} marks this as a Kustomize patch", messages::quoted(key))
@@ -26,7 +29,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         .get(view.item.object.node, "kind")
         .map_or(view.item.object.node, |entry| entry.value);
     let message = format!(
-        "{why}: a patch is not a complete object, so cpcap checked only field names and types"
+        "{evidence}: a patch is not a complete object, so cpcap checked only field names and types"
     );
     reporter.report(
         FindingBuilder::new(tree.span(key), "", message)

@@ -27,9 +27,9 @@ pub(crate) fn enclosing_objects(
     let tree = &item.document.tree;
     let (mut owners, mut shape) = (Vec::new(), None::<&'static Shape>);
     let (mut object_type, mut node) = (schema::root(item.object.kind.as_str()), item.object.node);
-    for (at, step) in path.steps().iter().enumerate() {
+    for (depth, step) in path.steps().iter().enumerate() {
         if let Some(owner) = object_type {
-            let path = FieldPath::of(&path.steps()[..at]);
+            let path = FieldPath::of(&path.steps()[..depth]);
             owners.push(EnclosingObject {
                 of: owner,
                 path,
@@ -82,9 +82,9 @@ pub(crate) fn flavor_of(view: &ObjectView<'_>, path: &FieldPath) -> Option<NodeI
 /// Returns the path of the version that contains the innermost flavor, and the flavor's index.
 pub(crate) fn flavor_step(path: &FieldPath) -> Option<(&[PathStep], usize)> {
     let steps = path.steps();
-    (0..steps.len()).rev().find_map(|at| {
-        let (index, _) = element(&steps[at..], "capabilityFlavors")?;
-        Some((&steps[..at], index))
+    (0..steps.len()).rev().find_map(|depth| {
+        let (index, _) = element(&steps[depth..], "capabilityFlavors")?;
+        Some((&steps[..depth], index))
     })
 }
 

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::model::schema::{self, Field, Shape, Type};
@@ -105,24 +104,27 @@ fn other_kind(kind: ObjectKind, owner: &EnclosingObject, name: &str) -> Option<C
 }
 
 fn spec_has(kind: &str, name: &str) -> bool {
-    let spec = schema::root(kind)
-        .and_then(|root| root.field("spec"))
-        .and_then(|spec| object_of(&spec.shape));
-    spec.is_some_and(|spec| spec.field(name).is_some())
+    spec_type(kind).is_some_and(|spec| spec.field(name).is_some())
+}
+
+fn spec_type(kind: &str) -> Option<&'static Type> {
+    object_of(&schema::root(kind)?.field("spec")?.shape)
 }
 
 /// Returns the path patterns of all spec fields with this name.
 pub(crate) fn paths_of_field(kind: &str, name: &str) -> Vec<String> {
+    spec_type(kind).map_or_else(Vec::new, |spec| search_type(spec, name))
+}
+
+/// Returns the path patterns of all fields with this name, as if `root` were the spec.
+fn search_type(root: &'static Type, name: &str) -> Vec<String> {
     let mut search = SchemaSearch {
         name,
         seen: BTreeSet::new(),
         path: Vec::new(),
         found: Vec::new(),
     };
-    let spec = schema::root(kind).and_then(|root| root.field("spec"));
-    if let Some(spec) = spec.and_then(|spec| object_of(&spec.shape)) {
-        search.object(spec);
-    }
+    search.object(root);
     search.found
 }
 
@@ -164,16 +166,8 @@ impl SchemaSearch<'_> {
 /// Whether `name` is a provider setting that belongs in the adjacent `providerConfig`. The
 /// configuration of other extensions, such as networking, is not considered.
 pub(crate) fn is_setting(view: &ObjectView<'_>, owner: &EnclosingObject, name: &str) -> bool {
-    let (spec, kind) = (
-        Cursor::new(
-            &view.item.document.tree,
-            view.item.text,
-            view.item.object.node,
-        )
-        .field("spec"),
-        view.item.object.kind,
-    );
-    let (provider_type, settings) = match kind {
+    let spec = view.item.cursor().field("spec");
+    let (provider_type, settings) = match view.item.object.kind {
         ObjectKind::Shoot => (
             spec.field("provider").field("type"),
             owner.path.after(["spec", "provider"]).is_some(),
@@ -186,30 +180,13 @@ pub(crate) fn is_setting(view: &ObjectView<'_>, owner: &EnclosingObject, name: &
     let Some(provider) = config_provider.or_else(|| provider::find(*provider_type.string())) else {
         return false;
     };
-    let types = provider
+    let mut types = provider
         .config
         .into_iter()
         .chain(provider.others.iter().map(|(_, object_type)| *object_type));
     settings
         && owner.of.field("providerConfig").is_some()
-        && types
-            .into_iter()
-            .any(|object_type| contains_field(object_type, name, &mut BTreeSet::new()))
-}
-
-fn contains_field(
-    object_type: &'static Type,
-    name: &str,
-    seen: &mut BTreeSet<&'static str>,
-) -> bool {
-    let inside = |field: &'static Field, seen: &mut BTreeSet<&'static str>| {
-        object_of(&field.shape).is_some_and(|object_type| contains_field(object_type, name, seen))
-    };
-    seen.insert(object_type.name)
-        && object_type
-            .fields
-            .iter()
-            .any(|field| field.name == name || inside(field, seen))
+        && types.any(|object_type| !search_type(object_type, name).is_empty())
 }
 
 fn is_list(shape: &Shape) -> bool {

@@ -1,10 +1,9 @@
-use crate::base::finding::Edit;
 use crate::base::model::duration::DurationError;
 use crate::base::model::shape::ShapeKind;
 use crate::base::yaml::NodeValue;
 use crate::check::rules::schema::location::{substring_span, unquoted_span};
 use crate::check::rules::schema::problems;
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, edit};
 
 rule!(
     "schema/malformed-duration",
@@ -23,7 +22,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         else {
             continue;
         };
-        let at = match error {
+        let range = match error {
             DurationError::NoNumber { at } | DurationError::UnknownUnit { at, .. } => {
                 *at..value.len()
             }
@@ -32,7 +31,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             }
         };
         let report = FindingBuilder::new(
-            substring_span(tree, text, problem.node, at),
+            substring_span(tree, text, problem.node, range),
             &problem.field,
             format!("`{value}` is not a duration: {error}"),
         )
@@ -45,10 +44,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                         .help(format!("write days in hours: `{intended}`"))
                         .safe_fix(
                             format!("write `{intended}`"),
-                            vec![Edit {
-                                span,
-                                text: intended,
-                            }],
+                            edit::replace_span(span, intended),
                         )
                 }
                 _ => report.help("write numbers with units, such as `20m` or `1h30m`"),

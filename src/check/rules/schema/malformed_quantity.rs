@@ -1,10 +1,9 @@
-use crate::base::finding::Edit;
 use crate::base::model::quantity::{QuantityError, trimmed};
 use crate::base::model::shape::ShapeKind;
 use crate::base::yaml::NodeValue;
 use crate::check::rules::schema::location::substring_span;
 use crate::check::rules::schema::problems;
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, edit};
 
 rule!(
     "schema/malformed-quantity",
@@ -24,15 +23,15 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         // The API server trims whitespace before parsing.
-        let read = trimmed(value);
-        let start = value.find(read).unwrap_or(0);
-        let at = match error {
-            QuantityError::UnknownSuffix { at, .. } if !read.is_empty() => {
-                start + at..start + read.len()
+        let quantity = trimmed(value);
+        let start = value.find(quantity).unwrap_or(0);
+        let range = match error {
+            QuantityError::UnknownSuffix { at, .. } if !quantity.is_empty() => {
+                start + at..start + quantity.len()
             }
             _ => 0..value.len(),
         };
-        let span = substring_span(tree, text, problem.node, at);
+        let span = substring_span(tree, text, problem.node, range);
         let mut report = FindingBuilder::new(
             span,
             &problem.field,
@@ -47,13 +46,10 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         report = match error.suggestion() {
             Some(unit) => {
                 let title = format!("write the unit `{unit}`");
-                let edits = vec![Edit {
-                    span,
-                    text: unit.to_owned(),
-                }];
+                let edits = edit::replace_span(span, unit);
                 let report = report.help(format!(
                     "write `{}{unit}`",
-                    read.strip_suffix(suffix).unwrap_or_default()
+                    quantity.strip_suffix(suffix).unwrap_or_default()
                 ));
                 // `GiB` and ` Gi` can only mean `Gi`, whereas `g` is ambiguous.
                 let unit_alone = suffix.trim_start_matches(' ');

@@ -1,10 +1,9 @@
-use crate::base::finding::Edit;
 use crate::base::model::shape::ShapeKind;
 use crate::base::model::time::Time;
 use crate::base::yaml::NodeValue;
 use crate::check::rules::schema::location::{substring_span, unquoted_span};
 use crate::check::rules::schema::problems;
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, edit};
 
 rule!(
     "schema/malformed-time",
@@ -32,15 +31,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         .value(value);
         reporter.report(
             match (&error.suggestion, unquoted_span(tree, text, problem.node)) {
-                (Some(time), Some(span)) => {
-                    let edit = Edit {
-                        span,
-                        text: time.clone(),
-                    };
-                    report
-                        .help(format!("write `{time}`"))
-                        .safe_fix(format!("write `{time}`"), vec![edit])
-                }
+                (Some(time), Some(span)) => report
+                    .help(format!("write `{time}`"))
+                    .safe_fix(format!("write `{time}`"), edit::replace_span(span, time)),
                 (Some(time), None) => report.help(format!("write `{time}`")),
                 (None, _) if is_date(value) => report.help(format!(
                     "add the time of day: `{value}T23:59:59Z` for the end of the day, or \

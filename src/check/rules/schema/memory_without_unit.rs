@@ -1,8 +1,5 @@
-use crate::base::finding::Edit;
-use crate::base::model::path::Path;
 use crate::base::model::quantity::Quantity;
-use crate::check::rules::schema::machine_types;
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, edit, walk};
 use crate::edit::quote_like;
 
 rule!(
@@ -18,40 +15,38 @@ rule!(
 const LEAST: i128 = 512 << 20;
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let (spec, machine_types) = (Path::new("spec"), machine_types(view.item));
-    let list = spec.field("machineTypes");
-    for (index, machine_type) in machine_types.iter().enumerate() {
+    let Some(profile) = view.item.body.profile() else {
+        return;
+    };
+    walk::machine_types(profile, |path, machine_type| {
         let Some(bytes) = machine_type.memory.as_ref().and_then(Quantity::whole_units) else {
-            continue;
+            return;
         };
-        let raw = view
-            .item
-            .text
-            .get(machine_type.memory.span.range())
-            .unwrap_or_default();
+        let span = machine_type.memory.span;
+        let raw = view.item.text.get(span.range()).unwrap_or_default();
         let number = raw.trim_matches(['"', '\'']);
         let plain = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
         if !plain || !(1..LEAST).contains(&bytes) {
-            continue;
+            return;
         }
         let unit = likely_unit(bytes);
-        let edit = Edit {
-            span: machine_type.memory.span,
-            text: quote_like(raw, view.item.document.json, &format!("{number}{unit}")),
-        };
+        let replacement = quote_like(raw, view.item.document.json, &format!("{number}{unit}"));
         reporter.report(
             FindingBuilder::new(
-                machine_type.memory.span,
-                list.index(index).field("memory"),
+                span,
+                path.field("memory"),
                 format!(
                     "memory without a unit means bytes, and no machine has only {number} bytes"
                 ),
             )
             .value(number)
             .help(format!("write the unit, such as `{number}{unit}`"))
-            .unsafe_fix(format!("write `{number}{unit}`"), vec![edit]),
+            .unsafe_fix(
+                format!("write `{number}{unit}`"),
+                edit::replace_span(span, replacement),
+            ),
         );
-    }
+    });
 }
 
 /// Returns the unit that makes the number a plausible amount of memory.

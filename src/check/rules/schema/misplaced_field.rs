@@ -22,8 +22,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let Some(origin) = lookup::correct_location(view, problem) else {
             continue;
         };
+        let is_definitions = matches!(name.as_str(), "machineCapabilities" | "capabilities");
         let (message, help) = match origin {
-            CorrectLocation::Parent if matches!(name.as_str(), "machineCapabilities" | "capabilities") => (
+            CorrectLocation::Parent if is_definitions => (
                 format!(
                     "a NamespacedCloudProfile has no field `{name}`: it inherits its parent's \
                      capability definitions"
@@ -34,15 +35,15 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ),
             CorrectLocation::Parent => (
                 format!(
-                    "a NamespacedCloudProfile has no field `{name}`: only its parent \
-                    CloudProfile sets it"
+                    "a NamespacedCloudProfile has no field `{name}`: only its parent CloudProfile \
+                     sets it"
                 ),
                 format!("set `spec.{name}` in the parent CloudProfile, and remove it here"),
             ),
             CorrectLocation::Child => (
                 format!(
-                    "a CloudProfile has no field `{name}`: only a NamespacedCloudProfile has \
-                    a parent"
+                    "a CloudProfile has no field `{name}`: only a NamespacedCloudProfile has a \
+                     parent"
                 ),
                 "write `kind: NamespacedCloudProfile`, or remove the field".to_owned(),
             ),

@@ -1,9 +1,6 @@
 use crate::base::finding::Severity;
-use crate::base::model::path::Path;
 use crate::base::yaml::NodeValue;
-use crate::check::rules::messages;
-use crate::check::rules::schema::machine_types;
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
 use crate::edit::insert_entry_after;
 
 rule!(
@@ -16,11 +13,12 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    let (spec, machine_types) = (Path::new("spec"), machine_types(view.item));
-    let list = spec.field("machineTypes");
-    for (index, machine_type) in machine_types.iter().enumerate() {
+    let Some(profile) = view.item.body.profile() else {
+        return;
+    };
+    walk::machine_types(profile, |path, machine_type| {
         let Some(node) = machine_type.node else {
-            continue;
+            return;
         };
         let missing: Vec<&str> = ["cpu", "gpu", "memory"]
             .into_iter()
@@ -30,29 +28,25 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             })
             .collect();
         if missing.is_empty() || tree.value(node) != NodeValue::Mapping {
-            continue;
+            return;
         }
         let message = format!(
             "the machine type has no {}: the API server stores missing quantities as 0",
             messages::quoted_list(missing.iter().copied())
         );
-        let report = FindingBuilder::new(machine_type.at, list.index(index), message);
+        let report = FindingBuilder::new(machine_type.at, path, message);
         if missing != ["gpu"] {
             reporter.report(report.help(
                 "write the amount that the machine has, such as `cpu: \"4\"` and `memory: 16Gi`; \
                  users and the dashboard see these values",
             ));
-            continue;
+            return;
         }
         // Most machines have no GPU, so 0 is probably intended.
         let report = report
             .severity(Severity::Note)
             .help("write `gpu: \"0\"` if the machine has no GPU");
-        reporter.report(
-            match insert_entry_after(tree, text, node, "cpu", "gpu", "0".into()) {
-                Some(edit) => report.safe_fix("write `gpu: \"0\"`", vec![edit]),
-                None => report,
-            },
-        );
-    }
+        let edit = insert_entry_after(tree, text, node, "cpu", "gpu", "0".into());
+        reporter.report(report.maybe_safe_fix("write `gpu: \"0\"`", edit));
+    });
 }

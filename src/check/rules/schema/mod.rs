@@ -27,8 +27,6 @@ mod walk;
 mod wrapped_flavor;
 mod wrong_type;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
 use crate::check::rules::{FieldDependencies, ObjectView, Rule, RuleRole};
@@ -99,14 +97,14 @@ fn problems<'a>(
     view: &'a ObjectView<'_>,
     rule: &'static Rule,
 ) -> impl Iterator<Item = &'a ShapeProblem> {
-    filter_problems(view, rule.name.ends_with("-field"), move |found| {
-        found.is_some_and(|found| found.name == rule.name)
+    filter_problems(view, rule.name.ends_with("-field"), move |problem_rule| {
+        problem_rule.is_some_and(|problem_rule| problem_rule.name == rule.name)
     })
 }
 
 /// Returns the capabilities written directly in a `providerConfig` flavor.
 pub(super) fn unwrapped<'a>(view: &'a ObjectView<'_>) -> impl Iterator<Item = &'a ShapeProblem> {
-    filter_problems(view, true, |found| found.is_none())
+    filter_problems(view, true, |problem_rule| problem_rule.is_none())
 }
 
 /// Filters decoding problems. Classifying an unknown field requires a schema search, so it is done
@@ -114,7 +112,7 @@ pub(super) fn unwrapped<'a>(view: &'a ObjectView<'_>) -> impl Iterator<Item = &'
 fn filter_problems<'a>(
     view: &'a ObjectView<'_>,
     fields: bool,
-    wanted: impl Fn(Option<&'static Rule>) -> bool,
+    is_wanted: impl Fn(Option<&'static Rule>) -> bool,
 ) -> impl Iterator<Item = &'a ShapeProblem> {
     let unknown = |problem: &ShapeProblem| matches!(problem.kind, ShapeKind::UnknownField { .. });
     // A `providerConfig` of the wrong kind is reported only as such.
@@ -126,12 +124,12 @@ fn filter_problems<'a>(
         .shape
         .iter()
         .chain(config_problems)
-        .filter(move |problem| unknown(problem) == fields && wanted(rule_for(view, problem)))
+        .filter(move |problem| unknown(problem) == fields && is_wanted(rule_for(view, problem)))
 }
 
 /// The API server's handling of an unknown field depends on the client's field validation mode.
-const UNKNOWN_FIELD_OUTCOME: &str = "rejects the object under strict validation (kubectl's default). Without strict validation, \
-     it drops the field";
+const UNKNOWN_FIELD_OUTCOME: &str = "rejects the object under strict validation (kubectl's \
+    default). Without strict validation, it drops the field";
 
 /// The consequence of a problem: the API server cannot decode the object, or the extension cannot
 /// decode its `providerConfig`.
@@ -149,11 +147,4 @@ fn consequence(view: &ObjectView<'_>, problem: &ShapeProblem, server_outcome: &s
 fn is_wrapped(path: &FieldPath) -> bool {
     location::flavor_step(path).is_some_and(|(version, _)| version.len() + 3 == path.steps().len())
         && path.last_name() == "capabilities"
-}
-
-/// `spec.machineTypes`, or an empty list for a Shoot.
-fn machine_types<'i, 't>(item: &'i DecodedObject<'t>) -> &'i [MachineType<'t>] {
-    item.body
-        .profile()
-        .map_or(&[], |profile| &profile.machine_types)
 }

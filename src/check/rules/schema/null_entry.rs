@@ -27,7 +27,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         {
             return;
         }
-        let what = match visit.shape {
+        let decoded = match visit.shape {
             Shape::Object(_) => "an empty object",
             Shape::Map(_) => "an empty map, meaning a flavor without capabilities",
             Shape::List(_) => "an empty list",
@@ -36,15 +36,15 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         };
         let span = tree.span(visit.node);
         // The span is empty, so point at the preceding dash.
-        let dash = (span.start as usize)
-            .checked_sub(1)
-            .filter(|at| span.is_empty() && view.item.text.as_bytes().get(*at) == Some(&b'-'));
-        let span = dash.map_or(span, |at| Span::new(at, at + 1));
+        let dash = (span.start as usize).checked_sub(1).filter(|offset| {
+            span.is_empty() && view.item.text.as_bytes().get(*offset) == Some(&b'-')
+        });
+        let span = dash.map_or(span, |offset| Span::new(offset, offset + 1));
         reporter.report(
             FindingBuilder::new(
                 span,
                 visit.path,
-                format!("this list entry is null, which the API server reads as {what}"),
+                format!("this list entry is null, which the API server reads as {decoded}"),
             )
             .help("remove the entry, or complete it"),
         );

@@ -60,13 +60,13 @@ fn fix(
     map: NodeId,
 ) -> FindingBuilder {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    let free = |name: &str| tree.get(map, name).is_none();
+    let is_absent = |name: &str| tree.get(map, name).is_none();
     match change {
-        FieldMigration::Key(name) if free(name) => match rename_key(tree, text, key, name) {
-            Some(edit) => report.safe_fix(format!("rename to `{name}`"), vec![edit]),
-            None => report,
-        },
-        FieldMigration::Definitions if free("machineCapabilities") => {
+        FieldMigration::Key(name) if is_absent(name) => {
+            let edit = rename_key(tree, text, key, name);
+            report.maybe_safe_fix(format!("rename to `{name}`"), edit)
+        }
+        FieldMigration::Definitions if is_absent("machineCapabilities") => {
             let list = tree.value(problem.node) == NodeValue::Sequence;
             let values = if list {
                 Some(Vec::new())
@@ -81,7 +81,7 @@ fn fix(
                 None => report,
             }
         }
-        FieldMigration::Zones if free("zones") => {
+        FieldMigration::Zones if is_absent("zones") => {
             match names_to_objects(tree, text, problem.node, "name")
                 .zip(rename_key(tree, text, key, "zones"))
             {
@@ -92,21 +92,15 @@ fn fix(
             }
         }
         FieldMigration::Under(parent, name)
-            if free(parent) && is_only_moved_field(view, map, parent) =>
+            if is_absent(parent) && is_only_moved_field(view, map, parent) =>
         {
-            match nest_scalar(tree, text, map, (key, problem.node), parent, name) {
-                Some(edit) => {
-                    report.unsafe_fix(format!("move it to `{parent}.{name}`"), vec![edit])
-                }
-                None => report,
-            }
+            let edit = nest_scalar(tree, text, map, (key, problem.node), parent, name);
+            report.maybe_unsafe_fix(format!("move it to `{parent}.{name}`"), edit)
         }
         // A removed field set to `false` had no effect.
         FieldMigration::Gone if tree.value(problem.node) == NodeValue::Bool(false) => {
-            match remove_entry(tree, text, map, key) {
-                Some(edit) => report.safe_fix("remove the field", vec![edit]),
-                None => report,
-            }
+            let edit = remove_entry(tree, text, map, key);
+            report.maybe_safe_fix("remove the field", edit)
         }
         _ => report,
     }

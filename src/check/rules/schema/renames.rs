@@ -31,6 +31,10 @@ pub(crate) enum FieldMigration {
 const EXPIRABLE: &[&str] = &["v1beta1.ExpirableVersion", "v1beta1.MachineImageVersion"];
 const IMAGE_VERSION: &[&str] = &["v1beta1.MachineImageVersion"];
 const MAPPED_VERSION: &[&str] = &["v1alpha1.MachineImageVersion"];
+const WITH_FLAVORS: &[&str] = &[
+    "v1beta1.MachineImageVersion",
+    "v1alpha1.MachineImageVersion",
+];
 const KUBERNETES: &[&str] = &["v1beta1.Kubernetes"];
 const API_SERVER: &[&str] = &["v1beta1.KubeAPIServerConfig"];
 const WORKER: &[&str] = &["v1beta1.Worker"];
@@ -49,14 +53,14 @@ static RENAMES: &[RenamedField] = &[
         change: FieldMigration::Definitions,
     },
     RenamedField {
-        owners: IMAGE_VERSION,
+        owners: WITH_FLAVORS,
         old: "capabilitySets",
         now: "was renamed to `capabilityFlavors`",
         help: DRAFT_33,
         change: FieldMigration::Key("capabilityFlavors"),
     },
     RenamedField {
-        owners: IMAGE_VERSION,
+        owners: WITH_FLAVORS,
         old: "capabilityCombinations",
         now: "was renamed to `capabilityFlavors`",
         help: DRAFT_33,
@@ -69,20 +73,6 @@ static RENAMES: &[RenamedField] = &[
         help: "write `capabilityFlavors: [{architecture: [amd64]}, …]`; only machine types have \
             `capabilities`",
         change: FieldMigration::Gone,
-    },
-    RenamedField {
-        owners: MAPPED_VERSION,
-        old: "capabilitySets",
-        now: "was renamed to `capabilityFlavors`",
-        help: DRAFT_33,
-        change: FieldMigration::Key("capabilityFlavors"),
-    },
-    RenamedField {
-        owners: MAPPED_VERSION,
-        old: "capabilityCombinations",
-        now: "was renamed to `capabilityFlavors`",
-        help: DRAFT_33,
-        change: FieldMigration::Key("capabilityFlavors"),
     },
     RenamedField {
         owners: MAPPED_VERSION,

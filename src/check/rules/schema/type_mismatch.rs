@@ -1,16 +1,14 @@
 //! Messages and fixes for type mismatches, by actual and expected type.
 
-use crate::base::finding::Edit;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::schema::Shape;
 use crate::base::model::shape::{ActualValue, ExpectedType, ShapeProblem};
 use crate::base::model::version::is_kubernetes_version;
-use crate::base::yaml::NodeValue;
-use crate::check::rules::lookalike;
+use crate::base::yaml::{NodeValue, Tree};
 use crate::check::rules::schema::location::{
     enclosing_objects, flavor_of, flavor_step, is_plain, object_of, unquoted_span,
 };
-use crate::check::rules::{FindingBuilder, ObjectView};
+use crate::check::rules::{FindingBuilder, ObjectView, edit, lookalike};
 use crate::edit::{map_to_definitions, names_to_objects};
 
 /// A value of the wrong type.
@@ -22,8 +20,13 @@ pub(crate) struct TypeMismatch<'a> {
 }
 
 impl TypeMismatch<'_> {
-    fn consequence(&self) -> String {
-        super::consequence(self.view, self.problem, "cannot decode the object")
+    /// Reports the mismatch and its consequence. `expectation` follows "must be".
+    fn report_expected(&self, expectation: &str) -> FindingBuilder {
+        let consequence = super::consequence(self.view, self.problem, "cannot decode the object");
+        self.report(format!(
+            "{} must be {expectation}: {consequence}",
+            self.what
+        ))
     }
 
     fn report(&self, message: String) -> FindingBuilder {
@@ -32,7 +35,7 @@ impl TypeMismatch<'_> {
 
     /// The value as written, limited to its first line.
     fn raw(&self) -> &str {
-        let tree = &self.view.item.document.tree;
+        let tree = self.tree();
         tree.raw(tree.target(self.problem.node), self.view.item.text)
             .lines()
             .next()
@@ -43,43 +46,27 @@ impl TypeMismatch<'_> {
         enclosing_objects(self.view, &self.problem.field).1
     }
 
-    fn replace(&self, text: String) -> Vec<Edit> {
-        vec![Edit {
-            span: self.problem.span,
-            text,
-        }]
+    fn tree(&self) -> &Tree<'_> {
+        &self.view.item.document.tree
     }
 
     /// Whether the value is a plain scalar, and neither an alias nor tagged.
     fn is_plain(&self) -> bool {
-        is_plain(&self.view.item.document.tree, self.problem.node)
+        is_plain(self.tree(), self.problem.node)
     }
 }
 
 /// Reports a number or boolean in a string field.
 pub(crate) fn report_unquoted(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
-    let (raw, what) = (mismatch.raw(), &mismatch.what);
-    let sent = mismatch
-        .view
-        .item
-        .document
-        .tree
-        .to_json(mismatch.problem.node)
-        .to_string();
+    let raw = mismatch.raw();
+    let sent = mismatch.tree().to_json(mismatch.problem.node).to_string();
     let boolean = matches!(sent.as_str(), "true" | "false");
     let kind = if boolean { "boolean" } else { "number" };
-    let message = if raw == sent {
-        format!(
-            "{what} must be a string, but unquoted `{raw}` is a {kind}: {}",
-            mismatch.consequence()
-        )
+    let report = mismatch.report_expected(&if raw == sent {
+        format!("a string, but unquoted `{raw}` is a {kind}")
     } else {
-        format!(
-            "{what} must be a string, but unquoted `{raw}` is the {kind} {sent}: {}",
-            mismatch.consequence()
-        )
-    };
-    let report = mismatch.report(message);
+        format!("a string, but unquoted `{raw}` is the {kind} {sent}")
+    });
     if !mismatch.is_plain() {
         return report.help("quote the value where it is defined");
     }
@@ -94,9 +81,10 @@ pub(crate) fn report_unquoted(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
         ));
     }
     let quoted = format!("\"{raw}\"");
-    report
-        .help(format!("write `{quoted}`"))
-        .safe_fix("put it in quotes", mismatch.replace(quoted))
+    report.help(format!("write `{quoted}`")).safe_fix(
+        "put it in quotes",
+        edit::replace_span(mismatch.problem.span, quoted),
+    )
 }
 
 /// Whether a path is that of a Kubernetes version in a profile; in a Shoot the patch version may be
@@ -108,7 +96,7 @@ fn is_listed_version(path: &FieldPath) -> bool {
 
 /// Reports a string in a boolean or numeric field.
 pub(crate) fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType) -> FindingBuilder {
-    let tree = &mismatch.view.item.document.tree;
+    let tree = mismatch.tree();
     let text = if let NodeValue::String(text) = tree.value(mismatch.problem.node) {
         text
     } else {
@@ -128,21 +116,19 @@ pub(crate) fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType)
                 .map(|_| text.to_owned()),
         ),
     };
-    let report = mismatch.report(format!(
-        "{} must be {kind}, but {} is a string: {}",
-        mismatch.what,
-        mismatch.raw(),
-        mismatch.consequence()
-    ));
+    let report = mismatch.report_expected(&format!("{kind}, but {} is a string", mismatch.raw()));
     match intended {
         Some(intended) => {
             let report = report.help(format!("write `{intended}` without quotes"));
             // Fix only directly quoted values, not aliases or tagged ones.
-            let here = unquoted_span(tree, mismatch.view.item.text, mismatch.problem.node)
+            let is_direct = unquoted_span(tree, mismatch.view.item.text, mismatch.problem.node)
                 .is_some()
                 && tree.tag(mismatch.problem.node).is_none();
-            if here && !mismatch.is_plain() {
-                report.safe_fix(format!("write `{intended}`"), mismatch.replace(intended))
+            if is_direct && !mismatch.is_plain() {
+                report.safe_fix(
+                    format!("write `{intended}`"),
+                    edit::replace_span(mismatch.problem.span, intended),
+                )
             } else {
                 report
             }
@@ -162,12 +148,8 @@ fn boolean(text: &str) -> Option<&'static str> {
 
 /// A map where a list belongs.
 pub(crate) fn map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
-    let (tree, text) = (&mismatch.view.item.document.tree, mismatch.view.item.text);
-    let report = mismatch.report(format!(
-        "{} must be a list, not a map: {}",
-        mismatch.what,
-        mismatch.consequence()
-    ));
+    let (tree, text) = (mismatch.tree(), mismatch.view.item.text);
+    let report = mismatch.report_expected("a list, not a map");
     if mismatch.problem.field == "spec.machineCapabilities" {
         let report = report.help(
             "capability definitions are an ordered list: `- {name: architecture, values: [amd64, \
@@ -201,24 +183,15 @@ pub(crate) fn one_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
     if let Some(report) = report_provider_field(mismatch) {
         return report;
     }
-    let report = mismatch.report(format!(
-        "{} must be a list, not a single value: {}",
-        mismatch.what,
-        mismatch.consequence()
-    ));
+    let report = mismatch.report_expected("a list, not a single value");
     let text =
         matches!(mismatch.shape(), Some(Shape::List(inner)) if matches!(inner, Shape::String));
-    let one_line = !mismatch
-        .view
-        .item
-        .text
-        .get(mismatch.problem.span.range())
-        .unwrap_or_default()
-        .contains('\n');
-    let tree = &mismatch.view.item.document.tree;
-    let here = tree.target(mismatch.problem.node) == mismatch.problem.node
+    let source = mismatch.view.item.text.get(mismatch.problem.span.range());
+    let one_line = !source.unwrap_or_default().contains('\n');
+    let tree = mismatch.tree();
+    let is_direct = tree.target(mismatch.problem.node) == mismatch.problem.node
         && tree.tag(mismatch.problem.node).is_none();
-    if !(text && one_line && here) || raw.is_empty() {
+    if !(text && one_line && is_direct) || raw.is_empty() {
         return report.help("write a list, such as `[a, b]`, or lines that begin with `- `");
     }
     let special = ['[', ']', '{', '}', '#', ':', '"', '\''];
@@ -229,21 +202,22 @@ pub(crate) fn one_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
         // The commas may or may not separate values, so the fix is unsafe.
         return report.help(format!("write `[{raw}]`")).unsafe_fix(
             "put brackets around it",
-            mismatch.replace(format!("[{raw}]")),
+            edit::replace_span(mismatch.problem.span, format!("[{raw}]")),
         );
     } else if raw.contains(['"', '\\']) {
         return report.help("put brackets around it");
     } else {
         format!("[\"{raw}\"]")
     };
-    report
-        .help(format!("write `{list}`"))
-        .safe_fix("put brackets around it", mismatch.replace(list))
+    report.help(format!("write `{list}`")).safe_fix(
+        "put brackets around it",
+        edit::replace_span(mismatch.problem.span, list),
+    )
 }
 
 /// Reports a `providerConfig` field in a `spec.machineImages` flavor.
 fn report_provider_field(mismatch: &TypeMismatch<'_>) -> Option<FindingBuilder> {
-    let tree = &mismatch.view.item.document.tree;
+    let tree = mismatch.tree();
     let flavor = flavor_of(mismatch.view, &mismatch.problem.field)?;
     tree.get(flavor, "capabilities")
         .filter(|entry| tree.value(entry.value) == NodeValue::Mapping)?;
@@ -260,12 +234,8 @@ fn report_provider_field(mismatch: &TypeMismatch<'_>) -> Option<FindingBuilder> 
 
 /// A single value where an object belongs: usually the name of one.
 pub(crate) fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
-    let (tree, text) = (&mismatch.view.item.document.tree, mismatch.view.item.text);
-    let report = mismatch.report(format!(
-        "{} must be an object, not a single value: {}",
-        mismatch.what,
-        mismatch.consequence()
-    ));
+    let (tree, text) = (mismatch.tree(), mismatch.view.item.text);
+    let report = mismatch.report_expected("an object, not a single value");
     if matches!(mismatch.raw(), "..." | "…") {
         return report.help("if it marks omitted text, write a comment (`# …`) instead");
     }
@@ -307,11 +277,7 @@ pub(crate) fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
 
 /// A list where a map or an object belongs.
 pub(crate) fn list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
-    let report = mismatch.report(format!(
-        "{} must be a map, not a list: {}",
-        mismatch.what,
-        mismatch.consequence()
-    ));
+    let report = mismatch.report_expected("a map, not a list");
     let path = &mismatch.problem.field;
     if path.last_name() == "capabilities" && !path.is_element() || flavor_step(path).is_some() {
         return report.help(
@@ -325,7 +291,7 @@ pub(crate) fn list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
 pub(crate) fn report_generic(
     mismatch: &TypeMismatch<'_>,
     expected: ExpectedType,
-    found: ActualValue,
+    actual_value: ActualValue,
 ) -> FindingBuilder {
     if let Some(report) = report_provider_field(mismatch) {
         return report;
@@ -354,7 +320,7 @@ pub(crate) fn report_generic(
         ExpectedType::List => ("a list", "write a list"),
         ExpectedType::Map | ExpectedType::Object => ("a map", "write `key: value` lines"),
     };
-    let actual = match found {
+    let actual = match actual_value {
         ActualValue::Bool(value) => format!("this is the boolean {value}"),
         ActualValue::Number if expected == ExpectedType::Integer => {
             format!("{} has a fraction", mismatch.raw())
@@ -365,10 +331,6 @@ pub(crate) fn report_generic(
         ActualValue::Map => "this is a map".to_owned(),
     };
     mismatch
-        .report(format!(
-            "{} must be {expected_type}, but {actual}: {}",
-            mismatch.what,
-            mismatch.consequence()
-        ))
+        .report_expected(&format!("{expected_type}, but {actual}"))
         .help(help)
 }

@@ -5,12 +5,10 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
 use crate::base::yaml::NodeId;
-use crate::check::rules::lookalike;
-use crate::check::rules::messages;
 use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects};
 use crate::check::rules::schema::lookup::{self, paths_of_field};
 use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, consequence, problems};
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
 use crate::edit::rename_key;
 use crate::gardener::release_fields::find_field_change;
 
@@ -91,7 +89,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 fn report_newer_field(view: &ObjectView<'_>, problem: &ShapeProblem) -> FindingBuilder {
     let name = problem.field.last_name();
     let message = format!(
-        "cpcap does not know the field `{name}` and did not check it; it may be new in Gardener {}",
+        "cpcap does not know the field `{name}` and did not check it; it may be new in \
+         Gardener {}",
         view.item.release()
     );
     let steps = enclosing_objects(view, &problem.field).0;
@@ -157,16 +156,11 @@ fn report(
         );
         return report.help(help);
     }
-    let mut help = match places.as_slice() {
-        [] => String::new(),
-        places if places.len() <= MAX_SUGGESTED_PATHS => {
-            format!(
-                "a field with this name exists at {}; ",
-                messages::quoted_list(places.iter().map(String::as_str))
-            )
-        }
-        _ => String::new(),
-    };
+    let mut help = String::new();
+    if (1..=MAX_SUGGESTED_PATHS).contains(&places.len()) {
+        let places = messages::quoted_list(places.iter().map(String::as_str));
+        help = format!("a field with this name exists at {places}; ");
+    }
     if help.is_empty() && lookup::is_setting(view, step, name) {
         help.push_str(&format!(
             "provider settings belong in `{}.providerConfig`",

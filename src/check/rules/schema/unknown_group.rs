@@ -2,8 +2,7 @@ use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::object::{API_VERSION, GROUP, ObjectKind, group_of};
 use crate::base::model::spelling::near;
-use crate::check::rules::messages;
-use crate::check::rules::{FindingBuilder, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter, messages};
 use crate::edit::replace_scalar;
 
 use super::retired_group;
@@ -29,7 +28,7 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     // The Kubernetes core group has none of these kinds.
-    let what = match group_of(version).unwrap_or_default() {
+    let problem = match group_of(version).unwrap_or_default() {
         "" => format!("{} has no API group", messages::quoted(version)),
         group if near(group, [GROUP]).is_some() => {
             format!("there is no API group {}", messages::quoted(group))
@@ -37,12 +36,11 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         _ => return,
     };
     let written = Spanned::new(version, foreign.api_version.span);
-    let message = format!("{what}: the API server rejects this {kind}, and cpcap did not check it");
+    let message =
+        format!("{problem}: the API server rejects this {kind}, and cpcap did not check it");
     let report = FindingBuilder::new(written.span, "apiVersion", message)
         .value(version)
         .help(format!("did you mean `{API_VERSION}`?"));
-    reporter.report(match replace_scalar(other.text, written, API_VERSION) {
-        Some(edit) => report.unsafe_fix(format!("write `{API_VERSION}`"), vec![edit]),
-        None => report,
-    });
+    let edit = replace_scalar(other.text, written, API_VERSION);
+    reporter.report(report.maybe_unsafe_fix(format!("write `{API_VERSION}`"), edit));
 }

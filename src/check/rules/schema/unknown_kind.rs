@@ -3,8 +3,7 @@ use crate::base::finding::Severity;
 use crate::base::model::object::{API_VERSION, OTHER_KINDS, ObjectKind};
 use crate::base::model::spelling::near;
 use crate::base::yaml;
-use crate::check::rules::messages;
-use crate::check::rules::{FindingBuilder, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter, messages};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -24,9 +23,9 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let kind = *unknown.kind;
-    let ours = || ObjectKind::ALL.into_iter().map(ObjectKind::as_str);
-    let known = || ours().chain(OTHER_KINDS.iter().copied());
-    let names = messages::quoted_list(ours());
+    let supported = || ObjectKind::ALL.into_iter().map(ObjectKind::as_str);
+    let known = || supported().chain(OTHER_KINDS.iter().copied());
+    let names = messages::quoted_list(supported());
     // `yaml/unrendered-template` reports this.
     let is_marker = yaml::template(kind).is_some();
     if is_marker || kind.is_empty() && !other.document.readable() {
@@ -44,7 +43,7 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     // Such a document is unrelated only if the release is newer than cpcap, or if it is a patch.
-    if other.is_stranger && near(kind, ours()).is_none() {
+    if other.is_stranger && near(kind, supported()).is_none() {
         let message =
             format!("cpcap does not know the kind `{kind}`; a newer Gardener may have it");
         let report = FindingBuilder::new(unknown.kind.span, "kind", message).value(kind);
@@ -62,10 +61,8 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     reporter.report(match near(kind, known()) {
         Some(intended) => {
             let report = report.help(format!("did you mean `{intended}`? cpcap checks {names}"));
-            match replace_scalar(other.text, unknown.kind, intended) {
-                Some(edit) => report.unsafe_fix(format!("write `{intended}`"), vec![edit]),
-                None => report,
-            }
+            let edit = replace_scalar(other.text, unknown.kind, intended);
+            report.maybe_unsafe_fix(format!("write `{intended}`"), edit)
         }
         None => report.help(format!("cpcap checks {names}")),
     });

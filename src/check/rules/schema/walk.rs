@@ -22,7 +22,8 @@ pub(crate) struct VisitedValue<'v> {
 #[derive(Debug)]
 pub(crate) struct ShapeFilter {
     is: fn(&Shape) -> bool,
-    /// The addresses of the object types that can contain such values.
+    /// The object types that can contain such values. They are static, and their addresses are
+    /// cheaper than their names to look up for every field of every object.
     holders: BTreeSet<usize>,
 }
 
@@ -30,16 +31,16 @@ impl ShapeFilter {
     /// Precomputes which object types can contain matching values.
     #[must_use]
     pub(crate) fn new(is: fn(&Shape) -> bool) -> Self {
-        let mut wanted = Self {
+        let mut filter = Self {
             is,
             holders: BTreeSet::new(),
         };
         for kind in ObjectKind::ALL {
             if let Some(root) = schema::root(kind.as_str()) {
-                wanted.add(&Shape::Object(root));
+                filter.add(&Shape::Object(root));
             }
         }
-        wanted
+        filter
     }
 
     /// Records the types inside `shape`, and returns whether it can contain a match.
@@ -72,16 +73,16 @@ impl ShapeFilter {
     }
 }
 
-/// Visits values in source order, skipping unknown fields and type mismatches. With `wanted`,
+/// Visits values in source order, skipping unknown fields and type mismatches. With `filter`,
 /// visits only matching values and prunes subtrees that cannot contain any.
 pub(crate) fn visit_values(
     tree: &Tree<'_>,
     object: NodeId,
     root: &'static Type,
-    wanted: Option<&ShapeFilter>,
+    filter: Option<&ShapeFilter>,
     visit: &mut dyn FnMut(VisitedValue<'_>),
 ) {
-    let at = VisitedValue {
+    let visited = VisitedValue {
         node: object,
         key: None,
         shape: &Shape::Object(root),
@@ -89,60 +90,60 @@ pub(crate) fn visit_values(
     };
     SchemaWalker {
         tree,
-        wanted,
+        filter,
         visit,
     }
-    .value(at);
+    .value(visited);
 }
 
 struct SchemaWalker<'w> {
     tree: &'w Tree<'w>,
-    wanted: Option<&'w ShapeFilter>,
+    filter: Option<&'w ShapeFilter>,
     visit: &'w mut dyn FnMut(VisitedValue<'_>),
 }
 
 impl SchemaWalker<'_> {
-    fn value(&mut self, at: VisitedValue<'_>) {
+    fn value(&mut self, visited: VisitedValue<'_>) {
         let tree = self.tree;
-        if self.wanted.is_none_or(|wanted| (wanted.is)(at.shape)) {
-            (self.visit)(at);
+        if self.filter.is_none_or(|filter| (filter.is)(visited.shape)) {
+            (self.visit)(visited);
         }
-        match (at.shape, tree.value(at.node)) {
+        match (visited.shape, tree.value(visited.node)) {
             (Shape::List(shape), NodeValue::Sequence) => {
-                for (index, node) in tree.items(at.node).iter().enumerate() {
+                for (index, node) in tree.items(visited.node).iter().enumerate() {
                     self.value(VisitedValue {
                         node: *node,
                         key: None,
                         shape,
-                        path: &at.path.index(index),
+                        path: &visited.path.index(index),
                     });
                 }
             }
             (Shape::Map(shape), NodeValue::Mapping) => {
-                for entry in tree.entries(at.node) {
+                for entry in tree.entries(visited.node) {
                     self.value(VisitedValue {
                         node: entry.value,
                         key: Some(entry.key),
                         shape,
-                        path: &at.path.field(tree.key(entry.key)),
+                        path: &visited.path.field(tree.key(entry.key)),
                     });
                 }
             }
             (Shape::Object(object_type), NodeValue::Mapping) => {
-                for entry in tree.entries(at.node) {
+                for entry in tree.entries(visited.node) {
                     let name = tree.key(entry.key);
                     let Some(field) = object_type.field(name) else {
                         continue;
                     };
                     if self
-                        .wanted
-                        .is_none_or(|wanted| wanted.may_be_in(&field.shape))
+                        .filter
+                        .is_none_or(|filter| filter.may_be_in(&field.shape))
                     {
                         self.value(VisitedValue {
                             node: entry.value,
                             key: Some(entry.key),
                             shape: &field.shape,
-                            path: &at.path.field(name),
+                            path: &visited.path.field(name),
                         });
                     }
                 }

@@ -19,36 +19,36 @@ rule!(
 type AmbiguousVersions<'a> = Vec<(&'a IndexedImageVersion<'a, 'a>, &'a [usize])>;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = ProfileClasses::with_vocabulary(view) else {
+    let Some(classes) = ProfileClasses::with_vocabulary(view) else {
         return;
     };
-    let mut found: BTreeMap<(Vec<&CapabilityRow<'_>>, Vec<usize>), AmbiguousVersions<'_>> =
+    let mut ambiguities: BTreeMap<(Vec<&CapabilityRow<'_>>, Vec<usize>), AmbiguousVersions<'_>> =
         BTreeMap::new();
-    for kind in kinds.versions() {
-        for (group, machines) in ties::selected_ties(&kinds, kind) {
+    for class in classes.versions() {
+        for (group, machines) in ties::selected_ties(&classes, class) {
             if !group
                 .iter()
-                .all(|flavor| kinds.is_valid_flavor(kind.first, *flavor))
+                .all(|flavor| classes.is_valid_flavor(class.first, *flavor))
             {
                 continue;
             }
             let rows = group
                 .iter()
-                .filter_map(|index| kind.first.flavors.get(*index))
+                .filter_map(|index| class.first.flavors.get(*index))
                 .collect();
-            found
+            ambiguities
                 .entry((rows, machines))
                 .or_default()
-                .extend(kind.all.iter().map(|version| (*version, group)));
+                .extend(class.all.iter().map(|version| (*version, group)));
         }
     }
-    for ((_, machines), mut found) in found {
-        found.sort_by_key(|(version, _)| version.version.at());
-        let (Some((version, group)), machines) = (found.first(), kinds.machines_of(&machines))
-        else {
+    for ((_, machine_classes), mut ties) in ambiguities {
+        ties.sort_by_key(|(version, _)| version.version.at());
+        let Some((version, group)) = ties.first() else {
             continue;
         };
-        let versions: Vec<_> = found.iter().map(|(version, _)| *version).collect();
+        let machines = classes.machines_of(&machine_classes);
+        let versions: Vec<_> = ties.iter().map(|(version, _)| *version).collect();
         reporter.report(report(view, version, group, &versions, &machines));
     }
 }
@@ -60,10 +60,6 @@ fn report(
     versions: &[&IndexedImageVersion<'_, '_>],
     machines: &[&IndexedMachineType<'_, '_>],
 ) -> FindingBuilder {
-    let (first, others) = group
-        .split_first()
-        .map_or((0, group), |(first, others)| (*first, others));
-    let last = others.last().copied().unwrap_or(first);
     let message = format!(
         "{} of {} have the same values and are equally compatible with {}. The API server \
          accepts this, but Gardener cannot choose between the flavors, so machine creation fails",
@@ -71,28 +67,12 @@ fn report(
         names::versions(versions),
         names::machine_types(machines),
     );
-    let mut report = FindingBuilder::new(
-        names::flavor_span(version, last),
-        names::flavor_path(version, last),
-        message,
-    )
-    .also(
-        names::flavor_span(version, first),
-        "this flavor has the same values after defaulting",
-    )
-    .help(
+    let machine = machines
+        .first()
+        .map(|machine| machine.machine_type.name.span);
+    ties::report_tie(view, version, group, machine, message).help(
         "add the capability that distinguishes the provider images (define it in \
          `spec.machineCapabilities` if needed), or keep only one flavor. Reordering the flavors \
          does not help",
-    );
-    if let Some(machine) = machines.first() {
-        report = report.also(
-            machine.machine_type.name.span,
-            "this machine type matches both flavors",
-        );
-    }
-    report.also(
-        view.profile.machine_capabilities.span,
-        "no defined capability distinguishes the flavors",
     )
 }

@@ -1,19 +1,20 @@
 use std::ops::Range;
 
 use crate::analysis::messages::bastion as bastion_messages;
-use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
-use crate::check::rules::cloudprofile::bastion::BastionRequirements;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::check::rules::cloudprofile::bastion::{
+    BastionRequirements, requested_image, requested_machine_type,
+};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 use crate::gardener::matching::{
     BastionSelection, IndexedMachineType, Matcher, NoBastion, PairVerdict, select_bastion,
     version_exclusion,
 };
 
-use super::classes::{ProfileClasses, has_known_architectures};
+use super::classes::{ProfileClasses, has_known_architectures, is_usable};
 use super::names;
 
 rule!(
@@ -52,25 +53,25 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Whether all fields that bastion selection depends on are present and decodable.
 pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
-    let spec = Path::new("spec");
-    let read = [
+    let fields = [
         "bastion",
         "machineTypes",
         "machineImages",
         "machineCapabilities",
         "regions",
     ];
-    let proper = view.vocabulary.is_empty() || view.vocabulary.get(ARCHITECTURE).is_some();
+    let has_architectures =
+        view.vocabulary.is_empty() || view.vocabulary.get(ARCHITECTURE).is_some();
     let profile = view.profile;
-    proper
+    has_architectures
         && !profile.machine_types.is_empty()
         && profile
             .machine_images
             .iter()
             .any(|image| !image.versions.is_empty())
-        && !read
+        && !fields
             .iter()
-            .any(|field| view.refused.touches(&spec.field(field)))
+            .any(|field| view.refused.touches(&paths::SPEC.field(field)))
 }
 
 /// Explains why no bastion can start. Returns `None` on success, or if the cause is already a
@@ -84,21 +85,12 @@ fn message<'a>(
         None => return describe_incompatible_version(view, matcher, bastion),
         Some(NoBastion::NoImage) => false,
         // A machine type without an architecture is already a validation error.
-        Some(NoBastion::NoMachineType) => matcher
-            .machines()
-            .iter()
-            .any(|machine| machine.machine_type.usable.value != Some(false)),
+        Some(NoBastion::NoMachineType) => matcher.machines().iter().any(is_usable),
         Some(NoBastion::NoVersion) => bastion.image.is_none_or(|image| {
-            let need = BastionRequirements::new(view);
-            view.profile
-                .machine_images
-                .get(image.index)
-                .is_none_or(|image| {
-                    image
-                        .versions
-                        .iter()
-                        .all(|version| need.fault(version).is_some())
-                })
+            let requirements = BastionRequirements::new(view);
+            let image = view.profile.machine_images.get(image.index);
+            let mut versions = image.into_iter().flat_map(|image| image.versions.iter());
+            versions.all(|version| requirements.fault(version).is_some())
         }),
         Some(
             NoBastion::UnknownMachineType(_)
@@ -121,7 +113,7 @@ fn may_be_compatible<'a>(
     matcher: &'a Matcher<'a, 'a>,
     bastion: &BastionSelection<'_>,
 ) -> bool {
-    let (Some(kinds), Some(machine)) = (
+    let (Some(classes), Some(machine)) = (
         ProfileClasses::new(view),
         bastion
             .machine
@@ -129,18 +121,18 @@ fn may_be_compatible<'a>(
     ) else {
         return false;
     };
-    let might = |index: usize| {
-        let version = &kinds.matcher.versions()[index];
+    let may_match = |index: usize| {
+        let version = &classes.matcher.versions()[index];
         matches!(
             matcher.current(index, view.settings.now),
             CurrentClassification::Unknown(_)
         ) || (0..version.flavors.len())
-            .any(|flavor| kinds.may_be_compatible(machine, version, flavor))
+            .any(|flavor| classes.may_be_compatible(machine, version, flavor))
     };
     machine
         .architecture
         .is_some_and(|name| !ARCHITECTURES.contains(&name))
-        || versions(matcher, bastion).any(might)
+        || versions(matcher, bastion).any(may_match)
 }
 
 /// The candidate versions.
@@ -157,7 +149,7 @@ fn describe_incompatible_version<'a>(
     bastion: &BastionSelection<'_>,
 ) -> Option<String> {
     let (machine, version) = (bastion.machine?, bastion.version?);
-    let by = bastion_messages::describe_criterion(machine.by);
+    let criterion = bastion_messages::describe_criterion(machine.by);
     let (machine, version) = (
         &matcher.machines()[machine.index],
         &matcher.versions()[version.index],
@@ -168,7 +160,7 @@ fn describe_incompatible_version<'a>(
             .is_some();
     (!compatible && !may_be_compatible(view, matcher, bastion)).then(|| {
         format!(
-            "{}, set in `spec.bastion`, is incompatible with {}, {by}",
+            "{}, set in `spec.bastion`, is incompatible with {}, {criterion}",
             names::versions(&[version]),
             bastion_messages::describe_machine_type(machine)
         )
@@ -178,33 +170,23 @@ fn describe_incompatible_version<'a>(
 /// The span and path of the field that determines the selection.
 fn locate_cause(matcher: &Matcher<'_, '_>, bastion: &BastionSelection<'_>) -> (Span, FieldPath) {
     let profile = matcher.profile();
-    let spec = Path::new("spec");
-    let (bastion_path, named) = (spec.field("bastion"), profile.bastion.as_ref());
-    if let (Some(_), Some((name, version))) =
-        (bastion.image, named.and_then(|named| named.machine_image))
+    if bastion.image.is_some()
+        && let Some((name, version)) = requested_image(profile)
     {
-        let path = bastion_path.field("machineImage");
         return if version.is_some() {
-            (version.span, path.field("version").into())
+            (version.span, "spec.bastion.machineImage.version".into())
         } else {
-            at(name, &path.field("name"))
+            (name.span, "spec.bastion.machineImage.name".into())
         };
     }
-    match (bastion.machine, named.and_then(|named| named.machine_type)) {
-        (_, Some(name)) => at(name, &bastion_path.field("machineType").field("name")),
-        (Some(machine), None) => at(
-            profile.machine_types[machine.index].name,
-            &spec.field("machineTypes").index(machine.index),
+    match (bastion.machine, requested_machine_type(profile)) {
+        (_, Some(name)) => (name.span, "spec.bastion.machineType.name".into()),
+        (Some(machine), None) => (
+            profile.machine_types[machine.index].name.span,
+            paths::MACHINE_TYPES.index(machine.index).into(),
         ),
-        (None, None) => (
-            profile.machine_types.span,
-            spec.field("machineTypes").into(),
-        ),
+        (None, None) => (profile.machine_types.span, paths::MACHINE_TYPES.into()),
     }
-}
-
-fn at(name: Spanned<&str>, path: &Path<'_>) -> (Span, FieldPath) {
-    (name.span, path.into())
 }
 
 fn help(
@@ -214,20 +196,21 @@ fn help(
 ) -> String {
     // An explicitly set version only needs to be compatible.
     let serves = |machine: &&IndexedMachineType<'_, '_>, version: usize| match bastion.version {
-        Some(named) => {
-            named.index == version
+        Some(requested) => {
+            requested.index == version
                 && matcher.verdict(machine, &matcher.versions()[version]) == PairVerdict::Fits
         }
         None => version_exclusion(matcher, machine, version, view.settings.now).is_none(),
     };
-    let may_serve = |version: &usize| {
+    let is_candidate = |version: &usize| {
         bastion.version.is_some()
             || matcher.current(*version, view.settings.now) == Classification::Supported
     };
-    let versions: Vec<usize> = versions(matcher, bastion).filter(may_serve).collect();
-    let usable =
-        |machine: &&IndexedMachineType<'_, '_>| machine.machine_type.usable.value != Some(false);
-    let mut machines = matcher.machines().iter().filter(usable);
+    let versions: Vec<usize> = versions(matcher, bastion).filter(is_candidate).collect();
+    let mut machines = matcher
+        .machines()
+        .iter()
+        .filter(|machine| is_usable(machine));
     match machines.find(|machine| versions.iter().any(|version| serves(machine, *version))) {
         Some(machine) => format!(
             "set `spec.bastion.machineType` to a compatible machine type such as {}, or add a \

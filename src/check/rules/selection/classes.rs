@@ -2,9 +2,9 @@
 //! need to check only one member of each.
 
 use crate::base::model::cloudprofile::Capability;
-use crate::base::model::lifecycle::Classification;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::PathStep;
-use crate::check::rules::ProfileView;
+use crate::check::rules::{FindingBuilder, ProfileView};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 
@@ -15,8 +15,8 @@ const MOST_COMPARISONS: usize = 50_000_000;
 /// The equivalence classes of a profile's machine types and versions.
 pub(super) struct ProfileClasses<'a> {
     pub(super) matcher: &'a Matcher<'a, 'a>,
-    machines: Vec<EquivalenceClass<&'a IndexedMachineType<'a, 'a>>>,
-    versions: Vec<EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>>,
+    machines: Vec<MachineClass<'a>>,
+    versions: Vec<VersionClass<'a>>,
     unusable: Vec<&'a IndexedMachineType<'a, 'a>>,
     complete: bool,
 }
@@ -28,6 +28,9 @@ pub(super) struct EquivalenceClass<T> {
     /// All members, in profile order.
     pub(super) all: Vec<T>,
 }
+
+pub(super) type MachineClass<'a> = EquivalenceClass<&'a IndexedMachineType<'a, 'a>>;
+pub(super) type VersionClass<'a> = EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>;
 
 impl<'a> ProfileClasses<'a> {
     /// Builds the classes of a profile with capability definitions. Returns `None` if an
@@ -44,10 +47,10 @@ impl<'a> ProfileClasses<'a> {
     /// Builds the classes of any profile.
     pub(super) fn new(view: &ProfileView<'a>) -> Option<Self> {
         let matcher = view.matcher?;
-        let usable = |machine: &&IndexedMachineType<'_, '_>| {
-            machine.machine_type.usable.value != Some(false)
-        };
-        let (usable, unusable): (Vec<_>, Vec<_>) = matcher.machines().iter().partition(usable);
+        let (usable, unusable): (Vec<_>, Vec<_>) = matcher
+            .machines()
+            .iter()
+            .partition(|machine| is_usable(machine));
         let machines = by_class(
             matcher.machine_classes(),
             usable.into_iter().map(|machine| (machine.class, machine)),
@@ -56,59 +59,52 @@ impl<'a> ProfileClasses<'a> {
             matcher.machine_classes(),
             unusable.into_iter().map(|machine| (machine.class, machine)),
         );
-        let current = |version: &&IndexedImageVersion<'_, '_>| {
-            version
-                .version
-                .expirable
-                .classification_at(view.settings.now)
-                != Classification::Expired
-        };
         let versions = matcher
             .versions()
             .iter()
-            .filter(current)
+            .filter(|version| classify(view, version) != Classification::Expired)
             .map(|version| (version.class, version));
         let mut versions = by_class(matcher.version_classes(), versions);
-        let (mut comparisons, all) = (0usize, versions.len());
-        let kinds = matcher
+        let (mut comparisons, count) = (0usize, versions.len());
+        let per_flavor = matcher
             .machine_classes()
             .saturating_mul(matcher.layout().capabilities().max(1));
-        versions.retain(|kind: &EquivalenceClass<&IndexedImageVersion<'_, '_>>| {
-            comparisons =
-                comparisons.saturating_add(kinds.saturating_mul(kind.first.flavors.len() + 1));
+        versions.retain(|class| {
+            comparisons = comparisons
+                .saturating_add(per_flavor.saturating_mul(class.first.flavors.len() + 1));
             comparisons <= MOST_COMPARISONS
         });
-        let complete = versions.len() == all;
+        let complete = versions.len() == count;
         Some(Self {
             matcher,
             machines,
             versions,
-            unusable: unusable.into_iter().map(|kind| kind.first).collect(),
+            unusable: unusable.into_iter().map(|class| class.first).collect(),
             complete,
         })
     }
 
-    /// Excludes versions that use worker capabilities, whose selection does not depend on the
-    /// machine type alone.
-    pub(super) fn without_workers(mut self, view: &ProfileView<'_>) -> Self {
+    /// Like [`Self::with_vocabulary`], without the versions that use worker capabilities. Their
+    /// selection does not depend on the machine type alone.
+    pub(super) fn without_workers(view: &ProfileView<'a>) -> Option<Self> {
+        let mut classes = Self::with_vocabulary(view)?;
         if view.settings.preview.worker_capabilities {
-            let by_worker = |capability: &Capability<'_>| {
-                self.matcher
-                    .vocabulary()
-                    .get(*capability.name)
-                    .is_some_and(|definition| definition.by_default.is_some())
+            let vocabulary = classes.matcher.vocabulary();
+            let is_worker_capability = |capability: &Capability<'_>| {
+                let definition = vocabulary.get(*capability.name);
+                definition.is_some_and(|definition| definition.by_default.is_some())
             };
-            let all = self.versions.len();
-            self.versions.retain(|kind| {
-                let mut flavors = kind.first.version.capability_flavors.iter();
-                !flavors.any(|flavor| flavor.capabilities.iter().any(by_worker))
+            let count = classes.versions.len();
+            classes.versions.retain(|class| {
+                let mut flavors = class.first.version.capability_flavors.iter();
+                !flavors.any(|flavor| flavor.capabilities.iter().any(is_worker_capability))
             });
-            self.complete &= self.versions.len() == all;
+            classes.complete &= classes.versions.len() == count;
         }
-        self
+        Some(classes)
     }
 
-    pub(super) fn machines(&self) -> &[EquivalenceClass<&'a IndexedMachineType<'a, 'a>>] {
+    pub(super) fn machines(&self) -> &[MachineClass<'a>] {
         &self.machines
     }
 
@@ -118,7 +114,7 @@ impl<'a> ProfileClasses<'a> {
     }
 
     /// The versions that are not expired.
-    pub(super) fn versions(&self) -> &[EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>] {
+    pub(super) fn versions(&self) -> &[VersionClass<'a>] {
         &self.versions
     }
 
@@ -129,12 +125,12 @@ impl<'a> ProfileClasses<'a> {
 
     /// The usable machine types of these classes (in ascending order), in the order of the profile.
     pub(super) fn machines_of(&self, classes: &[usize]) -> Vec<&'a IndexedMachineType<'a, 'a>> {
-        let in_classes = |kind: &&EquivalenceClass<_>| classes.binary_search(&kind.class).is_ok();
+        let in_classes = |class: &&EquivalenceClass<_>| classes.binary_search(&class.class).is_ok();
         let mut machines: Vec<_> = self
             .machines
             .iter()
             .filter(in_classes)
-            .flat_map(|kind| kind.all.iter().copied())
+            .flat_map(|class| class.all.iter().copied())
             .collect();
         machines.sort_by_key(|machine| machine.machine_type.at);
         machines
@@ -143,13 +139,36 @@ impl<'a> ProfileClasses<'a> {
     /// The selection result for a machine class and a version class.
     pub(super) fn selected(
         &self,
-        machine: &EquivalenceClass<&IndexedMachineType<'_, '_>>,
-        version: &EquivalenceClass<&IndexedImageVersion<'_, '_>>,
+        machine: &MachineClass<'_>,
+        version: &VersionClass<'_>,
     ) -> &'a SelectionOutcome {
         &self
             .matcher
             .answer_of_classes(machine.class, version.class)
             .selected
+    }
+
+    /// Whether a machine class is compatible with any flavor of a version class.
+    pub(super) fn are_compatible(
+        &self,
+        machine: &MachineClass<'_>,
+        version: &VersionClass<'_>,
+    ) -> bool {
+        let matcher = self.matcher;
+        matcher
+            .answer_of_classes(machine.class, version.class)
+            .compatible
+    }
+
+    /// Labels the definition of a capability.
+    pub(super) fn label_definition(
+        &self,
+        report: FindingBuilder,
+        capability: &str,
+    ) -> FindingBuilder {
+        let definition = self.matcher.vocabulary().get(capability);
+        let span = definition.map(|definition| definition.name.span);
+        report.maybe_also(span, "the capability is defined here")
     }
 
     /// Whether a machine type is compatible with a flavor.
@@ -180,7 +199,7 @@ impl<'a> ProfileClasses<'a> {
             &machine.machine_type.capabilities.value,
             &written.capabilities,
         ];
-        let unsound = |name: &str| {
+        let is_invalid = |name: &str| {
             let mut lists = sides
                 .iter()
                 .flat_map(|side| side.iter())
@@ -192,7 +211,7 @@ impl<'a> ProfileClasses<'a> {
             && layout
                 .clashes(&[&machine.row, row])
                 .into_iter()
-                .all(|clash| unsound(layout.name(clash)))
+                .all(|clash| is_invalid(layout.name(clash)))
     }
 
     /// Whether all capabilities and values are defined and no list is empty. Other rules report
@@ -233,6 +252,19 @@ impl<'a> ProfileClasses<'a> {
     }
 }
 
+/// Returns the current classification of a version.
+pub(super) fn classify<'t>(
+    view: &ProfileView<'_>,
+    version: &IndexedImageVersion<'_, 't>,
+) -> CurrentClassification<'t> {
+    let version = &version.version.expirable;
+    version.classification_at(view.settings.now)
+}
+
+pub(super) fn is_usable(machine: &IndexedMachineType<'_, '_>) -> bool {
+    machine.machine_type.usable.value != Some(false)
+}
+
 /// Whether all architectures are supported, and the capability definitions, if any, include some.
 /// Other rules report violations.
 pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
@@ -269,17 +301,17 @@ pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
 }
 
 fn by_class<T: Copy>(
-    classes: usize,
+    class_count: usize,
     items: impl Iterator<Item = (usize, T)>,
 ) -> Vec<EquivalenceClass<T>> {
-    let mut kinds: Vec<Option<EquivalenceClass<T>>> =
-        std::iter::repeat_with(|| None).take(classes).collect();
-    for (class, item) in items {
-        match kinds.get_mut(class) {
-            Some(Some(kind)) => kind.all.push(item),
+    let mut classes: Vec<Option<EquivalenceClass<T>>> =
+        std::iter::repeat_with(|| None).take(class_count).collect();
+    for (index, item) in items {
+        match classes.get_mut(index) {
+            Some(Some(class)) => class.all.push(item),
             Some(empty) => {
                 *empty = Some(EquivalenceClass {
-                    class,
+                    class: index,
                     first: item,
                     all: vec![item],
                 });
@@ -287,5 +319,5 @@ fn by_class<T: Copy>(
             None => {}
         }
     }
-    kinds.into_iter().flatten().collect()
+    classes.into_iter().flatten().collect()
 }

@@ -1,8 +1,8 @@
 use crate::base::model::path::Path;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::gardener::capability::{ARCHITECTURE, Definition};
 
-use super::named_values::{ExplicitValues, contains_value};
+use super::named_values::{ExplicitValues, contains_value, report_values};
 
 rule!(
     "selection/dead-vocabulary",
@@ -13,47 +13,31 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(named) = ExplicitValues::from_view(view) else {
+    let Some(explicit) = ExplicitValues::from_view(view) else {
         return;
     };
-    let spec = Path::new("spec");
-    let definitions = spec.field("machineCapabilities");
-    for (i, written) in view.profile.machine_capabilities.iter().enumerate() {
-        // A single architecture must be defined even if unused. The last duplicate definition wins.
-        let definition = view
-            .vocabulary
-            .get(*written.name)
-            .filter(|definition| definition.name.span == written.name.span);
-        let Some(definition) = definition
-            .filter(|definition| *definition.name != ARCHITECTURE || definition.values.len() > 1)
-        else {
+    for (path, definition) in walk::effective_definitions(view) {
+        // A single architecture must be defined even if unused.
+        if *definition.name == ARCHITECTURE && definition.values.len() <= 1 {
             continue;
-        };
-        let path = definitions.index(i);
-        if !named.is_listed(*definition.name) {
+        }
+        if !explicit.is_listed(*definition.name) {
             // It may only look unused because of a typo, which is reported separately.
-            if !named.strange_names {
+            if !explicit.strange_names {
                 reporter.report(capability(definition, &path));
             }
             continue;
         }
-        if named.strange_values.contains(*definition.name) {
+        if explicit.strange_values.contains(*definition.name) {
             continue;
         }
-        let (flavors, machine_types) = (&named.flavors, &named.machine_types);
+        let (flavors, machine_types) = (&explicit.flavors, &explicit.machine_types);
         let is_dead = |value: &str| {
             !contains_value(flavors, *definition.name, value)
                 && !contains_value(machine_types, *definition.name, value)
         };
-        let dead: Vec<usize> = (0..definition.values.len())
-            .filter(|n| {
-                definition
-                    .values
-                    .get(*n)
-                    .is_some_and(|value| is_dead(value.value))
-            })
-            .collect();
-        if let Some(report) = values(definition, &dead, &path) {
+        let describe = |values: &str, several| describe_values(*definition.name, values, several);
+        if let Some(report) = report_values(definition, &path, is_dead, "also unused", describe) {
             reporter.report(report);
         }
     }
@@ -71,31 +55,15 @@ fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
         )
 }
 
-fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Option<FindingBuilder> {
-    let (first, rest) = dead.split_first()?;
-    let name = messages::quoted(*definition.name);
-    let all: Vec<_> = dead
-        .iter()
-        .filter_map(|n| definition.values.get(*n))
-        .collect();
-    let first_value = definition.values.get(*first)?;
-    let message = format!(
-        "capability {name} defines {}, which no machine type or flavor lists",
-        messages::quoted_list(all.iter().map(|value| value.value)),
-    );
-    let mut report = FindingBuilder::new(
-        first_value.span,
-        path.field("values").index(*first),
-        message,
+fn describe_values(capability: &str, values: &str, several: bool) -> (String, String) {
+    let name = messages::quoted(capability);
+    let (them, they) = if several {
+        ("them", "they are")
+    } else {
+        ("it", "it is")
+    };
+    (
+        format!("capability {name} defines {values}, which no machine type or flavor lists"),
+        format!("remove {them} from the definition, or list {them} where {they} supported"),
     )
-    .value(first_value.value)
-    .help(format!(
-        "remove {0} from the definition, or list {0} where {1} supported",
-        if rest.is_empty() { "it" } else { "them" },
-        if rest.is_empty() { "it is" } else { "they are" },
-    ));
-    for value in all.iter().skip(1).take(2) {
-        report = report.also(value.span, "also unused");
-    }
-    Some(report)
 }

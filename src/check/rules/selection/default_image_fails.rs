@@ -9,7 +9,7 @@ use crate::gardener::matching::{
     default_image,
 };
 
-use super::classes::{ProfileClasses, has_known_architectures, is_readable};
+use super::classes::{ProfileClasses, classify, has_known_architectures, is_readable};
 use super::names;
 
 rule!(
@@ -36,29 +36,29 @@ enum DefaultingFailure {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let (Some(kinds), Some(matcher)) = (ProfileClasses::new(view), view.matcher) else {
+    let (Some(classes), Some(matcher)) = (ProfileClasses::new(view), view.matcher) else {
         return;
     };
-    if !kinds.are_complete() || !has_known_architectures(view) || !is_readable(view) {
+    if !classes.are_complete() || !has_known_architectures(view) || !is_readable(view) {
         return;
     }
-    let mut found: BTreeMap<(usize, DefaultingFailure), Vec<usize>> = BTreeMap::new();
-    for kind in kinds
+    let mut failures: BTreeMap<(usize, DefaultingFailure), Vec<usize>> = BTreeMap::new();
+    for class in classes
         .machines()
         .iter()
         .take(MOST_PAIRS / matcher.versions().len().max(1))
     {
         let compatible =
-            |version: &IndexedImageVersion<'_, '_>| matcher.answer(kind.first, version).compatible;
+            |version: &IndexedImageVersion<'_, '_>| matcher.answer(class.first, version).compatible;
         // `selection/machine-type-without-image` reports this.
         if !view.vocabulary.is_empty() && !matcher.versions().iter().any(compatible) {
             continue;
         }
-        if let Some(failure) = failure(view, kind.first) {
-            found.entry(failure).or_default().push(kind.class);
+        if let Some(failure) = failure(view, class.first) {
+            failures.entry(failure).or_default().push(class.class);
         }
     }
-    for ((image, why), classes) in found {
+    for ((image, reason), machine_classes) in failures {
         // Skip images with validation errors, which are the real cause.
         let known = |version: &IndexedImageVersion<'_, '_>| {
             version
@@ -66,18 +66,18 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .iter()
                 .all(|name| ARCHITECTURES.contains(name))
         };
-        let sound = |version: &IndexedImageVersion<'_, '_>| {
-            (0..version.flavors.len()).all(|flavor| kinds.is_valid_flavor(version, flavor))
+        let is_valid = |version: &IndexedImageVersion<'_, '_>| {
+            (0..version.flavors.len()).all(|flavor| classes.is_valid_flavor(version, flavor))
         };
         let mut versions = matcher
             .versions()
             .iter()
             .filter(|version| version.image_index == image);
-        if !versions.all(|version| known(version) && sound(version)) {
+        if !versions.all(|version| known(version) && is_valid(version)) {
             continue;
         }
-        let machines = kinds.machines_of(&classes);
-        if let Some(report) = report(view, image, why, &machines) {
+        let machines = classes.machines_of(&machine_classes);
+        if let Some(report) = report(view, image, reason, &machines) {
             reporter.report(report);
         }
     }
@@ -90,17 +90,13 @@ fn failure<'a>(
 ) -> Option<(usize, DefaultingFailure)> {
     let matcher = view.matcher?;
     let architecture = machine.architecture.unwrap_or("amd64");
-    let wanted = ImageRequest {
+    let request = ImageRequest {
         architecture,
         ..ImageRequest::default()
     };
-    match default_image(matcher, Some(machine), wanted, view.settings.now) {
+    match default_image(matcher, Some(machine), request, view.settings.now) {
         Ok(DefaultImageVersion::Chosen { version, .. }) => {
-            let inactive = !version
-                .version
-                .expirable
-                .classification_at(view.settings.now)
-                .is_active();
+            let inactive = !classify(view, version).is_active();
             inactive.then_some((
                 version.image_index,
                 DefaultingFailure::Inactive(version.version_index),
@@ -116,14 +112,14 @@ fn failure<'a>(
                 .versions()
                 .iter()
                 .filter(|version| version.image_index == index);
-            let why = if preview > 0 {
+            let reason = if preview > 0 {
                 DefaultingFailure::Preview
             } else if versions.any(|version| version.architectures.contains(&architecture)) {
                 DefaultingFailure::Capabilities
             } else {
                 DefaultingFailure::Architecture
             };
-            Some((index, why))
+            Some((index, reason))
         }
         Ok(DefaultImageVersion::Kept) | Err(_) => None,
     }
@@ -132,7 +128,7 @@ fn failure<'a>(
 fn report<'a>(
     view: &ProfileView<'a>,
     image: usize,
-    why: DefaultingFailure,
+    failure: DefaultingFailure,
     machines: &[&'a IndexedMachineType<'a, 'a>],
 ) -> Option<FindingBuilder> {
     let (matcher, machine) = (view.matcher?, machines.first()?);
@@ -146,7 +142,7 @@ fn report<'a>(
             .iter()
             .filter(move |version| version.image_index == image)
     };
-    let because = match why {
+    let explanation = match failure {
         DefaultingFailure::Capabilities => format!(
             "Gardener selects image {name} because one of its versions supports {architecture}, \
              but no version of that image has compatible capabilities"
@@ -169,14 +165,9 @@ fn report<'a>(
         ),
         DefaultingFailure::Inactive(version) => {
             let version = image_versions().find(|other| other.version_index == version)?;
-            let state = version
-                .version
-                .expirable
-                .classification_at(view.settings.now);
-            let best = image_versions().filter(|other| {
-                other.version.expirable.classification_at(view.settings.now)
-                    == Classification::Supported
-            });
+            let state = classify(view, version);
+            let best =
+                image_versions().filter(|other| classify(view, other) == Classification::Supported);
             let other = best
                 .rev()
                 .find(|version| matcher.answer(machine, version).compatible);
@@ -195,7 +186,7 @@ fn report<'a>(
         }
     };
     let message = format!(
-        "the API server rejects a Shoot that uses {} without specifying an image. {because}",
+        "the API server rejects a Shoot that uses {} without specifying an image. {explanation}",
         names::machine_types(machines)
     );
     let alternatives = images
@@ -203,7 +194,7 @@ fn report<'a>(
         .filter(|other| has_default_version(view, machine, *other.name))
         .map(|other| *other.name);
     let alternatives = messages::quoted_short_list(alternatives, 2);
-    let help = help_for(why, &name, &alternatives);
+    let help = help_for(failure, &name, &alternatives);
     let mut report = FindingBuilder::new(
         written.name.span,
         FieldPath::from("spec.machineImages").index(image),
@@ -211,7 +202,7 @@ fn report<'a>(
     )
     .help(help)
     .also(machine.machine_type.name.span, "affected machine type");
-    if let DefaultingFailure::Inactive(version) = why
+    if let DefaultingFailure::Inactive(version) = failure
         && let Some(version) = image_versions().find(|other| other.version_index == version)
     {
         report = report.also(
@@ -229,7 +220,7 @@ fn has_default_version<'a>(
     image: &str,
 ) -> bool {
     let architecture = machine.architecture.unwrap_or("amd64");
-    let wanted = ImageRequest {
+    let request = ImageRequest {
         image: Some(image),
         architecture,
         ..ImageRequest::default()
@@ -237,18 +228,14 @@ fn has_default_version<'a>(
     let Some(matcher) = view.matcher else {
         return false;
     };
-    match default_image(matcher, Some(machine), wanted, view.settings.now) {
-        Ok(DefaultImageVersion::Chosen { version, .. }) => version
-            .version
-            .expirable
-            .classification_at(view.settings.now)
-            .is_active(),
+    match default_image(matcher, Some(machine), request, view.settings.now) {
+        Ok(DefaultImageVersion::Chosen { version, .. }) => classify(view, version).is_active(),
         Ok(DefaultImageVersion::Kept) | Err(_) => false,
     }
 }
 
-fn help_for(why: DefaultingFailure, name: &str, alternatives: &str) -> String {
-    match why {
+fn help_for(failure: DefaultingFailure, name: &str, alternatives: &str) -> String {
+    match failure {
         DefaultingFailure::Inactive(_) => {
             "remove the version once it is unused, or extend its expiration date; until then, \
              Shoots must specify a version"

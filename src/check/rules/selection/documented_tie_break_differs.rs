@@ -3,7 +3,7 @@ use crate::gardener::capability::SelectionOutcome;
 
 use super::classes::ProfileClasses;
 use super::names;
-use super::unexpected_selection::{SelectionGroup, UnexpectedSelections};
+use super::unexpected_selection::{SelectionGroup, group_selections};
 
 rule!(
     "selection/documented-tie-break-differs",
@@ -14,35 +14,29 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) =
-        ProfileClasses::with_vocabulary(view).map(|kinds| kinds.without_workers(view))
-    else {
+    let Some(classes) = ProfileClasses::without_workers(view) else {
         return;
     };
-    let mut selections = UnexpectedSelections::default();
-    for version in kinds.versions() {
-        selections.add(&kinds, version, |machine| {
-            let answer = kinds
-                .matcher
-                .answer_of_classes(machine.class, version.class);
-            match (&answer.selected, &answer.documented) {
-                (SelectionOutcome::One(selected), SelectionOutcome::One(documented))
-                    if selected != documented =>
-                {
-                    Some((*selected, *documented))
-                }
-                _ => None,
+    let groups = group_selections(&classes, |machine, version| {
+        let result = classes
+            .matcher
+            .answer_of_classes(machine.class, version.class);
+        match (&result.selected, &result.documented) {
+            (SelectionOutcome::One(selected), SelectionOutcome::One(documented))
+                if selected != documented =>
+            {
+                Some((*selected, *documented))
             }
-        });
-    }
-    for group in selections.groups(&kinds) {
-        reporter.report(report(&kinds, &group));
+            _ => None,
+        }
+    });
+    for group in groups {
+        reporter.report(report(&classes, &group));
     }
 }
 
-fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
-    let selection = group.selection;
-    let (because, help) = match group.deciding(kinds) {
+fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
+    let (explanation, help) = match group.deciding(classes) {
         Some(bit) => {
             let (value, capability) = (
                 messages::quoted(bit.value),
@@ -65,14 +59,11 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         ),
     };
     let message = format!(
-        "for {}, {} get{} {}, but the operator guide predicts {}{because}",
-        names::versions(&group.versions),
-        names::machine_types(&group.machines),
-        names::verb(&group.machines),
-        names::flavor(selection.winner),
-        names::flavor(selection.loser),
+        "{}, but the operator guide predicts {}{explanation}",
+        group.describe_selection(),
+        names::flavor(group.selection.loser)
     );
     group
-        .report(kinds, message, "the operator guide predicts this flavor")
+        .report(classes, message, "the operator guide predicts this flavor")
         .help(help)
 }

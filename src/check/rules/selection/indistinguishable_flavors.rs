@@ -16,43 +16,43 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = ProfileClasses::with_vocabulary(view) else {
+    let Some(classes) = ProfileClasses::with_vocabulary(view) else {
         return;
     };
-    let mut found: BTreeMap<&CapabilityRow<'_>, Vec<(&IndexedImageVersion<'_, '_>, Vec<usize>)>> =
+    let mut by_row: BTreeMap<&CapabilityRow<'_>, Vec<(&IndexedImageVersion<'_, '_>, Vec<usize>)>> =
         BTreeMap::new();
-    for kind in kinds.versions() {
-        let equal = ties::identical_flavors(kind.first);
+    for class in classes.versions() {
+        let equal = ties::identical_flavors(class.first);
         if equal.is_empty() {
             continue;
         }
-        let hit = ties::selected_ties(&kinds, kind);
+        let selected = ties::selected_ties(&classes, class);
         for group in equal {
-            let sound = |flavor: &usize| kinds.is_valid_flavor(kind.first, *flavor);
+            let is_valid = |flavor: &usize| classes.is_valid_flavor(class.first, *flavor);
             // `selection/ambiguous-flavors` reports those that a machine type selects.
-            if hit
+            if selected
                 .keys()
-                .any(|hit| hit.iter().any(|index| group.contains(index)))
-                || !group.iter().all(sound)
+                .any(|tie| tie.iter().any(|index| group.contains(index)))
+                || !group.iter().all(is_valid)
             {
                 continue;
             }
             let Some(row) = group
                 .first()
-                .and_then(|index| kind.first.flavors.get(*index))
+                .and_then(|index| class.first.flavors.get(*index))
             else {
                 continue;
             };
-            found
+            by_row
                 .entry(row)
                 .or_default()
-                .extend(kind.all.iter().map(|version| (*version, group.clone())));
+                .extend(class.all.iter().map(|version| (*version, group.clone())));
         }
     }
-    for mut found in found.into_values() {
-        found.sort_by_key(|(version, _)| version.version.at());
-        let versions: Vec<_> = found.iter().map(|(version, _)| *version).collect();
-        if let Some((version, group)) = found.first() {
+    for mut duplicates in by_row.into_values() {
+        duplicates.sort_by_key(|(version, _)| version.version.at());
+        let versions: Vec<_> = duplicates.iter().map(|(version, _)| *version).collect();
+        if let Some((version, group)) = duplicates.first() {
             reporter.report(report(view, version, group, &versions));
         }
     }
@@ -64,31 +64,14 @@ fn report(
     group: &[usize],
     versions: &[&IndexedImageVersion<'_, '_>],
 ) -> FindingBuilder {
-    let (first, last) = (
-        group.first().copied().unwrap_or_default(),
-        group.last().copied().unwrap_or_default(),
-    );
     let message = format!(
         "{} of {} have the same values. Nothing fails yet, but if these flavors become the best \
          match for a machine type, its machines cannot be created",
         names::flavors(group),
         names::versions(versions),
     );
-    FindingBuilder::new(
-        names::flavor_span(version, last),
-        names::flavor_path(version, last),
-        message,
-    )
-    .also(
-        names::flavor_span(version, first),
-        "this flavor has the same values after defaulting",
-    )
-    .also(
-        view.profile.machine_capabilities.span,
-        "no defined capability distinguishes the flavors",
-    )
-    .help(
-        "add the capability that distinguishes the provider images, or keep only one flavor. Omitting \
-         a capability is the same as listing all of its values",
+    ties::report_tie(view, version, group, None, message).help(
+        "add the capability that distinguishes the provider images, or keep only one flavor. \
+         Omitting a capability is the same as listing all of its values",
     )
 }

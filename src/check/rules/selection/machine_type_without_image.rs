@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 use crate::gardener::matching::IndexedMachineType;
 
-use super::classes::{EquivalenceClass, ProfileClasses};
+use super::classes::{MachineClass, ProfileClasses};
 use super::names;
 use super::nearest::{self, ClosestMismatch, MismatchKey};
 
@@ -16,55 +16,53 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
+    let Some(classes) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
     else {
         return;
     };
-    let mut found: BTreeMap<MismatchKey<'_>, (ClosestMismatch<'_>, Vec<usize>)> = BTreeMap::new();
-    for machine in kinds
+    let mut groups: BTreeMap<MismatchKey<'_>, (ClosestMismatch<'_>, Vec<usize>)> = BTreeMap::new();
+    for machine in classes
         .machines()
         .iter()
-        .filter(|machine| kinds.is_valid(&machine.first.machine_type.capabilities))
+        .filter(|machine| classes.is_valid(&machine.first.machine_type.capabilities))
     {
-        if has_compatible_version(&kinds, machine) {
+        if has_compatible_version(&classes, machine) {
             continue;
         }
-        let versions = kinds.versions().iter().map(|kind| kind.first);
+        let versions = classes.versions().iter().map(|class| class.first);
         if let Some(nearest) = ClosestMismatch::find(
-            &kinds,
+            &classes,
             std::iter::once(machine.first),
             &nearest::flavors(versions),
         ) {
-            found
+            groups
                 .entry(nearest.cause())
                 .or_insert_with(|| (nearest, Vec::new()))
                 .1
                 .push(machine.class);
         }
     }
-    for (nearest, classes) in found.into_values() {
-        reporter.report(report(&kinds, &nearest, &kinds.machines_of(&classes)));
+    for (nearest, machine_classes) in groups.into_values() {
+        reporter.report(report(
+            &classes,
+            &nearest,
+            &classes.machines_of(&machine_classes),
+        ));
     }
 }
 
 /// Whether any version is compatible, or might be once validation errors are fixed.
-fn has_compatible_version(
-    kinds: &ProfileClasses<'_>,
-    machine: &EquivalenceClass<&IndexedMachineType<'_, '_>>,
-) -> bool {
-    kinds.versions().iter().any(|version| {
+fn has_compatible_version(classes: &ProfileClasses<'_>, machine: &MachineClass<'_>) -> bool {
+    classes.versions().iter().any(|version| {
         let may_be_compatible =
-            |flavor| kinds.may_be_compatible(machine.first, version.first, flavor);
-        kinds
-            .matcher
-            .answer_of_classes(machine.class, version.class)
-            .compatible
+            |flavor| classes.may_be_compatible(machine.first, version.first, flavor);
+        classes.are_compatible(machine, version)
             || (0..version.first.flavors.len()).any(may_be_compatible)
     })
 }
 
 fn report(
-    kinds: &ProfileClasses<'_>,
+    classes: &ProfileClasses<'_>,
     nearest: &ClosestMismatch<'_>,
     machines: &[&IndexedMachineType<'_, '_>],
 ) -> FindingBuilder {
@@ -78,15 +76,10 @@ fn report(
         names::versions(&[nearest.version]),
         names::clashes(&nearest.clashes),
     );
-    let mut report = FindingBuilder::new(
-        machine.machine_type.name.span,
-        names::machine_path(machine, kinds.matcher.machines()),
-        message,
-    )
-    .help(
+    let mut report = names::report_machine_type(machine, classes.matcher.machines(), message).help(
         "add a compatible flavor to an image, correct the machine type's capabilities, or set \
          `usable: false` until an image exists. Omitting a capability is the same as listing all \
-          of its values",
+         of its values",
     );
     if let Some(clash) = nearest.clashes.first() {
         report = report
@@ -98,9 +91,7 @@ fn report(
                 clash.flavor.span,
                 format!("the flavor requires {}", names::list(&clash.flavor)),
             );
-        if let Some(definition) = kinds.matcher.vocabulary().get(clash.capability) {
-            report = report.also(definition.name.span, "the capability is defined here");
-        }
+        report = classes.label_definition(report, clash.capability);
     }
     report
 }

@@ -1,10 +1,11 @@
 use std::collections::BTreeMap;
 
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::lifecycle::Classification;
+use crate::base::source::Span;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
 
-use super::classes::ProfileClasses;
+use super::classes::{ProfileClasses, classify};
 use super::names;
 
 rule!(
@@ -16,53 +17,49 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
+    let Some(classes) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
     else {
         return;
     };
     // For each version class, whether it contains a supported version.
-    let supported: Vec<bool> = kinds
+    let supported: Vec<bool> = classes
         .versions()
         .iter()
-        .map(|kind| {
-            kind.all
+        .map(|class| {
+            class
+                .all
                 .iter()
-                .any(|version| state(view, version) == Classification::Supported)
+                .any(|version| classify(view, version) == Classification::Supported)
         })
         .collect();
-    let mut found: BTreeMap<Vec<usize>, Vec<usize>> = BTreeMap::new();
-    for machine in kinds.machines() {
-        let compatible = kinds.versions().iter().enumerate();
-        let compatible = compatible.filter(|(_, version)| {
-            kinds
-                .matcher
-                .answer_of_classes(machine.class, version.class)
-                .compatible
-        });
+    let mut groups: BTreeMap<Vec<usize>, Vec<usize>> = BTreeMap::new();
+    for machine in classes.machines() {
+        let compatible = classes.versions().iter().enumerate();
+        let compatible = compatible.filter(|(_, version)| classes.are_compatible(machine, version));
         let compatible: Vec<usize> = compatible.map(|(index, _)| index).collect();
         if !compatible.is_empty()
             && !compatible
                 .iter()
                 .any(|index| supported.get(*index) == Some(&true))
         {
-            found.entry(compatible).or_default().push(machine.class);
+            groups.entry(compatible).or_default().push(machine.class);
         }
     }
-    for (compatible, classes) in found {
+    for (compatible, machine_classes) in groups {
         let versions = compatible
             .iter()
-            .filter_map(|index| kinds.versions().get(*index))
-            .flat_map(|kind| kind.all.iter().copied());
+            .filter_map(|index| classes.versions().get(*index))
+            .flat_map(|class| class.all.iter().copied());
         let versions: Vec<_> = versions.collect();
         // Prefer the classification closest to `supported`.
         let best = versions
             .iter()
-            .min_by_key(|version| match state(view, version).rank() {
+            .min_by_key(|version| match classify(view, version).rank() {
                 Classification::Deprecated => 0,
                 Classification::Preview => 1,
                 _ => 2,
             });
-        let machines = kinds.machines_of(&classes);
+        let machines = classes.machines_of(&machine_classes);
         // If the problem is entirely inherited, it is reported on the parent.
         let inherited =
             |machine: &&IndexedMachineType<'_, '_>| machine.machine_type.name.span.is_elsewhere();
@@ -75,18 +72,18 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
         if let (Some(version), Some(machine)) = (best, machines.first()) {
             let report = report(
-                &kinds,
+                &classes,
                 &machines,
                 machine,
                 &versions,
                 version,
-                state(view, version).as_str(),
+                classify(view, version).as_str(),
             );
             reporter.report(report.also(
                 state_span(version),
                 format!(
                     "this version's classification is `{}`",
-                    state(view, version)
+                    classify(view, version)
                 ),
             ));
         }
@@ -94,7 +91,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn report(
-    kinds: &ProfileClasses<'_>,
+    classes: &ProfileClasses<'_>,
     machines: &[&IndexedMachineType<'_, '_>],
     machine: &IndexedMachineType<'_, '_>,
     versions: &[&IndexedImageVersion<'_, '_>],
@@ -121,27 +118,12 @@ fn report(
         names::versions(&[best]),
         messages::quoted(state),
     );
-    FindingBuilder::new(
-        machine.machine_type.name.span,
-        names::machine_path(machine, kinds.matcher.machines()),
-        message,
-    )
-    .help(
+    names::report_machine_type(machine, classes.matcher.machines(), message).help(
         "add a supported image version with a compatible flavor, or retire each affected machine \
          type with `usable: false`",
     )
 }
 
-fn state<'t>(
-    view: &ProfileView<'_>,
-    version: &IndexedImageVersion<'_, 't>,
-) -> CurrentClassification<'t> {
-    version
-        .version
-        .expirable
-        .classification_at(view.settings.now)
-}
-
-fn state_span(version: &IndexedImageVersion<'_, '_>) -> crate::base::source::Span {
+fn state_span(version: &IndexedImageVersion<'_, '_>) -> Span {
     version.version.expirable.because()
 }

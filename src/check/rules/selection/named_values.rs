@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::{Capabilities, CloudProfile};
-use crate::check::rules::ProfileView;
+use crate::base::model::cloudprofile::Capabilities;
+use crate::base::model::path::Path;
 use crate::check::rules::selection::classes::is_readable;
-use crate::gardener::capability::Vocabulary;
+use crate::check::rules::{FindingBuilder, ProfileView, messages};
+use crate::gardener::capability::Definition;
 
 /// The explicitly listed values, by capability.
 pub(super) struct ExplicitValues<'t> {
@@ -20,20 +21,14 @@ pub(super) struct ExplicitValues<'t> {
 }
 
 impl<'t> ExplicitValues<'t> {
-    /// Returns `None` for legacy or partly undecodable profiles.
+    /// Returns `None` for legacy or partly undecodable profiles, and for those without machine
+    /// types or image versions.
     pub(super) fn from_view(view: &ProfileView<'t>) -> Option<Self> {
         if view.vocabulary.is_empty() || !is_readable(view) {
             return None;
         }
-        Self::from_profile(view.matcher?.profile(), view.vocabulary)
-    }
-
-    /// Returns `None` unless the profile has both machine types and image versions.
-    pub(super) fn from_profile(
-        profile: &CloudProfile<'t>,
-        vocabulary: &Vocabulary<'t>,
-    ) -> Option<Self> {
-        let mut named = Self {
+        let (profile, vocabulary) = (view.matcher?.profile(), view.vocabulary);
+        let mut explicit = Self {
             machine_types: BTreeMap::new(),
             flavors: BTreeMap::new(),
             strange_names: false,
@@ -41,7 +36,7 @@ impl<'t> ExplicitValues<'t> {
             alone: BTreeSet::new(),
         };
         for machine_type in profile.machine_types.iter() {
-            add(&mut named.machine_types, &machine_type.capabilities);
+            add(&mut explicit.machine_types, &machine_type.capabilities);
         }
         let mut versions = profile
             .machine_images
@@ -52,25 +47,25 @@ impl<'t> ExplicitValues<'t> {
             return None;
         }
         for flavor in versions.flat_map(|version| version.capability_flavors.iter()) {
-            add(&mut named.flavors, &flavor.capabilities);
+            add(&mut explicit.flavors, &flavor.capabilities);
             for capability in &flavor.capabilities {
                 if let Some((first, rest)) = capability.values.split_first()
                     && rest.iter().all(|value| value.value == first.value)
                 {
-                    named.alone.insert((*capability.name, first.value));
+                    explicit.alone.insert((*capability.name, first.value));
                 }
             }
         }
-        for (name, values) in named.machine_types.iter().chain(&named.flavors) {
+        for (name, values) in explicit.machine_types.iter().chain(&explicit.flavors) {
             match vocabulary.get(name) {
-                None => named.strange_names = true,
+                None => explicit.strange_names = true,
                 Some(definition) if values.iter().all(|value| definition.has(value)) => {}
                 Some(_) => {
-                    named.strange_values.insert(name);
+                    explicit.strange_values.insert(name);
                 }
             }
         }
-        Some(named)
+        Some(explicit)
     }
 
     /// Whether any machine type or flavor lists the capability.
@@ -81,20 +76,50 @@ impl<'t> ExplicitValues<'t> {
 
 /// Whether the value is listed explicitly.
 pub(super) fn contains_value(
-    named: &BTreeMap<&str, BTreeSet<&str>>,
+    explicit: &BTreeMap<&str, BTreeSet<&str>>,
     capability: &str,
     value: &str,
 ) -> bool {
-    named
+    explicit
         .get(capability)
         .is_some_and(|values| values.contains(value))
 }
 
-fn add<'t>(named: &mut BTreeMap<&'t str, BTreeSet<&'t str>>, capabilities: &Capabilities<'t>) {
+fn add<'t>(explicit: &mut BTreeMap<&'t str, BTreeSet<&'t str>>, capabilities: &Capabilities<'t>) {
     for capability in capabilities {
-        named
+        explicit
             .entry(*capability.name)
             .or_default()
             .extend(capability.values.iter().map(|value| value.value));
     }
+}
+
+/// Reports the values of a definition that satisfy `is_affected`, if any. `describe` returns the
+/// message and help, given the list of values and whether there are several.
+pub(super) fn report_values(
+    definition: &Definition<'_>,
+    path: &Path<'_>,
+    is_affected: impl Fn(&str) -> bool,
+    label: &str,
+    describe: impl FnOnce(&str, bool) -> (String, String),
+) -> Option<FindingBuilder> {
+    let values = &definition.values;
+    let index = values.iter().position(|value| is_affected(value.value))?;
+    let affected: Vec<_> = values
+        .iter()
+        .filter(|value| is_affected(value.value))
+        .collect();
+    let list = messages::quoted_list(affected.iter().map(|value| value.value));
+    let (message, help) = describe(&list, affected.len() > 1);
+    let mut report = FindingBuilder::new(
+        values[index].span,
+        path.field("values").index(index),
+        message,
+    )
+    .value(values[index].value)
+    .help(help);
+    for value in affected.iter().skip(1).take(2) {
+        report = report.also(value.span, label);
+    }
+    Some(report)
 }

@@ -1,8 +1,8 @@
 //! Formats machine types, versions, flavors and incompatibilities for selection findings.
 
-use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
-use crate::check::rules::messages;
+use crate::check::rules::{FindingBuilder, messages, paths};
 use crate::gardener::matching::{
     CapabilityConflict, CapabilityValues, IndexedImageVersion, IndexedMachineType, ValuesOrigin,
 };
@@ -50,50 +50,45 @@ pub(in crate::check::rules) fn versions(versions: &[&IndexedImageVersion<'_, '_>
 }
 
 /// The plural suffix of a noun.
-pub(in crate::check::rules) fn plural<T>(things: &[T]) -> &'static str {
-    if things.len() == 1 { "" } else { "s" }
+pub(in crate::check::rules) fn plural<T>(items: &[T]) -> &'static str {
+    if items.len() == 1 { "" } else { "s" }
 }
 
-/// The suffix of a verb whose subject is `things`.
-pub(in crate::check::rules) fn verb<T>(things: &[T]) -> &'static str {
-    if things.len() == 1 { "s" } else { "" }
-}
-
-/// Calls `with` with the path of a version.
-fn at_version<R>(version: &IndexedImageVersion<'_, '_>, with: impl FnOnce(&Path<'_>) -> R) -> R {
-    let spec = Path::new("spec");
-    let images = spec.field("machineImages");
-    let image = images.index(version.image_index);
-    let versions = image.field("versions");
-    with(&versions.index(version.version_index))
+/// The suffix of a verb whose subject is `items`.
+pub(in crate::check::rules) fn verb<T>(items: &[T]) -> &'static str {
+    if items.len() == 1 { "s" } else { "" }
 }
 
 /// The path of a version.
 pub(in crate::check::rules) fn version_path(version: &IndexedImageVersion<'_, '_>) -> FieldPath {
-    at_version(version, |path| path.into())
+    let image = paths::MACHINE_IMAGES.index(version.image_index);
+    image.field("versions").index(version.version_index).into()
 }
 
-/// The path of a flavor.
-pub(in crate::check::rules) fn flavor_path(
+/// Starts a finding at a flavor.
+pub(super) fn report_flavor(
     version: &IndexedImageVersion<'_, '_>,
     flavor: usize,
-) -> FieldPath {
-    at_version(version, |path| {
-        path.field("capabilityFlavors").index(flavor).into()
-    })
+    message: String,
+) -> FindingBuilder {
+    let path = version_path(version)
+        .field("capabilityFlavors")
+        .index(flavor);
+    FindingBuilder::new(flavor_span(version, flavor), path, message)
 }
 
-/// The path of a machine type.
-pub(in crate::check::rules) fn machine_path(
+/// Starts a finding at a machine type, which is one of `machines`.
+pub(super) fn report_machine_type(
     machine: &IndexedMachineType<'_, '_>,
-    all: &[IndexedMachineType<'_, '_>],
-) -> FieldPath {
-    let index = all
+    machines: &[IndexedMachineType<'_, '_>],
+    message: String,
+) -> FindingBuilder {
+    let name = machine.machine_type.name;
+    let index = machines
         .iter()
-        .position(|other| std::ptr::eq(other.machine_type, machine.machine_type))
+        .position(|other| other.nth == machine.nth && *other.machine_type.name == *name)
         .unwrap_or_default();
-    let spec = Path::new("spec");
-    spec.field("machineTypes").index(index).into()
+    FindingBuilder::new(name.span, paths::MACHINE_TYPES.index(index), message)
 }
 
 /// Formats a flavor by its index.
@@ -114,12 +109,12 @@ pub(in crate::check::rules) fn flavor_span(
     version: &IndexedImageVersion<'_, '_>,
     flavor: usize,
 ) -> Span {
-    let at = version.version.capability_flavors.span;
+    let list_span = version.version.capability_flavors.span;
     version
         .version
         .capability_flavors
         .get(flavor)
-        .map_or(at, |flavor| {
+        .map_or(list_span, |flavor| {
             if flavor.span.is_empty() {
                 flavor.at
             } else {
@@ -130,13 +125,13 @@ pub(in crate::check::rules) fn flavor_span(
 
 /// Describes why a machine type and a flavor are incompatible, as a clause.
 pub(in crate::check::rules) fn clashes(clashes: &[CapabilityConflict<'_>]) -> String {
-    let one = |clash: &CapabilityConflict<'_>| {
+    let describe_conflict = |conflict: &CapabilityConflict<'_>| {
         let (capability, machine, flavor) = (
-            messages::quoted(clash.capability),
-            list(&clash.machine),
-            list(&clash.flavor),
+            messages::quoted(conflict.capability),
+            list(&conflict.machine),
+            list(&conflict.flavor),
         );
-        match clash.worker {
+        match conflict.worker {
             Some(worker) => {
                 format!(
                     "for {capability}, the worker pool requires {worker}, the machine type has \
@@ -150,7 +145,11 @@ pub(in crate::check::rules) fn clashes(clashes: &[CapabilityConflict<'_>]) -> St
             }
         }
     };
-    clashes.iter().map(one).collect::<Vec<_>>().join(", ")
+    clashes
+        .iter()
+        .map(describe_conflict)
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 /// Formats the values of a machine type or flavor.

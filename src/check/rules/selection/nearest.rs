@@ -19,11 +19,11 @@ pub(super) type MismatchKey<'a> = Vec<(&'a str, Vec<&'a str>, Vec<&'a str>)>;
 impl<'a> ClosestMismatch<'a> {
     /// Returns the first pair with the fewest conflicts.
     pub(super) fn find(
-        kinds: &ProfileClasses<'a>,
+        classes: &ProfileClasses<'a>,
         machines: impl Iterator<Item = &'a IndexedMachineType<'a, 'a>>,
         flavors: &(impl Iterator<Item = (&'a IndexedImageVersion<'a, 'a>, usize)> + Clone),
     ) -> Option<Self> {
-        let layout = kinds.matcher.layout();
+        let layout = classes.matcher.layout();
         let mut best: Option<(
             usize,
             &IndexedMachineType<'_, '_>,
@@ -42,7 +42,7 @@ impl<'a> ClosestMismatch<'a> {
             }
         }
         let (_, machine, version, flavor) = best?;
-        let clashes = kinds
+        let clashes = classes
             .matcher
             .reasons(machine, version)
             .flavors

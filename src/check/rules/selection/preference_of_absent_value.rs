@@ -4,7 +4,7 @@ use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
 
 use super::classes::ProfileClasses;
 use super::names;
-use super::unexpected_selection::{SelectionGroup, UnexpectedSelections};
+use super::unexpected_selection::{SelectionGroup, group_selections};
 
 rule!(
     "selection/preference-of-absent-value",
@@ -15,36 +15,31 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) =
-        ProfileClasses::with_vocabulary(view).map(|kinds| kinds.without_workers(view))
-    else {
+    let Some(classes) = ProfileClasses::without_workers(view) else {
         return;
     };
-    let mut selections = UnexpectedSelections::default();
-    for version in kinds.versions() {
-        selections.add(&kinds, version, |machine| {
-            match kinds.selected(machine, version) {
-                SelectionOutcome::One(selected) => {
-                    other_choice(&kinds, machine.first, version.first, *selected)
-                        .map(|other| (*selected, other))
-                }
-                SelectionOutcome::Nothing | SelectionOutcome::Ambiguous(_) => None,
+    let groups = group_selections(&classes, |machine, version| {
+        match classes.selected(machine, version) {
+            SelectionOutcome::One(selected) => {
+                other_choice(&classes, machine.first, version.first, *selected)
+                    .map(|other| (*selected, other))
             }
-        });
-    }
-    for group in selections.groups(&kinds) {
-        reporter.report(report(&kinds, &group));
+            SelectionOutcome::Nothing | SelectionOutcome::Ambiguous(_) => None,
+        }
+    });
+    for group in groups {
+        reporter.report(report(&classes, &group));
     }
 }
 
 /// Returns a flavor that would win or tie if only the machine type's values were considered.
 fn other_choice<'a>(
-    kinds: &ProfileClasses<'a>,
+    classes: &ProfileClasses<'a>,
     machine: &IndexedMachineType<'a, 'a>,
     version: &IndexedImageVersion<'a, 'a>,
     selected: usize,
 ) -> Option<usize> {
-    let compatible = |row: &&CapabilityRow<'a>| kinds.is_compatible(machine, row);
+    let compatible = |row: &&CapabilityRow<'a>| classes.is_compatible(machine, row);
     // Preference matters only with at least two compatible flavors.
     version.flavors.iter().filter(compatible).nth(1)?;
     let rows: Vec<CapabilityRow<'_>> = version
@@ -52,18 +47,17 @@ fn other_choice<'a>(
         .iter()
         .map(|row| row.common(&machine.row))
         .collect();
-    match choose_flavor(kinds.matcher.layout(), &machine.row, &rows) {
+    match choose_flavor(classes.matcher.layout(), &machine.row, &rows) {
         SelectionOutcome::Nothing => None,
         SelectionOutcome::One(other) => (other != selected).then_some(other),
         SelectionOutcome::Ambiguous(others) => others.into_iter().find(|other| *other != selected),
     }
 }
 
-fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
-    let selection = group.selection;
+fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
     // The machine type cannot have the deciding value, or the restricted comparison would have the
     // same result.
-    let because = group.deciding(kinds).map_or_else(String::new, |bit| {
+    let explanation = group.deciding(classes).map_or_else(String::new, |bit| {
         let lack = if group.machines.len() == 1 {
             "the machine type does"
         } else {
@@ -77,14 +71,12 @@ fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Finding
         )
     });
     let message = format!(
-        "for {}, {} get{} {} instead of {}{because}",
-        names::versions(&group.versions),
-        names::machine_types(&group.machines),
-        names::verb(&group.machines),
-        names::flavor(selection.winner),
-        names::flavor(selection.loser),
+        "{} instead of {}{explanation}",
+        group.describe_selection(),
+        names::flavor(group.selection.loser)
     );
-    group.report(kinds, message, "this flavor is also compatible").help(
+    let report = group.report(classes, message, "this flavor is also compatible");
+    report.help(
         "to use the other flavor, restrict the selected flavor so that it no longer matches the \
          machine type",
     )

@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::source::Span;
+use crate::check::rules::{FindingBuilder, ProfileView};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::IndexedImageVersion;
 
-use super::classes::{EquivalenceClass, ProfileClasses};
+use super::classes::{ProfileClasses, VersionClass};
+use super::names;
 
 /// The groups of flavors with equal rows.
 pub(super) fn identical_flavors(version: &IndexedImageVersion<'_, '_>) -> Vec<Vec<usize>> {
@@ -21,14 +24,37 @@ pub(super) fn identical_flavors(version: &IndexedImageVersion<'_, '_>) -> Vec<Ve
 
 /// Returns the groups of ambiguous flavors, with the usable machine classes that select them.
 pub(super) fn selected_ties<'a>(
-    kinds: &ProfileClasses<'a>,
-    version: &EquivalenceClass<&IndexedImageVersion<'a, 'a>>,
+    classes: &ProfileClasses<'a>,
+    version: &VersionClass<'a>,
 ) -> BTreeMap<&'a [usize], Vec<usize>> {
     let mut groups: BTreeMap<&[usize], Vec<usize>> = BTreeMap::new();
-    for machine in kinds.machines() {
-        if let SelectionOutcome::Ambiguous(group) = kinds.selected(machine, version) {
+    for machine in classes.machines() {
+        if let SelectionOutcome::Ambiguous(group) = classes.selected(machine, version) {
             groups.entry(group).or_default().push(machine.class);
         }
     }
     groups
+}
+
+/// Starts a finding at the last flavor of a tied `group`. `machine` is a machine type that selects
+/// the group.
+pub(super) fn report_tie(
+    view: &ProfileView<'_>,
+    version: &IndexedImageVersion<'_, '_>,
+    group: &[usize],
+    machine: Option<Span>,
+    message: String,
+) -> FindingBuilder {
+    let first = group.first().copied().unwrap_or_default();
+    let last = group.last().copied().unwrap_or_default();
+    names::report_flavor(version, last, message)
+        .also(
+            names::flavor_span(version, first),
+            "this flavor has the same values after defaulting",
+        )
+        .maybe_also(machine, "this machine type matches both flavors")
+        .also(
+            view.profile.machine_capabilities.span,
+            "no defined capability distinguishes the flavors",
+        )
 }

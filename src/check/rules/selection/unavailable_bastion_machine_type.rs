@@ -1,7 +1,7 @@
 use crate::analysis::messages::bastion as bastion_messages;
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::Region;
-use crate::base::model::path::Path;
+use crate::check::rules::cloudprofile::bastion::requested_machine_type;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::{regions_without_machine_type, select_bastion};
 
@@ -25,36 +25,28 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     };
     let bastion = select_bastion(matcher, view.settings.now);
     // A profile without an explicit machine type may not use bastions at all.
-    let named = matcher
-        .profile()
-        .bastion
-        .as_ref()
-        .and_then(|bastion| bastion.machine_type);
-    let (Some(chosen), Some(name)) = (bastion.machine, named) else {
+    let requested = requested_machine_type(matcher.profile());
+    let (Some(chosen), Some(name)) = (bastion.machine, requested) else {
         return;
     };
     let machine = &matcher.machines()[chosen.index];
-    let spec = Path::new("spec");
-    let (bastion_path, description) = (
-        spec.field("bastion"),
-        format!(
-            "{}, {}",
-            bastion_messages::describe_machine_type(machine),
-            bastion_messages::describe_criterion(chosen.by)
-        ),
+    let description = format!(
+        "{}, {}",
+        bastion_messages::describe_machine_type(machine),
+        bastion_messages::describe_criterion(chosen.by)
     );
-    let type_path = bastion_path.field("machineType");
-    let path = type_path.field("name");
+    let path = "spec.bastion.machineType.name";
 
     let regions: Vec<&Region<'_>> =
         regions_without_machine_type(matcher.profile(), *machine.machine_type.name).collect();
     if let Some(first) = regions.first() {
-        let (what, s) = (
+        let (names, suffix) = (
             messages::quoted_short_list(regions.iter().map(|region| *region.name), NAMED),
             plural(&regions),
         );
         let message = format!(
-            "{description}, is not available in any zone of region{s} {what}: no bastion can start there"
+            "{description}, is not available in any zone of region{suffix} {names}: no bastion can \
+             start there"
         );
         let report = FindingBuilder::new(name.span, path, message).also(
             first.name.span,

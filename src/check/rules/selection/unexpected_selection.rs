@@ -6,7 +6,7 @@ use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::capability::{Bit, CapabilityRow};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
 
-use super::classes::{EquivalenceClass, ProfileClasses};
+use super::classes::{MachineClass, ProfileClasses, VersionClass};
 use super::names;
 
 /// A flavor that is selected, and the one that might be expected.
@@ -15,12 +15,6 @@ pub(super) struct UnexpectedSelection<'a> {
     pub(super) version: &'a IndexedImageVersion<'a, 'a>,
     pub(super) winner: usize,
     pub(super) loser: usize,
-}
-
-/// Unexpected selections, grouped by flavor pair and machine classes.
-#[derive(Default)]
-pub(super) struct UnexpectedSelections<'a> {
-    found: BTreeMap<(FlavorPair<'a>, Vec<usize>), Vec<UnexpectedSelection<'a>>>,
 }
 
 type FlavorPair<'a> = (Option<&'a CapabilityRow<'a>>, Option<&'a CapabilityRow<'a>>);
@@ -32,63 +26,63 @@ pub(super) struct SelectionGroup<'a> {
     pub(super) machines: Vec<&'a IndexedMachineType<'a, 'a>>,
 }
 
-impl<'a> UnexpectedSelections<'a> {
-    /// Adds the selections for one version class. For a machine class, `expected` returns the
-    /// selected and the expected flavor if they differ.
-    pub(super) fn add(
-        &mut self,
-        kinds: &ProfileClasses<'a>,
-        version: &EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>,
-        mut expected: impl FnMut(
-            &EquivalenceClass<&'a IndexedMachineType<'a, 'a>>,
-        ) -> Option<(usize, usize)>,
-    ) {
+/// Groups unexpected selections by flavor pair and machine classes. `compare` returns the selected
+/// and the expected flavor if they differ.
+pub(super) fn group_selections<'a>(
+    classes: &ProfileClasses<'a>,
+    compare: impl Fn(&MachineClass<'a>, &VersionClass<'a>) -> Option<(usize, usize)>,
+) -> Vec<SelectionGroup<'a>> {
+    let mut groups: BTreeMap<(FlavorPair<'a>, Vec<usize>), Vec<_>> = BTreeMap::new();
+    for class in classes.versions() {
         let mut pairs: BTreeMap<(usize, usize), Vec<usize>> = BTreeMap::new();
-        for machine in kinds.machines() {
-            if let Some(pair) = expected(machine) {
+        for machine in classes.machines() {
+            if let Some(pair) = compare(machine, class) {
                 pairs.entry(pair).or_default().push(machine.class);
             }
         }
-        let flavors = &version.first.flavors;
+        let flavors = &class.first.flavors;
         for ((winner, loser), machines) in pairs {
-            let selections = self
-                .found
-                .entry(((flavors.get(winner), flavors.get(loser)), machines))
-                .or_default();
-            selections.extend(version.all.iter().map(|version| UnexpectedSelection {
+            let key = ((flavors.get(winner), flavors.get(loser)), machines);
+            let selections = class.all.iter().map(|version| UnexpectedSelection {
                 version,
                 winner,
                 loser,
-            }));
+            });
+            groups.entry(key).or_default().extend(selections);
         }
     }
-
-    pub(super) fn groups(
-        self,
-        kinds: &ProfileClasses<'a>,
-    ) -> impl Iterator<Item = SelectionGroup<'a>> {
-        self.found
-            .into_iter()
-            .filter_map(|((_, machines), mut selections)| {
-                selections.sort_by_key(|selection| selection.version.version.at());
-                let versions = selections
+    let groups = groups
+        .into_iter()
+        .filter_map(|((_, machines), mut selections)| {
+            selections.sort_by_key(|selection| selection.version.version.at());
+            Some(SelectionGroup {
+                selection: *selections.first()?,
+                versions: selections
                     .iter()
                     .map(|selection| selection.version)
-                    .collect();
-                Some(SelectionGroup {
-                    selection: *selections.first()?,
-                    versions,
-                    machines: kinds.machines_of(&machines),
-                })
+                    .collect(),
+                machines: classes.machines_of(&machines),
             })
-    }
+        });
+    groups.collect()
 }
 
 impl<'a> SelectionGroup<'a> {
+    /// `for version ..., machine type ... gets ...`
+    pub(super) fn describe_selection(&self) -> String {
+        format!(
+            "for {}, {} get{} {}",
+            names::versions(&self.versions),
+            names::machine_types(&self.machines),
+            names::verb(&self.machines),
+            names::flavor(self.selection.winner)
+        )
+    }
+
     /// The value that decides: the winner lists it and the loser does not.
-    pub(super) fn deciding(&self, kinds: &ProfileClasses<'a>) -> Option<Bit<'a>> {
+    pub(super) fn deciding(&self, classes: &ProfileClasses<'a>) -> Option<Bit<'a>> {
         let row = |flavor| self.selection.version.flavors.get(flavor);
-        kinds
+        classes
             .matcher
             .layout()
             .deciding(row(self.selection.winner)?, row(self.selection.loser)?)
@@ -97,26 +91,22 @@ impl<'a> SelectionGroup<'a> {
     /// Starts a report at the selected flavor.
     pub(super) fn report(
         &self,
-        kinds: &ProfileClasses<'a>,
+        classes: &ProfileClasses<'a>,
         message: String,
-        loser: &str,
+        loser_label: &str,
     ) -> FindingBuilder {
         let UnexpectedSelection {
             version,
             winner,
-            loser: index,
+            loser,
         } = self.selection;
-        let mut report = FindingBuilder::new(
-            names::flavor_span(version, winner),
-            names::flavor_path(version, winner),
-            message,
-        )
-        .also(names::flavor_span(version, index), loser);
+        let mut report = names::report_flavor(version, winner, message)
+            .also(names::flavor_span(version, loser), loser_label);
         if let Some(machine) = self.machines.first() {
             let capabilities = &machine.machine_type.capabilities;
             let values = self
-                .deciding(kinds)
-                .map(|bit| kinds.matcher.values(capabilities, bit.capability));
+                .deciding(classes)
+                .map(|bit| classes.matcher.values(capabilities, bit.capability));
             let has = values.map_or_else(String::new, |values| {
                 format!(" and supports {}", names::list(&values))
             });
@@ -126,8 +116,8 @@ impl<'a> SelectionGroup<'a> {
             );
         }
         let definition = self
-            .deciding(kinds)
-            .and_then(|bit| kinds.matcher.vocabulary().get(bit.capability));
+            .deciding(classes)
+            .and_then(|bit| classes.matcher.vocabulary().get(bit.capability));
         match definition {
             Some(definition) => report.also(
                 definition.values_at,

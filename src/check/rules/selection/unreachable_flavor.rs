@@ -18,20 +18,18 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) =
-        ProfileClasses::with_vocabulary(view).map(|kinds| kinds.without_workers(view))
-    else {
+    let Some(classes) = ProfileClasses::without_workers(view) else {
         return;
     };
-    let mut found: BTreeMap<UnselectedReason<'_>, Vec<UnselectedFlavor<'_>>> = BTreeMap::new();
-    for kind in kinds.versions() {
-        for (cause, flavor, winner) in unselected_flavors(&kinds, kind) {
+    let mut by_cause: BTreeMap<UnselectedReason<'_>, Vec<UnselectedFlavor<'_>>> = BTreeMap::new();
+    for class in classes.versions() {
+        for (cause, flavor, winner) in unselected_flavors(&classes, class) {
             // Inherited flavors are reported on the parent, since a child cannot change them.
-            let own = kind
+            let own = class
                 .all
                 .iter()
                 .filter(|version| !names::flavor_span(version, flavor).is_elsewhere());
-            found
+            by_cause
                 .entry(cause)
                 .or_default()
                 .extend(own.map(|version| UnselectedFlavor {
@@ -41,24 +39,26 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 }));
         }
     }
-    for (cause, mut found) in found {
-        found.sort_by_key(|unreached| (unreached.version.version.at(), unreached.flavor));
-        if let Some(first) = found.first().copied() {
+    for (cause, mut unselected) in by_cause {
+        unselected.sort_by_key(|entry| (entry.version.version.at(), entry.flavor));
+        if let Some(first) = unselected.first().copied() {
             reporter.report(match cause {
-                UnselectedReason::Beaten(..) => report_never_preferred(&kinds, first, &found),
+                UnselectedReason::Beaten(..) => {
+                    report_never_preferred(&classes, first, &unselected)
+                }
                 UnselectedReason::Value(capability, values) => {
-                    report_incompatible(&kinds, first, &found, Some((capability, &values)))
+                    report_incompatible(&classes, first, &unselected, Some((capability, &values)))
                 }
                 UnselectedReason::Combination(_) => {
-                    report_incompatible(&kinds, first, &found, None)
+                    report_incompatible(&classes, first, &unselected, None)
                 }
             });
         }
     }
 }
 
-fn describe_flavors(found: &[UnselectedFlavor<'_>]) -> String {
-    let Some((first, rest)) = found.split_first() else {
+fn describe_flavors(unselected: &[UnselectedFlavor<'_>]) -> String {
+    let Some((first, rest)) = unselected.split_first() else {
         return String::new();
     };
     let name = format!(
@@ -77,9 +77,9 @@ fn describe_flavors(found: &[UnselectedFlavor<'_>]) -> String {
 }
 
 fn report_incompatible(
-    kinds: &ProfileClasses<'_>,
+    classes: &ProfileClasses<'_>,
     first: UnselectedFlavor<'_>,
-    found: &[UnselectedFlavor<'_>],
+    unselected: &[UnselectedFlavor<'_>],
     value: Option<(&str, &[&str])>,
 ) -> FindingBuilder {
     let UnselectedFlavor {
@@ -89,22 +89,22 @@ fn report_incompatible(
         version
             .flavors
             .get(flavor)
-            .is_some_and(|row| kinds.is_compatible(machine, row))
+            .is_some_and(|row| classes.is_compatible(machine, row))
     };
-    let unusable = kinds.unusable().iter().copied().find(compatible);
-    let usable = if kinds.unusable().is_empty() {
+    let unusable = classes.unusable().iter().copied().find(compatible);
+    let usable = if classes.unusable().is_empty() {
         ""
     } else {
         "usable "
     };
     let nearest = ClosestMismatch::find(
-        kinds,
-        kinds.machines().iter().map(|kind| kind.first),
+        classes,
+        classes.machines().iter().map(|class| class.first),
         &std::iter::once((version, flavor)),
     );
     let (subject, verb) = (
-        describe_flavors(found),
-        if found.len() == 1 { "is" } else { "are" },
+        describe_flavors(unselected),
+        if unselected.len() == 1 { "is" } else { "are" },
     );
     let mut message = match value {
         Some((capability, values)) => {
@@ -115,56 +115,45 @@ fn report_incompatible(
             )
         }
         None => {
-            let why = nearest.as_ref().map_or_else(String::new, |nearest| {
+            let closest = nearest.as_ref().map_or_else(String::new, |nearest| {
                 let name = messages::quoted(*nearest.machine.machine_type.name);
                 format!(
                     ". The closest match is {name}: {}",
                     names::clashes(&nearest.clashes)
                 )
             });
-            format!("{subject} {verb} never selected: no {usable}machine type is compatible{why}")
+            format!(
+                "{subject} {verb} never selected: no {usable}machine type is compatible{closest}"
+            )
         }
     };
     let mut help = "add the intended machine types, or remove the flavor and its entry in \
         `providerConfig`";
-    let span = names::flavor_span(version, flavor);
-    let report = |message: String, help: &str| {
-        let mut report =
-            FindingBuilder::new(span, names::flavor_path(version, flavor), message).help(help);
-        // Images come with flavors for machine types that not every landscape offers.
-        report = report.severity(Severity::Note);
-        for clash in nearest
-            .iter()
-            .flat_map(|nearest| nearest.clashes.iter().take(1))
-        {
-            report = report.also(
-                clash.machine.span,
-                format!(
-                    "the closest machine type has {}",
-                    names::list(&clash.machine)
-                ),
-            );
-            if let Some(definition) = kinds.matcher.vocabulary().get(clash.capability) {
-                report = report.also(definition.name.span, "the capability is defined here");
-            }
-        }
-        report
-    };
     if let Some(unusable) = unusable {
         message.push_str(&format!(
             ". Only unusable machine types such as {} are compatible",
             messages::quoted(*unusable.machine_type.name)
         ));
         help = "remove the flavor together with these machine types, once no worker pool uses them";
-        return report(message, help);
     }
-    report(message, help)
+    // Images come with flavors for machine types that not every landscape offers.
+    let report = names::report_flavor(version, flavor, message)
+        .severity(Severity::Note)
+        .help(help);
+    let Some(clash) = nearest.as_ref().and_then(|nearest| nearest.clashes.first()) else {
+        return report;
+    };
+    let label = format!(
+        "the closest machine type has {}",
+        names::list(&clash.machine)
+    );
+    classes.label_definition(report.also(clash.machine.span, label), clash.capability)
 }
 
 fn report_never_preferred(
-    kinds: &ProfileClasses<'_>,
+    classes: &ProfileClasses<'_>,
     first: UnselectedFlavor<'_>,
-    found: &[UnselectedFlavor<'_>],
+    unselected: &[UnselectedFlavor<'_>],
 ) -> FindingBuilder {
     let UnselectedFlavor {
         version,
@@ -174,8 +163,8 @@ fn report_never_preferred(
     let winner = winner.unwrap_or_default();
     let deciding = version.flavors.get(winner).zip(version.flavors.get(flavor));
     let deciding =
-        deciding.and_then(|(winner, loser)| kinds.matcher.layout().deciding(winner, loser));
-    let because = deciding.map_or_else(String::new, |bit| {
+        deciding.and_then(|(winner, loser)| classes.matcher.layout().deciding(winner, loser));
+    let explanation = deciding.map_or_else(String::new, |bit| {
         format!(
             " because its {} capability includes {}",
             messages::quoted(bit.capability),
@@ -183,30 +172,26 @@ fn report_never_preferred(
         )
     });
     let message = format!(
-        "{} {} never selected: {}. For example, {} ranks higher{because}",
-        describe_flavors(found),
-        if found.len() == 1 { "is" } else { "are" },
+        "{} {} never selected: {}. For example, {} ranks higher{explanation}",
+        describe_flavors(unselected),
+        if unselected.len() == 1 { "is" } else { "are" },
         messages::artifacts::NEVER_PREFERRED,
         names::flavor(winner),
     );
-    let mut report = FindingBuilder::new(
-        names::flavor_span(version, flavor),
-        names::flavor_path(version, flavor),
-        message,
-    )
-    .also(
-        names::flavor_span(version, winner),
-        "this flavor is preferred",
-    )
-    .help(
-        "remove the unused flavor and its `providerConfig` entry. To use this flavor instead, \
-         restrict the preferred flavor so that it matches fewer machine types",
-    );
+    let mut report = names::report_flavor(version, flavor, message)
+        .also(
+            names::flavor_span(version, winner),
+            "this flavor is preferred",
+        )
+        .help(
+            "remove the unused flavor and its `providerConfig` entry. To use this flavor instead, \
+             restrict the preferred flavor so that it matches fewer machine types",
+        );
     let compatible = version.flavors.get(flavor).and_then(|row| {
-        kinds
+        classes
             .machines()
             .iter()
-            .find(|machine| kinds.is_compatible(machine.first, row))
+            .find(|machine| classes.is_compatible(machine.first, row))
     });
     if let Some(machine) = compatible {
         report = report.also(
@@ -215,7 +200,7 @@ fn report_never_preferred(
         );
     }
     if let Some(definition) =
-        deciding.and_then(|bit| kinds.matcher.vocabulary().get(bit.capability))
+        deciding.and_then(|bit| classes.matcher.vocabulary().get(bit.capability))
     {
         report = report.also(
             definition.values_at,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::gardener::capability::{CapabilityRow, SelectionOutcome};
 use crate::gardener::matching::IndexedImageVersion;
 
-use super::classes::{EquivalenceClass, ProfileClasses};
+use super::classes::{ProfileClasses, VersionClass};
 use super::ties;
 
 /// The reason why selection never chooses a flavor. Equal causes are one finding.
@@ -32,12 +32,12 @@ pub(super) struct UnselectedFlavor<'a> {
 /// Returns the flavors of a version class that are never selected, each with a flavor that wins
 /// instead.
 pub(super) fn unselected_flavors<'a>(
-    kinds: &ProfileClasses<'a>,
-    kind: &EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>,
+    classes: &ProfileClasses<'a>,
+    class: &VersionClass<'a>,
 ) -> Vec<(UnselectedReason<'a>, usize, Option<usize>)> {
     let mut chosen = BTreeSet::new();
-    for machine in kinds.machines() {
-        match kinds.selected(machine, kind) {
+    for machine in classes.machines() {
+        match classes.selected(machine, class) {
             SelectionOutcome::Nothing => {}
             SelectionOutcome::One(flavor) => {
                 chosen.insert(*flavor);
@@ -46,24 +46,24 @@ pub(super) fn unselected_flavors<'a>(
         }
     }
     // `selection/version-without-machine-type` reports versions with no compatible flavor.
-    if chosen.is_empty() || chosen.len() == kind.first.flavors.len() {
+    if chosen.is_empty() || chosen.len() == class.first.flavors.len() {
         return Vec::new();
     }
     // Identical flavors have their own rules.
-    chosen.extend(ties::identical_flavors(kind.first).into_iter().flatten());
-    let mut unreached = Vec::new();
-    for (index, row) in kind.first.flavors.iter().enumerate() {
-        if chosen.contains(&index) || !kinds.is_valid_flavor(kind.first, index) {
+    chosen.extend(ties::identical_flavors(class.first).into_iter().flatten());
+    let mut unselected = Vec::new();
+    for (index, row) in class.first.flavors.iter().enumerate() {
+        if chosen.contains(&index) || !classes.is_valid_flavor(class.first, index) {
             continue;
         }
-        let compatible: Vec<_> = kinds
+        let compatible: Vec<_> = classes
             .machines()
             .iter()
-            .filter(|machine| kinds.is_compatible(machine.first, row))
+            .filter(|machine| classes.is_compatible(machine.first, row))
             .collect();
         let mut winners: Vec<usize> = Vec::new();
         for machine in &compatible {
-            let winner = match kinds.selected(machine, kind) {
+            let winner = match classes.selected(machine, class) {
                 SelectionOutcome::Nothing => continue,
                 SelectionOutcome::One(winner) => *winner,
                 SelectionOutcome::Ambiguous(winners) => {
@@ -77,29 +77,29 @@ pub(super) fn unselected_flavors<'a>(
         if let Some(winner) = winners.first().copied() {
             let rows = winners
                 .iter()
-                .filter_map(|winner| kind.first.flavors.get(*winner))
+                .filter_map(|winner| class.first.flavors.get(*winner))
                 .collect();
-            unreached.push((UnselectedReason::Beaten(row, rows), index, Some(winner)));
+            unselected.push((UnselectedReason::Beaten(row, rows), index, Some(winner)));
         } else if compatible.is_empty()
-            && !kinds
+            && !classes
                 .machines()
                 .iter()
-                .any(|machine| kinds.may_be_compatible(machine.first, kind.first, index))
+                .any(|machine| classes.may_be_compatible(machine.first, class.first, index))
         {
-            unreached.push((cause(kinds, kind.first, index, row), index, None));
+            unselected.push((cause(classes, class.first, index, row), index, None));
         }
     }
-    unreached
+    unselected
 }
 
 fn cause<'a>(
-    kinds: &ProfileClasses<'a>,
+    classes: &ProfileClasses<'a>,
     version: &'a IndexedImageVersion<'a, 'a>,
     flavor: usize,
     row: &'a CapabilityRow<'a>,
 ) -> UnselectedReason<'a> {
-    let layout = kinds.matcher.layout();
-    let mut machines = kinds.machines().iter();
+    let layout = classes.matcher.layout();
+    let mut machines = classes.machines().iter();
     let mut common = machines.next().map_or_else(Vec::new, |machine| {
         layout.clashes(&[&machine.first.row, row])
     });
@@ -115,7 +115,7 @@ fn cause<'a>(
             let capability = layout.name(*capability);
             UnselectedReason::Value(
                 capability,
-                kinds
+                classes
                     .matcher
                     .values(&written.capabilities, capability)
                     .values,

@@ -4,7 +4,7 @@ use crate::base::finding::Severity;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::matching::IndexedImageVersion;
 
-use super::classes::{EquivalenceClass, ProfileClasses};
+use super::classes::{ProfileClasses, VersionClass};
 use super::names;
 use super::nearest::{self, ClosestMismatch, MismatchKey};
 
@@ -20,76 +20,71 @@ rule!(
 type UnusableVersions<'a> = (ClosestMismatch<'a>, Vec<&'a IndexedImageVersion<'a, 'a>>);
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = ProfileClasses::with_vocabulary(view) else {
+    let Some(classes) = ProfileClasses::with_vocabulary(view) else {
         return;
     };
-    if kinds.machines().is_empty() {
+    if classes.machines().is_empty() {
         return;
     }
     // Versions that are compatible only with unusable machine types are grouped separately.
-    let mut found: BTreeMap<(Option<&str>, MismatchKey<'_>), UnusableVersions<'_>> =
+    let mut groups: BTreeMap<(Option<&str>, MismatchKey<'_>), UnusableVersions<'_>> =
         BTreeMap::new();
-    for kind in kinds
+    for class in classes
         .versions()
         .iter()
-        .filter(|kind| !has_compatible_machine(&kinds, kind))
+        .filter(|class| !has_compatible_machine(&classes, class))
     {
-        let sound =
-            (0..kind.first.flavors.len()).any(|flavor| kinds.is_valid_flavor(kind.first, flavor));
+        let is_valid = (0..class.first.flavors.len())
+            .any(|flavor| classes.is_valid_flavor(class.first, flavor));
         let may_be_compatible = |flavor| {
-            kinds
+            classes
                 .machines()
                 .iter()
-                .any(|machine| kinds.may_be_compatible(machine.first, kind.first, flavor))
+                .any(|machine| classes.may_be_compatible(machine.first, class.first, flavor))
         };
-        let sound = sound && !(0..kind.first.flavors.len()).any(may_be_compatible);
-        let machines = kinds.machines().iter().map(|machine| machine.first);
+        let is_valid = is_valid && !(0..class.first.flavors.len()).any(may_be_compatible);
+        let machines = classes.machines().iter().map(|machine| machine.first);
         let nearest = ClosestMismatch::find(
-            &kinds,
+            &classes,
             machines,
-            &nearest::flavors(std::iter::once(kind.first)),
+            &nearest::flavors(std::iter::once(class.first)),
         );
-        if let Some(nearest) = nearest.filter(|_| sound) {
+        if let Some(nearest) = nearest.filter(|_| is_valid) {
             let compatible = |row| {
-                kinds
+                classes
                     .unusable()
                     .iter()
-                    .find(|machine| kinds.is_compatible(machine, row))
+                    .find(|machine| classes.is_compatible(machine, row))
             };
-            let unusable = kind
+            let unusable = class
                 .first
                 .flavors
                 .iter()
                 .find_map(compatible)
                 .map(|machine| *machine.machine_type.name);
-            found
+            groups
                 .entry((unusable, nearest.cause()))
                 .or_insert_with(|| (nearest, Vec::new()))
                 .1
-                .extend(&kind.all);
+                .extend(&class.all);
         }
     }
-    for ((unusable, _), (nearest, mut versions)) in found {
+    for ((unusable, _), (nearest, mut versions)) in groups {
         versions.sort_by_key(|version| version.version.at());
-        reporter.report(report(&kinds, &nearest, &versions, unusable));
+        reporter.report(report(&classes, &nearest, &versions, unusable));
     }
 }
 
 /// Whether any usable machine type is compatible.
-fn has_compatible_machine(
-    kinds: &ProfileClasses<'_>,
-    version: &EquivalenceClass<&IndexedImageVersion<'_, '_>>,
-) -> bool {
-    kinds.machines().iter().any(|machine| {
-        kinds
-            .matcher
-            .answer_of_classes(machine.class, version.class)
-            .compatible
-    })
+fn has_compatible_machine(classes: &ProfileClasses<'_>, version: &VersionClass<'_>) -> bool {
+    classes
+        .machines()
+        .iter()
+        .any(|machine| classes.are_compatible(machine, version))
 }
 
 fn report(
-    kinds: &ProfileClasses<'_>,
+    classes: &ProfileClasses<'_>,
     nearest: &ClosestMismatch<'_>,
     versions: &[&IndexedImageVersion<'_, '_>],
     unusable: Option<&str>,
@@ -143,9 +138,7 @@ fn report(
                     names::list(&clash.machine)
                 ),
             );
-        if let Some(definition) = kinds.matcher.vocabulary().get(clash.capability) {
-            report = report.also(definition.name.span, "the capability is defined here");
-        }
+        report = classes.label_definition(report, clash.capability);
     }
     if unusable.is_some() {
         report.severity(Severity::Note)

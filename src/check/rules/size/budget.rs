@@ -54,11 +54,11 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
     let spec = item.body.profile().filter(|_| item.is_decoded())?;
     let sizes = image_version_sizes(item)?;
     let (mut removable, mut freed) = (0, 0);
-    let mut tally = |what, image, version: &ExpirableVersion<'_>, bytes: u64| {
+    let mut tally = |kind, image, version: &ExpirableVersion<'_>, bytes: u64| {
         let is_unused = || {
             profile
                 .listed(EntryKey {
-                    what,
+                    what: kind,
                     image,
                     name: *version.version,
                 })
@@ -111,8 +111,8 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
             )
         }));
     }
-    let (each, image, version) = largest?;
-    let capacity = match LIMIT.saturating_sub(size).checked_div(each)? {
+    let (version_size, image, version) = largest?;
+    let capacity = match LIMIT.saturating_sub(size).checked_div(version_size)? {
         0 => "no more image versions".to_owned(),
         1 => "1 more image version".to_owned(),
         number => format!("about {number} more image versions"),
@@ -136,7 +136,7 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
     }
     Some(format!(
         "there is space for {capacity} the size of {image} {version} ({}). {cleanup}",
-        ByteSize(each)
+        ByteSize(version_size)
     ))
 }
 

@@ -1,9 +1,8 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Severity};
-use crate::base::model::cursor::Cursor;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
-use super::measure::{ByteSize, LIMIT, SizeBreakdown, is_small, stored_size};
+use super::measure::{ByteSize, LIMIT, is_small, report_size, stored_size};
 
 rule!(
     "size/client-side-apply",
@@ -19,9 +18,11 @@ const ANNOTATIONS_LIMIT: u64 = 256 * 1024;
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    if !view.apply_mode.is_server_side()
-        && let Some(size) = excessive_size(view.item)
-        // `size/too-large` reports objects that cannot be stored in any mode.
+    if view.apply_mode.is_server_side() {
+        return;
+    }
+    // `size/too-large` reports objects that cannot be stored in any mode.
+    if let Some(size) = excessive_size(view.item)
         && stored_size(view).is_none_or(|(size, _)| size <= LIMIT)
     {
         reporter.report(describe(view.item, size).help(
@@ -51,27 +52,22 @@ pub(crate) fn excessive_size(item: &DecodedObject<'_>) -> Option<u64> {
 }
 
 fn describe(item: &DecodedObject<'_>, size: u64) -> FindingBuilder {
-    let measured = SizeBreakdown::new(item);
     let message = format!(
         "client-side `kubectl apply` fails because it keeps a copy of the object in an \
-         annotation. The annotations would total {}, which exceeds their limit of {}{}",
+         annotation. The annotations would total {}, which exceeds their limit of {}",
         ByteSize(size),
-        ByteSize(ANNOTATIONS_LIMIT),
-        measured.describe_largest_parts()
+        ByteSize(ANNOTATIONS_LIMIT)
     );
-    FindingBuilder::new(measured.at(), measured.field(), message).value(size)
+    report_size(item, size, message)
 }
 
 /// The total size of the annotations after an apply. The new copy excludes any previous copy.
 fn annotations_size(item: &DecodedObject<'_>) -> u64 {
-    let tree = &item.document.tree;
     let mut needed = item.size() + LAST_APPLIED.len() as u64 + 1;
     for (key, value) in item.object.meta.more().annotations.iter() {
         if **key == LAST_APPLIED {
-            let copy = Cursor::new(tree, item.text, item.object.node)
-                .field("metadata")
-                .field("annotations")
-                .field(LAST_APPLIED);
+            let annotations = item.cursor().field("metadata").field("annotations");
+            let copy = annotations.field(LAST_APPLIED);
             let earlier = copy.node().map_or(0, |node| item.size_of(node)) + key.len() as u64 + 3;
             needed = needed.saturating_sub(earlier);
         } else {

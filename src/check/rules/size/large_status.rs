@@ -1,7 +1,7 @@
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Severity;
-use crate::base::model::path::Path;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
-use crate::gardener::merge::{self, RawObject};
+use crate::gardener::merge;
 
 use super::measure::{ByteSize, LIMIT};
 
@@ -20,18 +20,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if (own.size().saturating_mul(2) + parent.size()) * 2 < LIMIT {
         return;
     }
-    let raw = |item: &crate::analysis::landscape::DecodedObject<'_>| item.object.node;
-    let spec = merge::render(
-        &family.new.merged,
-        RawObject {
-            tree: &parent.document.tree,
-            node: raw(parent),
-        },
-        RawObject {
-            tree: &own.document.tree,
-            node: raw(own),
-        },
-    );
+    let spec = merge::render(&family.new.merged, parent.raw(), own.raw());
     let rendered = serde_json::to_string(&spec).map_or(0, |text| text.len() as u64);
     let status = rendered + provider_config_size(parent) + provider_config_size(own);
     let size = own.size() + status;
@@ -39,52 +28,50 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if size * 5 < LIMIT * 4 {
         return;
     }
-    let path = Path::new("status");
     let name = *parent.object.meta.name;
     let whole = format!(
         "the merged status grows this object from {} to {} ({size} bytes)",
         ByteSize(own.size()),
         ByteSize(size)
     );
-    let report = if size > LIMIT {
+    let (severity, message) = if size > LIMIT {
         let message = format!(
             "{whole}, which exceeds the etcd limit of {}. The status cannot be written, so no \
              Shoot can use the profile",
             ByteSize(LIMIT)
         );
-        FindingBuilder::new(
-            own.object.meta.name.span,
-            path.field("cloudProfileSpec"),
-            message,
-        )
+        (Severity::Error, message)
     } else {
         let message = format!(
             "{whole}, which is {}% of the etcd limit of {}",
             size * 100 / LIMIT,
             ByteSize(LIMIT)
         );
-        FindingBuilder::new(
-            own.object.meta.name.span,
-            path.field("cloudProfileSpec"),
-            message,
-        )
-        .severity(Severity::Warning)
+        (Severity::Warning, message)
     };
     reporter.report(
-        report
-            .value(size)
-            .also(
-                parent.object.meta.name.span.elsewhere(),
-                format!("the status contains a copy of this parent, which is {} before defaults are added", ByteSize(parent.size())),
-            )
-            .help(format!(
-                "remove unused entries from the parent `{name}` first, then from this object. A \
-                 NamespacedCloudProfile is at least as large as its parent"
-            )),
+        FindingBuilder::new(
+            own.object.meta.name.span,
+            "status.cloudProfileSpec",
+            message,
+        )
+        .severity(severity)
+        .value(size)
+        .also(
+            parent.object.meta.name.span.elsewhere(),
+            format!(
+                "the status contains a copy of this parent, which is {} before defaults are added",
+                ByteSize(parent.size())
+            ),
+        )
+        .help(format!(
+            "remove unused entries from the parent `{name}` first, then from this object. A \
+             NamespacedCloudProfile is at least as large as its parent"
+        )),
     );
 }
 
-fn provider_config_size(item: &crate::analysis::landscape::DecodedObject<'_>) -> u64 {
+fn provider_config_size(item: &DecodedObject<'_>) -> u64 {
     let tree = &item.document.tree;
     let part = tree
         .get(item.object.node, "spec")

@@ -3,16 +3,18 @@
 use std::fmt;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Cursor;
 use crate::base::source::Span;
-use crate::check::rules::ObjectView;
+use crate::check::rules::{FindingBuilder, ObjectView};
 use crate::gardener::apply::{defaults_size, managed_fields_size};
 
 /// The etcd request limit: 1.5 MiB.
 pub(super) const LIMIT: u64 = 1_572_864;
 /// The API server request limit: 3 MiB.
 pub(super) const REQUEST_LIMIT: u64 = 3 * 1024 * 1024;
-pub(super) const HELP: &str = "remove the entries that no Shoot needs. You can also omit capabilities that list every value, or split the regions across several CloudProfiles";
+pub(super) const HELP: &str = "remove the entries that no Shoot needs. You can also omit \
+    capabilities that list every value, or split the regions across several CloudProfiles";
 
 /// The maximum number of parts listed in a message.
 const NAMED: usize = 3;
@@ -52,7 +54,6 @@ pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> 
 
 /// The compact JSON size of all flavors in `spec.machineImages`.
 pub(in crate::check::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
-    let tree = &item.document.tree;
     let size_of = |cursor: Cursor<'_>| cursor.node().map_or(0, |node| item.size_of(node));
     let image_size = |image: Cursor<'_>| -> u64 {
         image
@@ -61,7 +62,7 @@ pub(in crate::check::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
             .iter()
             .sum()
     };
-    Cursor::new(tree, item.text, item.object.node)
+    item.cursor()
         .field("spec")
         .field("machineImages")
         .list(image_size)
@@ -69,16 +70,13 @@ pub(in crate::check::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
         .sum()
 }
 
-/// The parts of an object, measured as compact JSON.
-#[derive(Debug)]
-pub(super) struct SizeBreakdown {
-    size: u64,
-    at: Span,
-    /// Sorted by decreasing size.
-    parts: Vec<MeasuredPart>,
+/// The compact JSON size of a capability's entry, with its comma.
+pub(in crate::check::rules) fn capability_size(capability: &Capability<'_>) -> u64 {
+    let values = capability.values.iter().map(|value| value.value.len() + 3);
+    (capability.name.len() + 5 + values.sum::<usize>()) as u64
 }
 
-#[derive(Debug)]
+/// A part of an object, measured as compact JSON.
 struct MeasuredPart {
     name: &'static str,
     field: &'static str,
@@ -86,71 +84,60 @@ struct MeasuredPart {
     at: Span,
 }
 
-impl SizeBreakdown {
-    pub(super) fn new(item: &DecodedObject<'_>) -> Self {
-        let tree = &item.document.tree;
-        let object = Cursor::new(tree, item.text, item.object.node);
-        let spec = object.field("spec");
-        let size_of = |cursor: Cursor<'_>| cursor.node().map_or(0, |node| item.size_of(node));
-        let images = spec.field("machineImages");
-        let flavors = flavors_size(item);
-        let part = |name, field, size, cursor: Cursor<'_>| MeasuredPart {
-            name,
-            field,
-            size,
-            at: cursor.at(),
-        };
-        let whole = |name, field, key| part(name, field, size_of(spec.field(key)), spec.field(key));
-        let mut parts = vec![
-            part("flavors", "spec.machineImages", flavors, images),
-            part(
-                "image versions without their flavors",
-                "spec.machineImages",
-                size_of(images).saturating_sub(flavors),
-                images,
-            ),
-            whole("`providerConfig`", "spec.providerConfig", "providerConfig"),
-            whole("machine types", "spec.machineTypes", "machineTypes"),
-            whole("regions", "spec.regions", "regions"),
-            whole("Kubernetes versions", "spec.kubernetes", "kubernetes"),
-            whole("volume types", "spec.volumeTypes", "volumeTypes"),
-        ];
-        parts.retain(|part| part.size > 0);
-        parts.sort_by_key(|part| std::cmp::Reverse(part.size));
-        Self {
-            size: item.size(),
-            at: object.at(),
-            parts,
-        }
-    }
+/// Returns the non-empty parts of an object, largest first.
+fn measure_parts(item: &DecodedObject<'_>) -> Vec<MeasuredPart> {
+    let spec = item.cursor().field("spec");
+    let size_of = |cursor: Cursor<'_>| cursor.node().map_or(0, |node| item.size_of(node));
+    let images = spec.field("machineImages");
+    let flavors = flavors_size(item);
+    let part = |name, field, size, cursor: Cursor<'_>| MeasuredPart {
+        name,
+        field,
+        size,
+        at: cursor.at(),
+    };
+    let whole = |name, field, key| part(name, field, size_of(spec.field(key)), spec.field(key));
+    let mut parts = vec![
+        part("flavors", "spec.machineImages", flavors, images),
+        part(
+            "image versions without their flavors",
+            "spec.machineImages",
+            size_of(images).saturating_sub(flavors),
+            images,
+        ),
+        whole("`providerConfig`", "spec.providerConfig", "providerConfig"),
+        whole("machine types", "spec.machineTypes", "machineTypes"),
+        whole("regions", "spec.regions", "regions"),
+        whole("Kubernetes versions", "spec.kubernetes", "kubernetes"),
+        whole("volume types", "spec.volumeTypes", "volumeTypes"),
+    ];
+    parts.retain(|part| part.size > 0);
+    parts.sort_by_key(|part| std::cmp::Reverse(part.size));
+    parts
+}
 
-    /// A clause that lists the largest parts.
-    pub(super) fn describe_largest_parts(&self) -> String {
-        // Parts below 5% are not worth shrinking.
-        let parts = self
-            .parts
-            .iter()
-            .filter(|part| part.size * 20 >= self.size)
-            .take(NAMED);
-        let parts: Vec<String> = parts
-            .map(|part| format!("{} ({})", part.name, ByteSize(part.size)))
-            .collect();
-        if parts.is_empty() {
-            String::new()
-        } else {
-            format!(". Largest parts of the manifest: {}", parts.join(", "))
-        }
+/// Starts a finding about an object of this `size` at its largest part, and appends the largest
+/// parts to the message.
+pub(super) fn report_size(
+    item: &DecodedObject<'_>,
+    size: u64,
+    mut message: String,
+) -> FindingBuilder {
+    let (parts, total) = (measure_parts(item), item.size());
+    // Parts below 5% are not worth shrinking.
+    let largest: Vec<String> = parts
+        .iter()
+        .filter(|part| part.size * 20 >= total)
+        .take(NAMED)
+        .map(|part| format!("{} ({})", part.name, ByteSize(part.size)))
+        .collect();
+    if !largest.is_empty() {
+        message += &format!(". Largest parts of the manifest: {}", largest.join(", "));
     }
-
-    /// The location of the largest part.
-    pub(super) fn at(&self) -> Span {
-        self.parts.first().map_or(self.at, |part| part.at)
-    }
-
-    /// The path of the largest part.
-    pub(super) fn field(&self) -> &'static str {
-        self.parts.first().map_or("", |part| part.field)
-    }
+    let (span, field) = parts
+        .first()
+        .map_or((item.cursor().at(), ""), |part| (part.at, part.field));
+    FindingBuilder::new(span, field, message).value(size)
 }
 
 /// Formats a size with a binary unit.

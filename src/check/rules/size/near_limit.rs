@@ -1,6 +1,6 @@
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{ObjectView, Reporter};
 
-use super::measure::{ByteSize, LIMIT, SizeBreakdown, stored_size};
+use super::measure::{ByteSize, HELP, LIMIT, report_size, stored_size};
 
 rule!(
     "size/near-limit",
@@ -17,17 +17,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if size > LIMIT || size * 5 < LIMIT * 4 {
         return;
     }
-    let measured = SizeBreakdown::new(view.item);
     let message = format!(
-        "the object is about {} including {included}, which is {}% of the etcd limit of {}{}",
+        "the object is about {} including {included}, which is {}% of the etcd limit of {}",
         ByteSize(size),
         size * 100 / LIMIT,
-        ByteSize(LIMIT),
-        measured.describe_largest_parts()
+        ByteSize(LIMIT)
     );
-    reporter.report(
-        FindingBuilder::new(measured.at(), measured.field(), message)
-            .value(size)
-            .help(super::measure::HELP),
-    );
+    reporter.report(report_size(view.item, size, message).help(HELP));
 }

@@ -1,6 +1,6 @@
-use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::check::rules::{ObjectView, Reporter};
 
-use super::measure::{ByteSize, LIMIT, REQUEST_LIMIT, SizeBreakdown, stored_size};
+use super::measure::{ByteSize, HELP, LIMIT, REQUEST_LIMIT, report_size, stored_size};
 
 rule!(
     "size/too-large",
@@ -14,7 +14,6 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some((size, included)) = stored_size(view).filter(|(size, _)| *size > LIMIT) else {
         return;
     };
-    let measured = SizeBreakdown::new(view.item);
     let limit = if view.item.size() > REQUEST_LIMIT {
         format!(
             "the API server's request limit of {}",
@@ -24,13 +23,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         format!("the etcd limit of {}", ByteSize(LIMIT))
     };
     let message = format!(
-        "the object is about {} including {included}, which exceeds {limit}{}",
-        ByteSize(size),
-        measured.describe_largest_parts()
+        "the object is about {} including {included}, which exceeds {limit}",
+        ByteSize(size)
     );
-    reporter.report(
-        FindingBuilder::new(measured.at(), measured.field(), message)
-            .value(size)
-            .help(super::measure::HELP),
-    );
+    reporter.report(report_size(view.item, size, message).help(HELP));
 }

@@ -16,7 +16,7 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     };
     let form = "write `# cpcap: ignore[group/name] reason` on the reported line or the line above. \
                 For the whole file, write `# cpcap: ignore-file[group/name] reason`";
-    let (what, help) = match fault {
+    let (problem, help) = match fault {
         DirectiveError::Word(word, intended) => (
             format!("`{word}` is not a known directive"),
             format!("did you mean `{intended}`? {form}"),
@@ -50,7 +50,7 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
         FindingBuilder::new(
             view.silence.place.span,
             "",
-            format!("{what}, so nothing is suppressed"),
+            format!("{problem}, so nothing is suppressed"),
         )
         .help(help),
     );

@@ -11,16 +11,16 @@ rule!(
 );
 
 fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
-    let silence = view.silence;
-    if silence.fault.is_some()
-        || !silence.reason.is_empty()
-        || matches!(silence.reach, SuppressionScope::Object { .. })
+    let suppression = view.silence;
+    if suppression.fault.is_some()
+        || !suppression.reason.is_empty()
+        || matches!(suppression.reach, SuppressionScope::Object { .. })
     {
         return;
     }
     let message = "the suppression has no reason, so it is unclear when it can be removed";
     reporter.report(
-        FindingBuilder::new(silence.place.span, "", message)
+        FindingBuilder::new(suppression.place.span, "", message)
             .help("write the reason after the closing bracket"),
     );
 }

@@ -11,7 +11,7 @@ rule!(
 
 fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
     let entry = view.entry;
-    let what = match view.count {
+    let findings = match view.count {
         1 => format!("a finding of `{}`", entry.rule),
         count => format!("{count} findings of `{}`", entry.rule),
     };
@@ -21,7 +21,7 @@ fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
     };
     let verb = if view.count == 1 { "is" } else { "are" };
     let message = format!(
-        "the baseline lists {what} in `{}` that {verb} {removed}",
+        "the baseline lists {findings} in `{}` that {verb} {removed}",
         entry.file
     );
     reporter.report(

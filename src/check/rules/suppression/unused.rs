@@ -14,15 +14,18 @@ rule!(
 );
 
 fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
-    let silence = view.silence;
-    let idle = |selector: &&SuppressionSelector| {
+    let suppression = view.silence;
+    let is_unused = |selector: &&SuppressionSelector| {
         matches!(
             selector.state,
             SelectorState::Unused | SelectorState::Unknown
         )
     };
-    let all = silence.selectors.iter().all(|selector| idle(&selector));
-    for selector in silence.selectors.iter().filter(idle) {
+    let are_all_unused = suppression
+        .selectors
+        .iter()
+        .all(|selector| is_unused(&selector));
+    for selector in suppression.selectors.iter().filter(is_unused) {
         let name = &selector.text;
         let report = if selector.state == SelectorState::Unknown {
             let help = did_you_mean(name, selectors())
@@ -34,8 +37,8 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
             )
             .help(help)
         } else {
-            let place = match silence.reach {
-                SuppressionScope::Line(_) if silence.alone => "on the line below",
+            let place = match suppression.reach {
+                SuppressionScope::Line(_) if suppression.alone => "on the line below",
                 SuppressionScope::Line(_) => "on this line",
                 SuppressionScope::File => "in this file",
                 SuppressionScope::Object { .. } => "for this object",
@@ -45,8 +48,8 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
                  future finding"
             );
             let report = FindingBuilder::new(selector.span, "", message);
-            let comment = !matches!(silence.reach, SuppressionScope::Object { .. });
-            match comment && all {
+            let comment = !matches!(suppression.reach, SuppressionScope::Object { .. });
+            match comment && are_all_unused {
                 true => report
                     .help("remove the comment")
                     .safe_fix("remove the comment", vec![removal(view)]),

@@ -13,7 +13,7 @@ rule!(
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in problems(view, &RULE) {
-        let ProblemKind::Key(why) = problem.kind else {
+        let ProblemKind::Key(reason) = problem.kind else {
             continue;
         };
         let raw = view.text.get(problem.span.range()).unwrap_or_default();
@@ -29,7 +29,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 problem.span,
                 "",
-                format!("{why}: kubectl rejects the document"),
+                format!("{reason}: kubectl rejects the document"),
             )
             .help(help),
         );

@@ -23,13 +23,13 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 let message = "`(( … ))` is spiff's syntax, so this is an unrendered template \
                  and `<<` has no map to merge";
                 reporter.report(FindingBuilder::new(problem.span, "", message).help(
-                    "lint the rendered template, for example with `spiff merge FILE | cpcap \
-                         lint -`",
+                    "lint the rendered template, for example with `spiff merge FILE | cpcap lint \
+                     -`",
                 ));
             }
             continue;
         }
-        let mut report = FindingBuilder::new(
+        let report = FindingBuilder::new(
             problem.span,
             "",
             "`<<` can only merge a map or a list of maps: kubectl rejects the document",
@@ -37,9 +37,9 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .help(
             "point the alias at a map; to reuse any other value, write `key: *alias` without `<<`",
         );
-        if let Some(key) = problem.related.filter(|key| *key != problem.span) {
-            report = report.also(key, "merged here");
-        }
-        reporter.report(report);
+        reporter.report(report.maybe_also(
+            problem.related.filter(|key| *key != problem.span),
+            "merged here",
+        ));
     }
 }

@@ -1,7 +1,6 @@
-use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 use crate::edit::layout::newline;
 
 rule!(
@@ -27,17 +26,13 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let dashes = problem.span.start as usize + line.len() - rest.len();
         let content = dashes + rest.len() - rest.trim_start().len();
         if rest.is_empty() {
-            let edit = Edit {
-                span: problem.span,
-                text: "---".to_owned(),
-            };
-            report = report.safe_fix("write three dashes", vec![edit]);
+            report = report.safe_fix(
+                "write three dashes",
+                edit::replace_span(problem.span, "---"),
+            );
         } else if content > dashes && line.starts_with("--- ") {
-            let edit = Edit {
-                span: Span::new(dashes, content),
-                text: newline(view.text).to_owned(),
-            };
-            report = report.safe_fix("move the content to its own line", vec![edit]);
+            let edits = edit::replace_span(Span::new(dashes, content), newline(view.text));
+            report = report.safe_fix("move the content to its own line", edits);
         }
         reporter.report(report);
     }

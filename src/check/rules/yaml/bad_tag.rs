@@ -17,7 +17,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let raw = view.text.get(problem.span.range()).unwrap_or_default();
-        let what = match name.as_str() {
+        let expected = match name.as_str() {
             "int" => "an integer",
             "bool" => "a boolean",
             "float" => "a number",
@@ -31,7 +31,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 problem.span,
                 "",
                 format!(
-                    "the value is tagged `!!{name}` but is not {what}: kubectl rejects the \
+                    "the value is tagged `!!{name}` but is not {expected}: kubectl rejects the \
                      document"
                 ),
             )

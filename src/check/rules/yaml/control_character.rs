@@ -1,7 +1,6 @@
-use crate::base::finding::Edit;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
     "yaml/control-character",
@@ -18,29 +17,22 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let code = u32::from(character);
-        let report = FindingBuilder::new(
-            problem.span,
-            "",
-            format!(
-                "the control character U+{code:04X} is not \
-                allowed in YAML: kubectl rejects the document"
-            ),
-        )
-        .help(format!(
-            "delete the invisible character; if it is intended, write `\\x{code:02X}` inside \
-             double quotes"
-        ))
-        .unsafe_fix(
-            "delete the character",
-            vec![Edit {
-                span: problem.span,
-                text: String::new(),
-            }],
+        let message = format!(
+            "the control character U+{code:04X} is not allowed in YAML: kubectl rejects the \
+             document"
         );
-        reporter.report(if code > 0xFF {
-            report.help("delete the character; it is invisible")
+        let help = if code > 0xFF {
+            "delete the character; it is invisible".to_owned()
         } else {
-            report
-        });
+            format!(
+                "delete the invisible character; if it is intended, write `\\x{code:02X}` inside \
+                 double quotes"
+            )
+        };
+        reporter.report(
+            FindingBuilder::new(problem.span, "", message)
+                .help(help)
+                .unsafe_fix("delete the character", edit::replace_span(problem.span, "")),
+        );
     }
 }

@@ -1,7 +1,6 @@
-use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
     "yaml/directive",
@@ -29,10 +28,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             let end = problem.span.end as usize + line_end(view.text, problem.span.end as usize);
             report = report.safe_fix(
                 "remove the directive",
-                vec![Edit {
-                    span: Span::new(problem.span.start as usize, end),
-                    text: String::new(),
-                }],
+                edit::replace_span(Span::new(problem.span.start as usize, end), ""),
             );
         }
         reporter.report(report);
@@ -40,8 +36,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// The length of the line ending at an offset.
-fn line_end(text: &str, at: usize) -> usize {
-    let rest = text.get(at..).unwrap_or_default();
+fn line_end(text: &str, offset: usize) -> usize {
+    let rest = text.get(offset..).unwrap_or_default();
     if rest.starts_with("\r\n") {
         2
     } else {

@@ -17,8 +17,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             .text
             .get(..problem.span.start as usize)
             .unwrap_or_default();
-        let dots = before.rfind("...").filter(|at| {
-            before[at + 3..]
+        let dots = before.rfind("...").filter(|offset| {
+            before[offset + 3..]
                 .lines()
                 .all(|line| line.trim().is_empty() || line.trim().starts_with('#'))
         });
@@ -29,8 +29,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
              the next `---` or the end of the file",
         );
         report = match dots {
-            Some(at) => report
-                .also(Span::new(at, at + 3), "the document ends here")
+            Some(offset) => report
+                .also(Span::new(offset, offset + 3), "the document ends here")
                 .help(
                     "a `...` line ends a YAML document. To mark omitted text, write a comment \
                      (`# …`). If another document follows, separate it with `---`",

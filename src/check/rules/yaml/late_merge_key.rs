@@ -1,7 +1,6 @@
 use crate::base::yaml::ProblemKind;
-use crate::check::rules::messages;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter, messages};
 
 rule!(
     "yaml/late-merge-key",
@@ -20,19 +19,16 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let ProblemKind::LateMerge { keys } = &problem.kind else {
             continue;
         };
-        let named = messages::quoted_short_list(keys.iter().map(String::as_str), NAMED);
-        let mut report = FindingBuilder::new(
+        let key_list = messages::quoted_short_list(keys.iter().map(String::as_str), NAMED);
+        let report = FindingBuilder::new(
             problem.span,
             "",
             format!(
-                "the merge key `<<` comes after {named}, so kubectl overwrites your explicit \
+                "the merge key `<<` comes after {key_list}, so kubectl overwrites your explicit \
                  values. Other YAML parsers keep them"
             ),
         )
         .help("move `<<` to the top of the map, so that the explicit keys win everywhere");
-        if let Some(first) = problem.related {
-            report = report.also(first, "the merge overrides this key");
-        }
-        reporter.report(report);
+        reporter.report(report.maybe_also(problem.related, "the merge overrides this key"));
     }
 }

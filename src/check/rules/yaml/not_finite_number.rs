@@ -1,6 +1,5 @@
-use crate::base::finding::Edit;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
     "yaml/not-finite-number",
@@ -23,10 +22,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         if !view.document.json {
             report = report.unsafe_fix(
                 "quote it",
-                vec![Edit {
-                    span: problem.span,
-                    text: format!("\"{raw}\""),
-                }],
+                edit::replace_span(problem.span, format!("\"{raw}\"")),
             );
         }
         reporter.report(report);

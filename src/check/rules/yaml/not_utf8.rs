@@ -32,7 +32,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 convert,
             ),
             TextError::Utf16 { .. } => (
-                "the file is UTF-16, but is malformed or has no byte order mark; it was not validated",
+                "the file is UTF-16, but is malformed or has no byte order mark; it was not \
+                 validated",
                 "save the file as UTF-8",
             ),
         };

@@ -213,7 +213,7 @@ const LINES: usize = 3;
 
 /// Looks for an obvious cause near an error: a C-style comment, a conflict marker or a Unicode
 /// space.
-pub(crate) fn find_obvious_cause(text: &str, at: usize) -> Option<(Span, SyntaxExplanation)> {
+pub(crate) fn find_obvious_cause(text: &str, position: usize) -> Option<(Span, SyntaxExplanation)> {
     let first = text.len()
         - text
             .trim_start_matches(['\u{feff}', ' ', '\t', '\n', '\r'])
@@ -234,10 +234,10 @@ pub(crate) fn find_obvious_cause(text: &str, at: usize) -> Option<(Span, SyntaxE
             ),
         ));
     }
-    let here = text.get(..at)?.rfind('\n').map_or(0, |end| end + 1);
+    let error_line_start = text.get(..position)?.rfind('\n').map_or(0, |end| end + 1);
     // A conflict marker parses as the start of a multi-line scalar, so the error is on the next
     // line.
-    let before = text[..here].trim_end_matches('\n');
+    let before = text[..error_line_start].trim_end_matches('\n');
     let mut start = before.rfind('\n').map_or(0, |end| end + 1);
     for line in text[start..].split_inclusive('\n').take(1 + LINES) {
         let line_start = start;
@@ -253,22 +253,25 @@ pub(crate) fn find_obvious_cause(text: &str, at: usize) -> Option<(Span, SyntaxE
             );
             return Some((Span::new(line_start, line_start + line.len()), reason));
         }
-        if line_start < here {
+        if line_start < error_line_start {
             continue;
         }
         let indentation = line.len()
             - line
                 .trim_start_matches(|c: char| c == ' ' || LOOKALIKES.contains(&c))
                 .len();
-        if let Some((offset, found)) = line[..indentation]
+        if let Some((offset, character)) = line[..indentation]
             .char_indices()
             .find(|(_, c)| LOOKALIKES.contains(c))
         {
             let clause = format!(
                 "the indentation has the character U+{:04X}, which only looks like a space",
-                u32::from(found)
+                u32::from(character)
             );
-            let place = Span::new(line_start + offset, line_start + offset + found.len_utf8());
+            let place = Span::new(
+                line_start + offset,
+                line_start + offset + character.len_utf8(),
+            );
             return Some((
                 place,
                 (
@@ -305,15 +308,15 @@ fn is_ellipsis(before: &str, line: &str) -> bool {
     only_dots(&format!("{begun}{line}")) || only_dots(previous)
 }
 
-/// Translates a Go JSON error. `before` is the text before the error, `found` the offending
-/// character.
+/// Translates a Go JSON error. `before` is the text before the error, `character` the
+/// offending one.
 pub(crate) fn explain_json_error(
     reason: &str,
     before: &str,
-    found: Option<char>,
+    character: Option<char>,
 ) -> SyntaxExplanation {
     let last = before.trim_end().chars().next_back();
-    match (last, found) {
+    match (last, character) {
         (_, None) => (
             "the file ends with an unclosed bracket or quote".to_owned(),
             "complete the text",
@@ -385,7 +388,7 @@ mod tests {
     #[test]
     fn distinguishes_json_errors() {
         let after = "invalid character '\"' after object key:value pair";
-        for (reason, before, found, clause) in [
+        for (reason, before, character, clause) in [
             ("", "{\"a\": 1,", Some('}'), "`}` follows a comma"),
             (after, "{\"a\": 1 ", Some('"'), "a comma is missing"),
             (
@@ -423,7 +426,7 @@ mod tests {
             ("something else", "{\"a\": ", Some('?'), "something else"),
         ] {
             assert_eq!(
-                explain_json_error(reason, before, found).0,
+                explain_json_error(reason, before, character).0,
                 clause,
                 "{before:?}"
             );

@@ -16,7 +16,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let ProblemKind::SelfReference(name) = &problem.kind else {
             continue;
         };
-        let mut report = FindingBuilder::new(
+        let report = FindingBuilder::new(
             problem.span,
             "",
             format!(
@@ -25,9 +25,6 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             ),
         )
         .help("write out the inner value, or move the anchor to the part that you want to repeat");
-        if let Some(anchor) = problem.related {
-            report = report.also(anchor, "the anchor is defined here");
-        }
-        reporter.report(report);
+        reporter.report(report.maybe_also(problem.related, "the anchor is defined here"));
     }
 }

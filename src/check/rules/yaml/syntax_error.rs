@@ -1,10 +1,9 @@
-use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::base::yaml::{ProblemKind, YamlDocument};
 use crate::check::rules::yaml::parser_messages::{self, SyntaxExplanation};
 use crate::check::rules::yaml::problems;
 use crate::check::rules::yaml::unclosed::{self, UnclosedDelimiter};
-use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
     "yaml/syntax-error",
@@ -20,8 +19,8 @@ const GAVE_UP: &str = "too much of this document uses YAML that only kubectl's r
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in problems(view, &RULE) {
-        let at = problem.span.start as usize;
-        let (before, line) = around(view.text, at);
+        let offset = problem.span.start as usize;
+        let (before, line) = around(view.text, offset);
         let rest = &view.text[before.len()..];
         let report = match &problem.kind {
             ProblemKind::Syntax(reason) => {
@@ -36,7 +35,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     span,
                     reason: (clause, help),
                     end,
-                }) = unclosed::find_in_yaml(reason, view.text, at)
+                }) = unclosed::find_in_yaml(reason, view.text, offset)
                 {
                     let message = format!(
                         "{clause}: kubectl rejects the document, and cpcap read only a part of it"
@@ -74,7 +73,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 let mut report =
                     FindingBuilder::new(widen_to_word(problem.span, before, line), "", message)
                         .help(help);
-                if let Some(bracket) = unclosed::find_in_json(reason, view.text, at) {
+                if let Some(bracket) = unclosed::find_in_json(reason, view.text, offset) {
                     report = report.also(bracket, "this bracket is open");
                 }
                 if let Some(kept) = before
@@ -83,13 +82,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     .filter(|_| line.starts_with(['}', ']']))
                 {
                     let comma = Span::new(kept.len(), kept.len() + 1);
-                    report = report.safe_fix(
-                        "remove the comma",
-                        vec![Edit {
-                            span: comma,
-                            text: String::new(),
-                        }],
-                    );
+                    report = report.safe_fix("remove the comma", edit::replace_span(comma, ""));
                 }
                 match problem.related {
                     // A YAML error on the same line has the same cause.
@@ -113,21 +106,21 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
 fn locate_error(
     view: &DocumentView<'_>,
     parser_message: &str,
-    stopped: Span,
+    error_span: Span,
 ) -> (Span, SyntaxExplanation) {
-    let at = stopped.start as usize;
-    let (before, line) = around(view.text, at);
+    let offset = error_span.start as usize;
+    let (before, line) = around(view.text, offset);
     let reason = parser_messages::explain_yaml_error(parser_message, before, line);
-    if let Some(tab) = tab(view, parser_message, stopped) {
+    if let Some(tab) = tab(view, parser_message, error_span) {
         return (tab, reason);
     }
-    parser_messages::find_obvious_cause(view.text, at)
-        .unwrap_or((widen_to_word(stopped, before, line), reason))
+    parser_messages::find_obvious_cause(view.text, offset)
+        .unwrap_or((widen_to_word(error_span, before, line), reason))
 }
 
 /// Returns the text before an offset, and the rest of its line.
-fn around(text: &str, at: usize) -> (&str, &str) {
-    let (before, rest) = text.split_at_checked(at).unwrap_or((text, ""));
+fn around(text: &str, offset: usize) -> (&str, &str) {
+    let (before, rest) = text.split_at_checked(offset).unwrap_or((text, ""));
     (before, rest.lines().next().unwrap_or_default())
 }
 
@@ -140,25 +133,25 @@ pub(crate) fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(
         templated: false,
     };
     document.problems.iter().find_map(|problem| {
-        let at = problem.span.start as usize;
-        let (before, line) = around(text, at);
-        let here = widen_to_word(problem.span, before, line);
+        let offset = problem.span.start as usize;
+        let (before, line) = around(text, offset);
+        let word = widen_to_word(problem.span, before, line);
         Some(match &problem.kind {
-            ProblemKind::Syntax(reason) => match unclosed::find_in_yaml(reason, text, at) {
-                Some(opened) => (here, opened.reason.0),
+            ProblemKind::Syntax(reason) => match unclosed::find_in_yaml(reason, text, offset) {
+                Some(opened) => (word, opened.reason.0),
                 None => {
                     let (span, (clause, _)) = locate_error(&view, reason, problem.span);
                     (span, clause)
                 }
             },
-            ProblemKind::GaveUp => (here, GAVE_UP.to_owned()),
+            ProblemKind::GaveUp => (word, GAVE_UP.to_owned()),
             ProblemKind::JsonSyntax(reason) => {
                 let (clause, _) = parser_messages::explain_json_error(
                     reason,
                     before,
                     text[before.len()..].chars().next(),
                 );
-                (here, clause)
+                (word, clause)
             }
             _ => return None,
         })
@@ -166,8 +159,8 @@ pub(crate) fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(
 }
 
 /// The tab that stopped the parser, if any. `yaml/unportable-syntax` then skips all tabs.
-pub(super) fn tab(view: &DocumentView<'_>, reason: &str, stopped: Span) -> Option<Span> {
-    tabs(view).find(|tab| reason.contains("tab") && tab.end >= stopped.start)
+pub(super) fn tab(view: &DocumentView<'_>, reason: &str, error_span: Span) -> Option<Span> {
+    tabs(view).find(|tab| reason.contains("tab") && tab.end >= error_span.start)
 }
 
 /// The tabs that kubectl rejects.
@@ -181,10 +174,10 @@ fn tabs<'v>(view: &'v DocumentView<'_>) -> impl Iterator<Item = Span> + 'v {
 
 /// Widens the parser's position to the word that starts there, or to the last word before the end.
 fn widen_to_word(point: Span, before: &str, line: &str) -> Span {
-    let at = point.start as usize;
+    let offset = point.start as usize;
     let word = line.find(|c: char| c.is_whitespace()).unwrap_or(line.len());
     if word > 0 {
-        return Span::new(at, at + word);
+        return Span::new(offset, offset + word);
     }
     let end = before.trim_end().len();
     let start = before[..end]

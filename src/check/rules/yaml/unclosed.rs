@@ -12,11 +12,11 @@ pub(crate) struct UnclosedDelimiter {
     pub end: &'static str,
 }
 
-/// Finds the bracket or quote on an earlier line that caused a YAML error at `at`.
-pub(crate) fn find_in_yaml(reason: &str, text: &str, at: usize) -> Option<UnclosedDelimiter> {
-    let open = OpenDelimiters::before(text, at);
+/// Finds the bracket or quote on an earlier line that caused a YAML error at `position`.
+pub(crate) fn find_in_yaml(reason: &str, text: &str, position: usize) -> Option<UnclosedDelimiter> {
+    let open = OpenDelimiters::before(text, position);
     let above = |opened: usize| {
-        text.get(opened..at)
+        text.get(opened..position)
             .is_some_and(|between| between.contains('\n'))
     };
     if reason.contains("illegal placement of ':'") || reason.contains("expected ',' or") {
@@ -53,11 +53,11 @@ pub(crate) fn find_in_yaml(reason: &str, text: &str, at: usize) -> Option<Unclos
 }
 
 /// Finds the opening bracket for a JSON error about a mismatched closing bracket.
-pub(crate) fn find_in_json(reason: &str, text: &str, at: usize) -> Option<Span> {
-    let found = text.get(at..)?.chars().next()?;
-    let wrong = reason.contains("array element") && found == '}'
-        || reason.contains("key:value pair") && found == ']';
-    let opened = OpenDelimiters::before(text, at)
+pub(crate) fn find_in_json(reason: &str, text: &str, position: usize) -> Option<Span> {
+    let character = text.get(position..)?.chars().next()?;
+    let wrong = reason.contains("array element") && character == '}'
+        || reason.contains("key:value pair") && character == ']';
+    let opened = OpenDelimiters::before(text, position)
         .brackets
         .last()
         .copied()
@@ -75,9 +75,9 @@ struct OpenDelimiters {
 }
 
 impl OpenDelimiters {
-    /// Scans the document up to `at`, ignoring delimiters inside scalars and comments.
-    fn before(text: &str, at: usize) -> Self {
-        let Some(text) = text.get(..at) else {
+    /// Scans the document up to `position`, ignoring delimiters inside scalars and comments.
+    fn before(text: &str, position: usize) -> Self {
+        let Some(text) = text.get(..position) else {
             return Self::default();
         };
         let start = text.rfind("\n---").map_or(0, |line| line + 4);

@@ -1,11 +1,10 @@
 use std::collections::BTreeMap;
 
-use crate::base::finding::Edit;
 use crate::base::model::spelling::{near, unique_closest_match};
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule!(
     "yaml/unknown-anchor",
@@ -48,10 +47,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         ) {
             (Some(later), _) => report
                 .also(*later, "the anchor is defined here, after the alias")
-                .help(
-                    "move the anchor \
-                before its first alias",
-                ),
+                .help("move the anchor before its first alias"),
             (None, Some(intended)) => {
                 let place = anchors.get(intended).copied().unwrap_or_default();
                 let report = report
@@ -62,10 +58,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 match unique_closest_match(name, others).filter(|_| is_literal) {
                     Some(intended) => report.unsafe_fix(
                         format!("write `*{intended}`"),
-                        vec![Edit {
-                            span: problem.span,
-                            text: format!("*{intended}"),
-                        }],
+                        edit::replace_span(problem.span, format!("*{intended}")),
                     ),
                     None => report,
                 }

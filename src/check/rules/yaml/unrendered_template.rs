@@ -41,30 +41,24 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             "lint the rendered template; cpcap reads standard input: `… | cpcap lint -`"
         }
     };
-    let report = if template.broken {
-        FindingBuilder::new(
-            template.marker.span,
-            "",
-            format!(
-                "this is {engine}, which is not YAML until you render it: cpcap did not check \
-                 this document{}",
-                more(template.more, "document")
-            ),
-        )
+    let (severity, message) = if template.broken {
+        let message = format!(
+            "this is {engine}, which is not YAML until you render it: cpcap did not check this \
+             document{}",
+            more(template.more, "document")
+        );
+        (Severity::Error, message)
     } else {
-        FindingBuilder::new(
-            template.marker.span,
-            "",
-            format!(
-                "this is {engine} that was not rendered, so kubectl would send the marker as \
-                 literal text. cpcap did not check this value{}",
-                more(template.more, "line")
-            ),
-        )
-        .severity(Severity::Warning)
+        let message = format!(
+            "this is {engine} that was not rendered, so kubectl would send the marker as literal \
+             text. cpcap did not check this value{}",
+            more(template.more, "line")
+        );
+        (Severity::Warning, message)
     };
     reporter.report(
-        report
+        FindingBuilder::new(template.marker.span, "", message)
+            .severity(severity)
             .value(marker.lines().next().unwrap_or_default())
             .help(format!(
                 "{render}. To skip templates, list them under `exclude:` in .cpcap.yaml. To \
@@ -74,12 +68,12 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Counts the remaining markers, since each file gets only one finding.
-fn more(number: usize, what: &str) -> String {
+fn more(number: usize, noun: &str) -> String {
     match number {
         0 => String::new(),
         number => format!(
             ". Template markers also appear in {}",
-            pluralize(number, format!("more {what}"))
+            pluralize(number, format!("more {noun}"))
         ),
     }
 }
@@ -88,13 +82,15 @@ fn more(number: usize, what: &str) -> String {
 fn explain_generated_value(marker: &str) -> Option<(&'static str, &'static str)> {
     if marker == SYNCHRONIZED_IMAGES {
         return Some((
-            "the images from `machineImageUpdates` are unknown, so checks that need them were skipped",
+            "the images from `machineImageUpdates` are unknown, so checks that need them were \
+             skipped",
             "to check them, lint the CloudProfile from the cluster",
         ));
     }
     if marker == SYNCHRONIZED_VERSIONS {
         return Some((
-            "the versions from `kubernetesVersionUpdateConfig` are unknown, so checks that need them were skipped",
+            "the versions from `kubernetesVersionUpdateConfig` are unknown, so checks that need \
+             them were skipped",
             "to check them, lint the CloudProfile from the cluster",
         ));
     }
