@@ -5,11 +5,10 @@
 
 use crate::base::finding::ErrorType;
 use crate::base::memo::Memo;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
 use crate::base::model::shoot::{Worker, WorkerImage};
 use crate::gardener::provider::lookup::{Catalog, NoArtifact};
 use crate::gardener::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::{WORKERS, read_or_empty};
 use crate::gardener::shoot::pipeline::AdmittedShoot;
 use crate::gardener::shoot::request::StoredShoot;
 use crate::gardener::shoot::webhook;
@@ -44,12 +43,12 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
         let key = [image, version, region, machine_type, architecture]
             .map(str::as_bytes)
             .join(&0xFF);
-        let answer = || {
+        let look_up = || {
             self.catalog
                 .find(image, version, region, machine_type, architecture)
                 .err()
         };
-        self.answers.get_or_compute(key, answer)
+        self.answers.get_or_compute(key, look_up)
     }
 }
 
@@ -58,34 +57,27 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
 #[must_use]
 pub fn check_image_references<'a>(
     admitted: &AdmittedShoot<'a>,
-    artifacts: &ImageLookupCache<'_, 'a>,
+    images: &ImageLookupCache<'_, 'a>,
 ) -> Vec<ShootError<'a>> {
-    let mut faults = ShootErrors::default();
+    let mut errors = ShootErrors::default();
     let Some(rejected_pools) = webhook::find_rejected_pools(admitted) else {
         return Vec::new();
     };
     let region = *admitted.shoot.region;
-    let lookup = &artifacts.catalog.provider().lookup;
-    let spec = Path::new("spec");
-    let provider = spec.field("provider");
-    let workers = provider.field("workers");
-    for (index, worker) in admitted
-        .shoot
-        .workers
-        .iter()
-        .enumerate()
-        .filter(|(index, _)| !rejected_pools.contains(index))
-    {
+    let lookup = &images.catalog.provider().lookup;
+    for (index, worker) in admitted.shoot.workers.iter().enumerate() {
+        if rejected_pools.contains(&index) {
+            continue;
+        }
         let (Some(image), machine_type) = (worker.image, worker.machine_type) else {
             continue;
         };
-        let version = Spanned::new(image.version.unwrap_or_default(), image.version.span);
+        let version = read_or_empty(image.version);
         if image.name.is_empty() || version.is_empty() || machine_type.is_empty() {
             continue;
         }
         let architecture = worker.architecture.unwrap_or_default();
-        let Some(why) =
-            artifacts.missing(*image.name, *version, region, *machine_type, architecture)
+        let Some(why) = images.missing(*image.name, *version, region, *machine_type, architecture)
         else {
             continue;
         };
@@ -95,28 +87,22 @@ pub fn check_image_references<'a>(
         {
             continue;
         }
-        faults.worker = Some(index);
-        let pool = workers.index(index);
+        errors.worker = Some(index);
+        let pool = WORKERS.index(index);
         let machine = pool.field("machine");
         let (field, value) = if why == NoArtifact::UnknownMachineType {
             ("type", machine_type)
         } else {
             ("image", version)
         };
-        let (path, reason) = (
-            machine.field(field),
-            ShootErrorReason::NoArtifact {
-                why,
-                refused: rejected,
-            },
-        );
-        if rejected {
-            faults.add(ErrorType::Invalid, &path, value, reason);
-        } else {
-            faults.warn(&path, value, reason);
-        }
+        let reason = ShootErrorReason::NoArtifact {
+            why,
+            refused: rejected,
+        };
+        let error_type = rejected.then_some(ErrorType::Invalid);
+        errors.record(error_type, &machine.field(field), value, reason);
     }
-    faults.list
+    errors.list
 }
 
 /// Whether the image is unchanged, in which case the Worker status may still hold its reference.

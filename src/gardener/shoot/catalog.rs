@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion, Region, VolumeType};
+use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion, Region, VolumeType, Zone};
 use crate::base::model::constraint::Constraint;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{Shoot, Worker};
@@ -66,7 +66,11 @@ impl<'a> ProfileCatalog<'a> {
         let key = |version: &IndexedImageVersion<'a, 'a>| {
             (*version.image.name, *version.version.version())
         };
-        let mut catalog = Self {
+        let constraints = versions.iter().enumerate().filter_map(|(index, version)| {
+            let constraint = version.version.kubelet_version_constraint.value?;
+            Some((index, Constraint::parse(constraint).ok()))
+        });
+        Self {
             matcher,
             identity,
             now,
@@ -92,21 +96,13 @@ impl<'a> ProfileCatalog<'a> {
                     .iter()
                     .map(|version| *version.version),
             ),
-            constraints: BTreeMap::new(),
+            constraints: constraints.collect(),
             active: profile
                 .kubernetes_versions
                 .iter()
                 .filter(|version| version.classification_at(now).is_active())
                 .collect(),
-        };
-        for (index, version) in versions.iter().enumerate() {
-            if let Some(constraint) = version.version.kubelet_version_constraint.value {
-                catalog
-                    .constraints
-                    .insert(index, Constraint::parse(constraint).ok());
-            }
         }
-        catalog
     }
 
     #[must_use]
@@ -125,10 +121,22 @@ impl<'a> ProfileCatalog<'a> {
         &self.matcher.machines()[index]
     }
 
+    /// Looks up a machine type.
+    pub(crate) fn find_machine(&self, name: &str) -> Option<&'a IndexedMachineType<'a, 'a>> {
+        self.machine(name).map(|index| self.machine_at(index))
+    }
+
     /// Returns the index of an image.
     #[must_use]
     pub fn image(&self, name: &str) -> Option<usize> {
         self.images.get(name).copied()
+    }
+
+    pub(crate) fn image_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+        self.profile()
+            .machine_images
+            .iter()
+            .map(|image| *image.name)
     }
 
     /// Returns the matcher's index of an image version, by exact string match.
@@ -144,10 +152,8 @@ impl<'a> ProfileCatalog<'a> {
 
     /// Returns the matcher's indexes of all versions of an image.
     pub fn versions_of(&self, image: &str) -> impl Iterator<Item = usize> {
-        let range = self
-            .image(image)
-            .map_or(0..0, |image| self.matcher.range_of(image));
-        range.into_iter()
+        self.image(image)
+            .map_or(0..0, |image| self.matcher.range_of(image))
     }
 
     /// Looks up a volume type.
@@ -199,22 +205,20 @@ impl<'a> ProfileCatalog<'a> {
         worker: &Worker<'_>,
         image: usize,
     ) -> Vec<&'a str> {
-        let machine = self
-            .machine(*worker.machine_type)
-            .map(|index| self.machine_at(index));
-        let demand = WorkerRequirements::of(worker, *shoot.provider.provider_type);
+        let machine = self.find_machine(*worker.machine_type);
+        let requirements = WorkerRequirements::of(worker, *shoot.provider.provider_type);
         let kubelet = worker
             .kubernetes_version()
             .unwrap_or(shoot.kubernetes_version);
         let kubelet = version::Version::parse(kubelet.value);
-        let mut usable: Vec<(Option<version::Version<'a>>, &'a str)> = Vec::new();
+        let mut versions: Vec<(Option<version::Version<'a>>, &'a str)> = Vec::new();
         for index in self.matcher.range_of(image) {
             let candidate = self.version_at(index);
             let architecture = worker
                 .architecture
                 .is_some_and(|name| candidate.architectures.contains(&name));
             let is_compatible = machine.is_none_or(|machine| {
-                self.matcher.verdict_for(machine, candidate, demand) == PairVerdict::Fits
+                self.matcher.verdict_for(machine, candidate, requirements) == PairVerdict::Fits
             });
             let updates = candidate.version.in_place_updates.as_ref();
             let in_place = !worker.is_in_place()
@@ -228,11 +232,11 @@ impl<'a> ProfileCatalog<'a> {
             let is_active = self.matcher.current(index, self.now).is_active();
             if architecture && is_compatible && in_place && kubelet && is_active {
                 let name = *candidate.version.version();
-                usable.push((version::Version::parse(name), name));
+                versions.push((version::Version::parse(name), name));
             }
         }
-        usable.sort_by(|a, b| b.0.cmp(&a.0));
-        usable.into_iter().map(|(_, name)| name).collect()
+        versions.sort_by(|a, b| b.0.cmp(&a.0));
+        versions.into_iter().map(|(_, name)| name).collect()
     }
 
     /// Those of `zones` in which a machine type is unavailable, with their locations in the
@@ -270,7 +274,7 @@ impl<'a> ProfileCatalog<'a> {
 fn find_unavailable_zones<'a, 'z>(
     region: Option<&'a Region<'a>>,
     zones: impl Iterator<Item = &'z str>,
-    lacks: impl Fn(&'a crate::base::model::cloudprofile::Zone<'a>) -> Option<Span>,
+    lacks: impl Fn(&'a Zone<'a>) -> Option<Span>,
 ) -> Vec<(&'a str, Span)> {
     let Some(region) = region else {
         return Vec::new();
@@ -285,7 +289,8 @@ fn find_unavailable_zones<'a, 'z>(
     zones.filter_map(find).collect()
 }
 
-fn index_by_key<K: Ord>(keys: impl Iterator<Item = K>) -> BTreeMap<K, usize> {
+/// Maps each key to the index of its first occurrence.
+pub(super) fn index_by_key<K: Ord>(keys: impl Iterator<Item = K>) -> BTreeMap<K, usize> {
     let mut indexes = BTreeMap::new();
     for (index, key) in keys.enumerate() {
         indexes.entry(key).or_insert(index);

@@ -99,10 +99,6 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     // The wrong extension's errors would only distract from a wrong provider type.
     let has_wrong_type = (admitted.faults())
         .any(|error| matches!(error.reason, ShootErrorReason::ProviderType { .. }));
-    let catalog = match new.profile {
-        ProfileAvailability::Offer(catalog) => Some(catalog),
-        ProfileAvailability::Nothing | ProfileAvailability::Absent { .. } => None,
-    };
     let validation_request = ValidationRequest {
         new: ShootRevision {
             manifest: new.manifest,
@@ -137,13 +133,14 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         profile_config: extension.profile.and_then(|profile| profile.part),
         run_profile_check: Some(&check_profile),
     };
-    let validation = validate_in_environment(validation_request, catalog, environment);
+    let validation =
+        validate_in_environment(validation_request, new.profile.catalog(), environment);
     extension_errors.extend(reached.take());
     // A later stage may repeat a comparison, and report the same value under another path.
     let is_new = |error: &ShootError<'_>| {
         extension_errors
             .iter()
-            .all(|known| known.span != error.span)
+            .all(|reported| reported.span != error.span)
     };
     admitted
         .afterwards

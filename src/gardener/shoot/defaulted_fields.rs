@@ -52,7 +52,7 @@ pub fn list_defaulted_fields<'a>(
     stored: &Shoot<'a>,
     catalog: &ProfileCatalog<'a>,
 ) -> Vec<DefaultedField<'a>> {
-    let mut all = Vec::new();
+    let mut fields = Vec::new();
     let mut add = |worker: Option<usize>, names: &[&str], value: DefaultedValue<'a>, rule| {
         let key = |name: &&str| AnnotationStep::Key((*name).to_owned());
         let mut path = vec![AnnotationStep::Key("spec".to_owned())];
@@ -64,7 +64,7 @@ pub fn list_defaulted_fields<'a>(
             ]);
         }
         path.extend(names.iter().map(key));
-        all.push(DefaultedField {
+        fields.push(DefaultedField {
             worker,
             path,
             value,
@@ -79,14 +79,12 @@ pub fn list_defaulted_fields<'a>(
             DefaultSource::HighestSupported,
         );
     }
-    let before = written
-        .auto_update
-        .map(|auto| (*auto.kubernetes_version, *auto.machine_image_version))
-        .unwrap_or_default();
-    let after = stored
-        .auto_update
-        .map(|auto| (*auto.kubernetes_version, *auto.machine_image_version))
-        .unwrap_or_default();
+    let [before, after] = [written, stored].map(|shoot| {
+        shoot
+            .auto_update
+            .map(|auto| (*auto.kubernetes_version, *auto.machine_image_version))
+            .unwrap_or_default()
+    });
     for (name, before, after) in [
         ("kubernetesVersion", before.0, after.0),
         ("machineImageVersion", before.1, after.1),
@@ -110,7 +108,7 @@ pub fn list_defaulted_fields<'a>(
             add(Some(index), names, value, rule);
         });
     }
-    all
+    fields
 }
 
 fn list_pool_defaults<'a>(
@@ -120,11 +118,9 @@ fn list_pool_defaults<'a>(
     mut add: impl FnMut(&[&str], DefaultedValue<'a>, DefaultSource),
 ) {
     if let (None, Some(value)) = (*before.architecture, *after.architecture) {
-        let machine = catalog
-            .machine(*after.machine_type)
-            .map(|at| catalog.machine_at(at));
-        let known = machine.is_some_and(|machine| machine.architecture.is_some());
-        let rule = if known {
+        let machine = catalog.find_machine(*after.machine_type);
+        let has_architecture = machine.is_some_and(|machine| machine.architecture.is_some());
+        let rule = if has_architecture {
             DefaultSource::OfMachineType
         } else {
             DefaultSource::DefaultArchitecture
@@ -148,9 +144,9 @@ fn list_pool_defaults<'a>(
             );
         }
         if written.1 != version {
-            let at = catalog.version(*image.name, version);
-            let only_deprecated = at.is_some_and(|at| {
-                catalog.matcher.current(at, catalog.now) == Classification::Deprecated
+            let index = catalog.version(*image.name, version);
+            let only_deprecated = index.is_some_and(|index| {
+                catalog.matcher.current(index, catalog.now) == Classification::Deprecated
             });
             add(
                 &["machine", "image", "version"],

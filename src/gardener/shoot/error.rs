@@ -1,5 +1,7 @@
 //! Errors about the profile reference, versions and worker pools of a Shoot.
 
+use std::collections::BTreeMap;
+
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::CurrentClassification;
@@ -458,6 +460,24 @@ pub(super) struct ShootErrors<'a> {
 }
 
 impl<'a> ShootErrors<'a> {
+    /// Records a field error, or without an error type, a warning or a plain rejection.
+    pub(super) fn record(
+        &mut self,
+        error: Option<ErrorType>,
+        path: &Path<'_>,
+        value: Spanned<&'a str>,
+        reason: ShootErrorReason<'a>,
+    ) {
+        self.list.push(ShootError {
+            path: path.into(),
+            span: value.span,
+            error,
+            value: value.value,
+            worker: self.worker,
+            reason,
+        });
+    }
+
     pub(super) fn add(
         &mut self,
         error: ErrorType,
@@ -465,50 +485,24 @@ impl<'a> ShootErrors<'a> {
         value: Spanned<&'a str>,
         reason: ShootErrorReason<'a>,
     ) {
-        let Spanned { value, span } = value;
-        self.list.push(ShootError {
-            path: path.into(),
-            span,
-            error: Some(error),
-            value,
-            worker: self.worker,
-            reason,
-        });
+        self.record(Some(error), path, value, reason);
     }
 
     /// Runs checks that the API server does not reach, and defers their errors.
     pub(super) fn defer(&mut self, validate: impl FnOnce(&mut Self)) {
-        let mut behind = Self {
+        let mut deferred = Self {
             worker: self.worker,
             ..Self::default()
         };
-        validate(&mut behind);
-        self.later.append(&mut behind.list);
+        validate(&mut deferred);
+        self.later.append(&mut deferred.list);
     }
 
     /// All errors, with the deferred ones last.
     pub(super) fn into_all(self) -> Vec<ShootError<'a>> {
-        let mut all = self.list;
-        all.extend(self.later);
-        all
-    }
-
-    /// Records a problem that the API server accepts.
-    pub(super) fn warn(
-        &mut self,
-        path: &Path<'_>,
-        value: Spanned<&'a str>,
-        reason: ShootErrorReason<'a>,
-    ) {
-        let Spanned { value, span } = value;
-        self.list.push(ShootError {
-            path: path.into(),
-            span,
-            error: None,
-            value,
-            worker: self.worker,
-            reason,
-        });
+        let mut errors = self.list;
+        errors.extend(self.later);
+        errors
     }
 
     /// Records an error without a value.
@@ -524,14 +518,54 @@ impl<'a> ShootErrors<'a> {
 
     /// Records a rejection that has no field error. `path` tells the user where to look.
     pub(super) fn reject(&mut self, path: &Path<'_>, span: Span, reason: ShootErrorReason<'a>) {
-        self.list.push(ShootError {
-            path: path.into(),
-            span,
-            error: None,
-            value: "",
-            worker: self.worker,
-            reason,
-        });
+        self.record(None, path, Spanned::new("", span), reason);
+    }
+
+    pub(super) fn add_missing(&mut self, path: &Path<'_>, span: Span, field: MissingShootField) {
+        let reason = ShootErrorReason::Missing(field);
+        self.add_at(ErrorType::Required, path, span, reason);
+    }
+
+    /// Reports an empty value as missing.
+    pub(super) fn require(
+        &mut self,
+        path: &Path<'_>,
+        value: Spanned<&str>,
+        field: MissingShootField,
+    ) {
+        if value.is_empty() {
+            self.add_missing(path, value.span, field);
+        }
+    }
+
+    pub(super) fn require_one_of(
+        &mut self,
+        path: &Path<'_>,
+        value: Spanned<&'a str>,
+        what: EnumeratedField,
+        supported: &'static [&'static str],
+    ) {
+        if !supported.contains(&*value) {
+            let reason = ShootErrorReason::UnknownWord { what, supported };
+            self.add(ErrorType::NotSupported, path, value, reason);
+        }
+    }
+
+    /// Reports `value` if `key` is in `seen`, which maps keys to their first occurrence.
+    pub(super) fn require_unique<K: Ord>(
+        &mut self,
+        seen: &mut BTreeMap<K, Span>,
+        key: K,
+        path: &Path<'_>,
+        value: Spanned<&'a str>,
+        kind: DuplicateKind,
+    ) {
+        if let Some(first) = seen.get(&key) {
+            let reason = ShootErrorReason::Duplicate(kind, *first);
+            self.add(ErrorType::Duplicate, path, value, reason);
+        } else {
+            seen.insert(key, value.span);
+        }
     }
 }
 

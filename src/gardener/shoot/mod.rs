@@ -8,6 +8,7 @@ mod decision;
 mod defaulted_fields;
 mod defaults;
 mod error;
+pub(crate) mod fields;
 mod mutate;
 mod pipeline;
 mod pool;

@@ -7,12 +7,14 @@ use crate::base::model::path::Path;
 use crate::base::model::shoot::{Shoot, Worker, WorkerImage};
 use crate::base::model::version::Version;
 use crate::base::release::Behavior;
+use crate::base::source::Span;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, VersionPrefix, default_image_in,
 };
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::{KUBERNETES, WORKERS, read_if_set};
 use crate::gardener::shoot::request::StoredShoot;
 
 /// Used when the machine type's architecture cannot be determined.
@@ -24,14 +26,12 @@ pub(super) fn mutate<'a>(
     shoot: &mut Shoot<'a>,
     old: Option<&StoredShoot<'a>>,
     catalog: &ProfileCatalog<'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) -> Vec<ShootError<'a>> {
-    let later = default_kubernetes_versions(shoot, catalog, faults);
+    let later = default_kubernetes_versions(shoot, catalog, errors);
     for worker in &mut shoot.workers.value {
         if worker.architecture.is_none() {
-            let machine = catalog
-                .machine(*worker.machine_type)
-                .map(|at| catalog.machine_at(at));
+            let machine = catalog.find_machine(*worker.machine_type);
             worker.architecture.value = Some(
                 machine
                     .and_then(|machine| machine.architecture)
@@ -40,16 +40,20 @@ pub(super) fn mutate<'a>(
             );
         }
     }
-    let spec = Path::new("spec");
-    let provider = spec.field("provider");
-    let list = provider.field("workers");
     let provider_type = *shoot.provider.provider_type;
     for (index, worker) in shoot.workers.value.iter_mut().enumerate() {
-        faults.worker = Some(index);
-        let demand = WorkerRequirements::of(worker, provider_type);
-        default_pool_image(worker, demand, old, catalog, &list.index(index), faults);
+        errors.worker = Some(index);
+        let requirements = WorkerRequirements::of(worker, provider_type);
+        default_pool_image(
+            worker,
+            requirements,
+            old,
+            catalog,
+            &WORKERS.index(index),
+            errors,
+        );
     }
-    faults.worker = None;
+    errors.worker = None;
     later
 }
 
@@ -57,32 +61,20 @@ pub(super) fn mutate<'a>(
 fn default_kubernetes_versions<'a>(
     shoot: &mut Shoot<'a>,
     catalog: &ProfileCatalog<'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) -> Vec<ShootError<'a>> {
-    let spec = Path::new("spec");
-    let path = spec.field("kubernetes");
-    complete_in_place(
-        &mut shoot.kubernetes_version,
-        catalog,
-        &path.field("version"),
-        faults,
-    );
-    let provider = spec.field("provider");
-    let list = provider.field("workers");
+    let path = KUBERNETES.field("version");
+    complete_in_place(&mut shoot.kubernetes_version, catalog, &path, errors);
     let mut pool_errors = ShootErrors::default();
     for (index, worker) in shoot.workers.value.iter_mut().enumerate() {
         let Some(kubernetes) = worker.kubernetes.as_mut() else {
             continue;
         };
-        let Some(mut version) = kubernetes
-            .version
-            .value
-            .map(|version| Spanned::new(version, kubernetes.version.span))
-        else {
+        let Some(mut version) = read_if_set(kubernetes.version) else {
             continue;
         };
         pool_errors.worker = Some(index);
-        let path = list.index(index);
+        let path = WORKERS.index(index);
         let path = path.field("kubernetes");
         complete_in_place(
             &mut version,
@@ -93,7 +85,7 @@ fn default_kubernetes_versions<'a>(
         kubernetes.version.value = Some(*version);
     }
     let mut pool_errors = pool_errors.list.into_iter();
-    faults.list.extend(pool_errors.next());
+    errors.list.extend(pool_errors.next());
     pool_errors.collect()
 }
 
@@ -101,11 +93,11 @@ fn complete_in_place<'a>(
     version: &mut Spanned<&'a str>,
     catalog: &ProfileCatalog<'a>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     match resolve_version_prefix(**version, catalog) {
         Ok(complete) => version.value = complete,
-        Err(reason) => faults.add(Invalid, path, *version, reason),
+        Err(reason) => errors.add(Invalid, path, *version, reason),
     }
 }
 
@@ -135,22 +127,22 @@ fn resolve_version_prefix<'a>(
 
 fn default_pool_image<'a>(
     worker: &mut Worker<'a>,
-    demand: WorkerRequirements,
+    requirements: WorkerRequirements,
     old: Option<&StoredShoot<'a>>,
     catalog: &ProfileCatalog<'a>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let at = worker.image.map_or(worker.at, |image| image.at);
+    let span = worker.image.map_or(worker.at, |image| image.at);
     let old = old.and_then(|old| old.worker(*worker.name));
     let stored = old.and_then(|worker| worker.image);
     let Some(wanted) = worker.image else {
         match stored {
             Some(stored) => {
-                worker.image = Some(with_span(stored, at));
+                worker.image = Some(with_span(stored, span));
                 worker.image_config = old.and_then(|worker| worker.image_config.clone());
             }
-            None => choose_image(worker, demand, catalog, path, faults),
+            None => choose_image(worker, requirements, catalog, path, errors),
         }
         return;
     };
@@ -167,11 +159,11 @@ fn default_pool_image<'a>(
             return;
         }
     }
-    choose_image(worker, demand, catalog, path, faults);
+    choose_image(worker, requirements, catalog, path, errors);
 }
 
 /// Points a retained image at the pool, because the new manifest does not contain it.
-fn with_span(stored: WorkerImage<'_>, at: crate::base::source::Span) -> WorkerImage<'_> {
+fn with_span(stored: WorkerImage<'_>, at: Span) -> WorkerImage<'_> {
     WorkerImage {
         at,
         name: Spanned::new(*stored.name, at),
@@ -181,10 +173,10 @@ fn with_span(stored: WorkerImage<'_>, at: crate::base::source::Span) -> WorkerIm
 
 fn choose_image<'a>(
     worker: &mut Worker<'a>,
-    demand: WorkerRequirements,
+    requirements: WorkerRequirements,
     catalog: &ProfileCatalog<'a>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     let written = worker.image;
     let wanted = ImageRequest {
@@ -192,11 +184,9 @@ fn choose_image<'a>(
         version: written.and_then(|image| *image.version),
         architecture: worker.architecture.unwrap_or_default(),
         in_place: worker.is_in_place(),
-        demand: Some(demand),
+        demand: Some(requirements),
     };
-    let machine = catalog
-        .machine(*worker.machine_type)
-        .map(|at| catalog.machine_at(at));
+    let machine = catalog.find_machine(*worker.machine_type);
     match default_image_in(
         catalog.release,
         catalog.matcher,
@@ -234,7 +224,7 @@ fn choose_image<'a>(
                 (_, Some(name)) => (*name, name.span),
                 _ => ("", worker.at),
             };
-            faults.add(
+            errors.add(
                 Invalid,
                 path,
                 Spanned::new(value, span),

@@ -1,11 +1,12 @@
 //! Runs the API server's stages in order: defaulting, mutation, preparation of the profile
 //! reference, static validation and admission.
 
-use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
+use crate::base::release::GardenerRelease;
 use crate::gardener::shoot::admission;
-use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::error::{PoolSkipReason, ShootError, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::WORKERS;
 use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest, StoredShoot};
 use crate::gardener::shoot::statics;
 use crate::gardener::shoot::{apply_defaults, mutate, profile_switch, reference};
@@ -29,58 +30,6 @@ pub struct AdmittedShoot<'a> {
 }
 
 impl<'a> AdmittedShoot<'a> {
-    /// Validates a partly defaulted Shoot that the mutator has rejected.
-    fn validate_after_failed_mutation(
-        &mut self,
-        catalog: &ProfileCatalog<'a>,
-        old: Option<&StoredShoot<'a>>,
-        request: ShootRequest<'_, 'a>,
-        is_update: bool,
-    ) {
-        let mut shoot = self.shoot.clone();
-        reference::synchronize_fields(&mut shoot, old.map(|old| &old.shoot));
-        let mut faults = ShootErrors::default();
-        statics::validate(
-            &shoot,
-            statics::StaticContext {
-                old,
-                is_update,
-                gates: request.gates,
-                release: request.release(),
-                filled: true,
-            },
-            &mut faults,
-        );
-        let before = faults.list.len();
-        if let (Some(old), Some((_, profile))) = (old, request.old) {
-            profile_switch::validate_profile_switch(
-                (&shoot, request.profile),
-                (&old.shoot, profile),
-                &mut faults,
-            );
-        }
-        let context = admission::AdmissionContext {
-            offer: catalog,
-            old,
-        };
-        self.unjudged = if faults.list.len() > before {
-            Some(PoolSkipReason::Move)
-        } else {
-            admission::validate(&shoot, context, &mut faults).err()
-        };
-        if let Some(why) = self.unjudged {
-            continue_admission(&shoot, context, why, &mut faults);
-        }
-        if self
-            .mutation
-            .iter()
-            .any(|fault| is_control_plane_version_error(fault))
-        {
-            self.unjudged = Some(PoolSkipReason::KubernetesVersion);
-        }
-        self.add_deferred(faults.into_all());
-    }
-
     /// Adds deferred errors, except those that merely follow from an earlier error.
     fn add_deferred(&mut self, later: Vec<ShootError<'a>>) {
         let unreadable = self
@@ -88,17 +37,17 @@ impl<'a> AdmittedShoot<'a> {
             .iter()
             .chain(&self.admission)
             .any(is_control_plane_version_error);
-        for fault in later {
+        for error in later {
             let is_about_version = matches!(
-                fault.reason,
+                error.reason,
                 ShootErrorReason::Skew { .. }
                     | ShootErrorReason::UnreadableVersion
                     | ShootErrorReason::UnreadableControlPlane
                     | ShootErrorReason::KubernetesStep { .. }
             );
-            let known = self.faults().any(|other| follows_from(&fault, other));
-            if !(is_about_version && unreadable || known) {
-                self.afterwards.push(fault);
+            let is_consequence = self.faults().any(|other| follows_from(&error, other));
+            if !(is_about_version && unreadable || is_consequence) {
+                self.afterwards.push(error);
             }
         }
     }
@@ -107,7 +56,7 @@ impl<'a> AdmittedShoot<'a> {
     #[must_use]
     pub fn knows_region(&self) -> bool {
         let is_unknown =
-            |fault: &ShootError<'_>| matches!(fault.reason, ShootErrorReason::UnknownRegion(_));
+            |error: &ShootError<'_>| matches!(error.reason, ShootErrorReason::UnknownRegion(_));
         !self.shoot.region.is_empty() && !self.faults().any(is_unknown)
     }
 
@@ -115,12 +64,12 @@ impl<'a> AdmittedShoot<'a> {
     /// of profile paths.
     pub fn keep_parts(&mut self, is_read: impl Fn(&[&'static str]) -> bool) {
         self.statics.clear();
-        for faults in [
+        for errors in [
             &mut self.mutation,
             &mut self.admission,
             &mut self.afterwards,
         ] {
-            faults.retain(|fault| fault.reason.parts().is_some_and(&is_read));
+            errors.retain(|error| error.reason.parts().is_some_and(&is_read));
         }
         if self.mutation.is_empty() && self.admission.is_empty() {
             self.admission = std::mem::take(&mut self.afterwards);
@@ -145,6 +94,7 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
         .old
         .map(|(old, profile)| default_shoot(old, profile));
     let old = stored.as_ref();
+    // A caller passes an exported Shoot as its own old object, which is not an update.
     let is_update = request
         .old
         .is_some_and(|(old, _)| !std::ptr::eq(old, written));
@@ -157,13 +107,10 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
         reject_worker_removal(&shoot, &mut mutation);
     }
     // The mutator applies no defaults after the errors above.
-    let catalog = if let (ProfileAvailability::Offer(catalog), true) =
-        (request.profile, mutation.list.is_empty())
-    {
-        Some(catalog)
-    } else {
-        None
-    };
+    let catalog = request
+        .profile
+        .catalog()
+        .filter(|_| mutation.list.is_empty());
     let afterwards = catalog.map_or_else(Vec::new, |catalog| {
         mutate::mutate(&mut shoot, old, catalog, &mut mutation)
     });
@@ -178,67 +125,79 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
         unjudged: skipped,
     };
     if admitted.mutation.is_empty() {
-        let shoot = &mut admitted.shoot;
-        reference::synchronize_fields(shoot, old.map(|old| &old.shoot));
-        let mut faults = ShootErrors::default();
-        let filled = !matches!(request.profile, ProfileAvailability::Absent { .. });
-        statics::validate(
-            shoot,
-            statics::StaticContext {
-                old,
-                is_update,
-                gates: request.gates,
-                release: request.release(),
-                filled,
-            },
-            &mut faults,
-        );
-        admitted.statics = faults.list;
-        let mut faults = ShootErrors::default();
-        if let (Some(old), Some((_, profile))) = (old, request.old) {
-            profile_switch::validate_profile_switch(
-                (shoot, request.profile),
-                (&old.shoot, profile),
-                &mut faults,
-            );
-        }
-        admitted.unjudged = match request.profile {
-            _ if !faults.list.is_empty() => Some(PoolSkipReason::Move),
-            ProfileAvailability::Offer(catalog) => admission::validate(
-                shoot,
-                admission::AdmissionContext {
-                    offer: catalog,
-                    old,
-                },
-                &mut faults,
-            )
-            .err(),
-            ProfileAvailability::Nothing | ProfileAvailability::Absent { .. } => {
-                Some(PoolSkipReason::Profile)
-            }
+        let errors = validate_defaulted(&mut admitted.shoot, old, request, is_update);
+        admitted.statics = errors.statics;
+        admitted.admission = errors.admission;
+        admitted.unjudged = errors.skipped;
+        admitted.add_deferred(errors.deferred);
+    } else if catalog.is_some() {
+        // The mutator ends the request, so all errors in the partly defaulted Shoot are deferred.
+        let errors = validate_defaulted(&mut admitted.shoot.clone(), old, request, is_update);
+        admitted.unjudged = if admitted.mutation.iter().any(is_control_plane_version_error) {
+            Some(PoolSkipReason::KubernetesVersion)
+        } else {
+            errors.skipped
         };
-        admitted.admission = faults.list;
-        let mut later = ShootErrors {
-            list: faults.later,
-            ..ShootErrors::default()
-        };
-        if let (Some(catalog), Some(why)) = (catalog, admitted.unjudged) {
-            continue_admission(
-                shoot,
-                admission::AdmissionContext {
-                    offer: catalog,
-                    old,
-                },
-                why,
-                &mut later,
-            );
-        }
-        admitted.add_deferred(later.into_all());
-    } else if let Some(catalog) = catalog {
-        admitted.validate_after_failed_mutation(catalog, old, request, is_update);
+        let stages = [errors.statics, errors.admission, errors.deferred];
+        admitted.add_deferred(stages.into_iter().flatten().collect());
     }
     admitted.old = stored;
     admitted
+}
+
+/// The errors of the stages that follow mutation.
+struct StageErrors<'a> {
+    statics: Vec<ShootError<'a>>,
+    admission: Vec<ShootError<'a>>,
+    /// The errors that admission does not reach.
+    deferred: Vec<ShootError<'a>>,
+    skipped: Option<PoolSkipReason>,
+}
+
+/// Prepares the profile reference, then runs static validation and admission.
+fn validate_defaulted<'a>(
+    shoot: &mut Shoot<'a>,
+    old: Option<&StoredShoot<'a>>,
+    request: ShootRequest<'_, 'a>,
+    is_update: bool,
+) -> StageErrors<'a> {
+    reference::synchronize_fields(shoot, old.map(|old| &old.shoot));
+    let catalog = request.profile.catalog();
+    let context = statics::StaticContext {
+        old,
+        is_update,
+        gates: request.gates,
+        // The checks that depend on the release also need the profile.
+        release: catalog.map_or(GardenerRelease::NEWEST, |catalog| catalog.release),
+        is_defaulted: !matches!(request.profile, ProfileAvailability::Absent { .. }),
+    };
+    let mut static_errors = ShootErrors::default();
+    statics::validate(shoot, context, &mut static_errors);
+
+    let mut errors = ShootErrors::default();
+    if let (Some(old), Some((_, profile))) = (old, request.old) {
+        profile_switch::validate_profile_switch(
+            (shoot, request.profile),
+            (&old.shoot, profile),
+            &mut errors,
+        );
+    }
+    let context = catalog.map(|catalog| admission::AdmissionContext { catalog, old });
+    let skipped = match context {
+        _ if !errors.list.is_empty() => Some(PoolSkipReason::Move),
+        Some(context) => admission::validate(shoot, context, &mut errors).err(),
+        None => Some(PoolSkipReason::Profile),
+    };
+    let admission = std::mem::take(&mut errors.list);
+    if let (Some(context), Some(reason)) = (context, skipped) {
+        continue_admission(shoot, context, reason, &mut errors);
+    }
+    StageErrors {
+        statics: static_errors.list,
+        admission,
+        deferred: errors.into_all(),
+        skipped,
+    }
 }
 
 /// Continues past the point where admission stops. A profile with none of the Shoot's machine types
@@ -246,25 +205,25 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
 fn continue_admission<'a>(
     shoot: &Shoot<'a>,
     context: admission::AdmissionContext<'_, 'a>,
-    why: PoolSkipReason,
-    faults: &mut ShootErrors<'a>,
+    reason: PoolSkipReason,
+    errors: &mut ShootErrors<'a>,
 ) {
     let is_plausible_profile = || {
         shoot
             .workers
             .iter()
-            .any(|worker| context.offer.machine(*worker.machine_type).is_some())
+            .any(|worker| context.catalog.machine(*worker.machine_type).is_some())
     };
-    match why {
+    match reason {
         PoolSkipReason::Move if is_plausible_profile() => {
-            if let Err(why) = admission::validate(shoot, context, faults) {
-                continue_admission(shoot, context, why, faults);
+            if let Err(reason) = admission::validate(shoot, context, errors) {
+                continue_admission(shoot, context, reason, errors);
             }
         }
         PoolSkipReason::ProviderType if is_plausible_profile() => {
-            admission::validate_pools(shoot, context, faults);
+            admission::validate_pools(shoot, context, errors);
         }
-        PoolSkipReason::KubernetesVersion => admission::validate_pools(shoot, context, faults),
+        PoolSkipReason::KubernetesVersion => admission::validate_pools(shoot, context, errors),
         PoolSkipReason::Move
         | PoolSkipReason::ProviderType
         | PoolSkipReason::Mutator
@@ -273,23 +232,23 @@ fn continue_admission<'a>(
 }
 
 /// Whether an error is about the control plane version.
-fn is_control_plane_version_error(fault: &ShootError<'_>) -> bool {
+fn is_control_plane_version_error(error: &ShootError<'_>) -> bool {
     matches!(
-        fault.reason,
+        error.reason,
         ShootErrorReason::NoKubernetesVersion { .. } | ShootErrorReason::UnreadableControlPlane
-    ) && fault.worker.is_none()
+    ) && error.worker.is_none()
 }
 
-/// Whether `fault` repeats `other` or is caused by it.
-fn follows_from(fault: &ShootError<'_>, other: &ShootError<'_>) -> bool {
-    let below = |path: &FieldPath| fault.path.below(path).is_some();
+/// Whether `error` repeats `other` or is caused by it.
+fn follows_from(error: &ShootError<'_>, other: &ShootError<'_>) -> bool {
+    let below = |path: &FieldPath| error.path.below(path).is_some();
     match other.reason {
         // Defaulting failed, so the image version is still missing or partial.
         ShootErrorReason::NoImage(_) => below(&other.path.clone().field("machine").field("image")),
         ShootErrorReason::NoKubernetesVersion { .. } | ShootErrorReason::UnreadableControlPlane => {
             below(&other.path)
         }
-        _ => fault.path == other.path && fault.error == other.error,
+        _ => error.path == other.path && error.error == other.error,
     }
 }
 
@@ -301,24 +260,22 @@ pub fn default_shoot<'a>(
 ) -> StoredShoot<'a> {
     let mut shoot = written.clone();
     apply_defaults(&mut shoot);
-    let mut faults = ShootErrors::default();
-    reference::check_resolvable(&shoot, false, &mut faults);
+    let mut errors = ShootErrors::default();
+    reference::check_resolvable(&shoot, false, &mut errors);
     if let ProfileAvailability::Offer(catalog) = profile {
-        mutate::mutate(&mut shoot, None, catalog, &mut faults);
+        mutate::mutate(&mut shoot, None, catalog, &mut errors);
     }
     reference::synchronize_fields(&mut shoot, None);
-    let admitted = faults.list.is_empty() && !matches!(profile, ProfileAvailability::Absent { .. });
+    let admitted = errors.list.is_empty() && !matches!(profile, ProfileAvailability::Absent { .. });
     StoredShoot::new(shoot, admitted)
 }
 
 /// The mutator crashes when all workers are removed, unless `sshAccess` is set. It does not run at
 /// all without a profile reference.
-fn reject_worker_removal<'a>(shoot: &Shoot<'a>, faults: &mut ShootErrors<'a>) {
+fn reject_worker_removal<'a>(shoot: &Shoot<'a>, errors: &mut ShootErrors<'a>) {
     if !shoot.provider.has_ssh_access && shoot.profile().is_some() {
-        let spec = Path::new("spec");
-        let path = spec.field("provider");
-        faults.reject(
-            &path.field("workers"),
+        errors.reject(
+            &WORKERS,
             shoot.workers.span,
             ShootErrorReason::WorkersComeOrGo {
                 now: false,

@@ -2,11 +2,12 @@
 //! (`docs/gardener/shoot.md#admission-of-updates`). Cluster-wide fields are not checked.
 
 use crate::base::model::quantity::Quantity;
-use crate::base::model::shoot::{KubeletReservations, Worker, WorkerCri};
+use crate::base::model::shoot::{Worker, WorkerCri};
 use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::shoot::admission;
+use crate::gardener::shoot::admission::{AdmissionContext, PoolAdmission, PoolKubelet};
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::error::{ShootError, ShootErrors};
+use crate::gardener::shoot::fields::WORKERS;
 use crate::gardener::shoot::request::StoredShoot;
 
 /// A worker pool with its effective kubelet settings.
@@ -14,7 +15,7 @@ use crate::gardener::shoot::request::StoredShoot;
 pub struct StandalonePool<'s, 'a> {
     stored: &'s StoredShoot<'a>,
     pub worker: &'s Worker<'a>,
-    kubelet: Option<&'s KubeletReservations>,
+    kubelet: PoolKubelet<'s>,
 }
 
 /// A cache key: pools with equal keys get the same admission result.
@@ -40,23 +41,11 @@ pub struct PoolAdmissionKey<'a> {
 impl<'s, 'a> StandalonePool<'s, 'a> {
     /// Iterates over the pools of a Shoot.
     pub fn all(stored: &'s StoredShoot<'a>) -> impl Iterator<Item = Self> {
-        // Admission carries a pool's kubelet settings over to later pools that have none.
-        stored
-            .shoot
-            .workers
-            .iter()
-            .scan(stored.shoot.kubelet.as_deref(), move |kubelet, worker| {
-                *kubelet = worker
-                    .kubernetes
-                    .as_ref()
-                    .and_then(|kubernetes| kubernetes.kubelet.as_ref())
-                    .or(*kubelet);
-                Some(Self {
-                    stored,
-                    worker,
-                    kubelet: *kubelet,
-                })
-            })
+        PoolKubelet::for_pools(&stored.shoot).map(move |(worker, kubelet)| Self {
+            stored,
+            worker,
+            kubelet,
+        })
     }
 
     #[must_use]
@@ -67,7 +56,10 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
             let runtimes = cri.container_runtimes.iter();
             runtimes.map(|runtime| *runtime.runtime_type).collect()
         };
-        let reserved = self.kubelet.filter(|_| worker.kubernetes.is_some());
+        let reserved = self
+            .kubelet
+            .settings
+            .filter(|_| worker.kubernetes.is_some());
         PoolAdmissionKey {
             region: *shoot.region,
             kubernetes: (
@@ -84,10 +76,10 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
             reserved: reserved.map(|kubelet| {
                 [&kubelet.reserved_cpu, &kubelet.reserved_memory].map(|amount| amount.value.clone())
             }),
-            is_cluster_wide: worker.kubernetes.as_ref().map(|_| {
-                self.kubelet.map(std::ptr::from_ref)
-                    == shoot.kubelet.as_deref().map(std::ptr::from_ref)
-            }),
+            is_cluster_wide: worker
+                .kubernetes
+                .is_some()
+                .then_some(self.kubelet.is_cluster_wide),
             demand: WorkerRequirements::of(worker, *shoot.provider.provider_type),
         }
     }
@@ -96,14 +88,16 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
     /// new.
     #[must_use]
     pub fn faults(&self, catalog: &ProfileCatalog<'a>, unchanged: bool) -> Vec<ShootError<'a>> {
-        let mut faults = ShootErrors::default();
-        admission::validate_single_pool(
-            self.stored,
-            (self.worker, self.kubelet),
-            catalog,
-            unchanged,
-            &mut faults,
-        );
-        faults.list
+        let mut errors = ShootErrors::default();
+        let old = unchanged.then_some(self.stored);
+        let pool = PoolAdmission {
+            shoot: &self.stored.shoot,
+            worker: self.worker,
+            old: unchanged.then_some(self.worker),
+            kubelet: self.kubelet,
+            context: AdmissionContext { catalog, old },
+        };
+        pool.validate(&WORKERS, &mut errors);
+        errors.list
     }
 }

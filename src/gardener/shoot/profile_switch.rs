@@ -1,9 +1,9 @@
 //! Validates a switch to a different profile (`docs/gardener/changes.md#switching-profiles`).
 
 use crate::base::model::object::ObjectKind;
-use crate::base::model::path::Path;
 use crate::base::model::shoot::{ProfileReference, Shoot};
 use crate::gardener::shoot::error::{ProfileSwitchError, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::SPEC;
 use crate::gardener::shoot::request::ProfileAvailability;
 
 /// The CloudProfile that a reference resolves to, directly or as a parent.
@@ -21,7 +21,7 @@ enum RootProfile<'a> {
 pub(super) fn validate_profile_switch<'a>(
     (shoot, new): (&Shoot<'a>, ProfileAvailability<'_, 'a>),
     (old, old_profile): (&Shoot<'a>, ProfileAvailability<'_, 'a>),
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     let (Some(reference), Some(old_reference)) = (shoot.profile(), old.profile()) else {
         return;
@@ -31,10 +31,9 @@ pub(super) fn validate_profile_switch<'a>(
     {
         return;
     }
-    let spec = Path::new("spec");
-    let path = spec.field("cloudProfile");
+    let path = SPEC.field("cloudProfile");
     let mut reject =
-        |fault| faults.reject(&path, reference.name.span, ShootErrorReason::Move(fault));
+        |error| errors.reject(&path, reference.name.span, ShootErrorReason::Move(error));
     match (
         find_root_profile(&old_reference, old_profile),
         find_root_profile(&reference, new),
@@ -93,9 +92,9 @@ pub(super) fn validate_profile_switch<'a>(
 
 fn find_root_profile<'a>(
     reference: &ProfileReference<'a>,
-    known: ProfileAvailability<'_, 'a>,
+    profile: ProfileAvailability<'_, 'a>,
 ) -> RootProfile<'a> {
-    match (reference.object_kind(), known) {
+    match (reference.object_kind(), profile) {
         (_, ProfileAvailability::Offer(catalog)) => RootProfile::Of(catalog.identity.family),
         (Some(ObjectKind::CloudProfile), _) if !reference.name.is_empty() => {
             RootProfile::Of(*reference.name)

@@ -1,23 +1,21 @@
 //! Validates and normalizes the profile reference (`docs/gardener/shoot.md#which-profile`).
 
 use crate::base::finding::ErrorType::{Forbidden, Required};
-
 use crate::base::model::cursor::Spanned;
 use crate::base::model::normalised;
-use crate::base::model::path::Path;
 use crate::base::model::shoot::{ProfileReference, Shoot};
 use crate::gardener::shoot::error::{ProfileReferenceError, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::{SPEC, read_if_set};
 
 /// The default for `cloudProfile.kind`.
 const CLOUD_PROFILE: &str = "CloudProfile";
 
 /// Reports a reference that the mutator cannot resolve.
-pub(super) fn check_resolvable<'a>(shoot: &Shoot<'a>, create: bool, faults: &mut ShootErrors<'a>) {
-    let spec = Path::new("spec");
+pub(super) fn check_resolvable<'a>(shoot: &Shoot<'a>, create: bool, errors: &mut ShootErrors<'a>) {
     let by_name = shoot.cloud_profile_name;
     if create && shoot.cloud_profile.is_some() && by_name.is_some_and(|name| !name.is_empty()) {
-        return faults.reject(
-            &spec.field("cloudProfileName"),
+        return errors.reject(
+            &SPEC.field("cloudProfileName"),
             by_name.span,
             ShootErrorReason::Reference(ProfileReferenceError::Both),
         );
@@ -25,15 +23,15 @@ pub(super) fn check_resolvable<'a>(shoot: &Shoot<'a>, create: bool, faults: &mut
     let Some(reference) = shoot.profile() else {
         return;
     };
-    let path = spec.field("cloudProfile");
+    let path = SPEC.field("cloudProfile");
     if reference.object_kind().is_none() {
-        faults.reject(
+        errors.reject(
             &path.field("kind"),
             reference.kind.span,
             ShootErrorReason::Reference(ProfileReferenceError::Kind),
         );
     } else if reference.name.is_empty() {
-        faults.reject(
+        errors.reject(
             &path.field("name"),
             reference.name.span,
             ShootErrorReason::Reference(ProfileReferenceError::NoName),
@@ -75,36 +73,31 @@ pub(super) fn synchronize_fields<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'
 }
 
 /// Static validation of the reference. On update, the API server reports each error twice.
-pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut ShootErrors<'a>) {
-    let spec = Path::new("spec");
-    let retired = shoot.cloud_profile_name.is_some() && major_minor(shoot) >= Some((1, 34));
-    let by_name = shoot
-        .cloud_profile_name
-        .value
-        .filter(|_| retired)
-        .map(|name| Spanned::new(name, shoot.cloud_profile_name.span));
+pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, errors: &mut ShootErrors<'a>) {
+    let by_name =
+        read_if_set(shoot.cloud_profile_name).filter(|_| major_minor(shoot) >= Some((1, 34)));
     for _ in 0..=usize::from(update) {
         if shoot
             .profile()
             .is_none_or(|profile| profile.name.is_empty())
         {
-            let at = shoot
+            let span = shoot
                 .cloud_profile
                 .map_or(by_name.map_or(shoot.at, |name| name.span), |profile| {
                     profile.at
                 });
             let reason = ShootErrorReason::NoProfile { retired: false };
-            faults.add_at(
+            errors.add_at(
                 Required,
-                &spec.field("cloudProfile").field("name"),
-                at,
+                &SPEC.field("cloudProfile").field("name"),
+                span,
                 reason,
             );
         }
         if let Some(name) = by_name {
-            faults.add(
+            errors.add(
                 Forbidden,
-                &spec.field("cloudProfileName"),
+                &SPEC.field("cloudProfileName"),
                 name,
                 ShootErrorReason::RetiredProfileName,
             );

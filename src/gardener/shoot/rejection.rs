@@ -93,10 +93,7 @@ pub(crate) fn find_unavailable_entries<'a>(
     shoot: &Shoot<'a>,
     catalog: &ProfileCatalog<'a>,
 ) -> Vec<Rejection<'a>> {
-    let context = AdmissionContext {
-        offer: catalog,
-        old: None,
-    };
+    let context = AdmissionContext { catalog, old: None };
     let mut errors = ShootErrors::default();
     if admission::validate(shoot, context, &mut errors).is_err() {
         admission::validate_pools(shoot, context, &mut errors);

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::release::GardenerRelease;
-use crate::gardener::shoot::catalog::ProfileCatalog;
+use crate::gardener::shoot::catalog::{ProfileCatalog, index_by_key};
 
 /// The result of resolving a Shoot's profile reference.
 #[derive(Clone, Copy, Debug)]
@@ -20,6 +19,15 @@ pub enum ProfileAvailability<'o, 'a> {
     Offer(&'o ProfileCatalog<'a>),
 }
 
+impl<'o, 'a> ProfileAvailability<'o, 'a> {
+    pub(super) fn catalog(self) -> Option<&'o ProfileCatalog<'a>> {
+        match self {
+            Self::Offer(catalog) => Some(catalog),
+            Self::Nothing | Self::Absent { .. } => None,
+        }
+    }
+}
+
 /// Everything that admission needs besides the Shoot.
 #[derive(Clone, Copy, Debug)]
 pub struct ShootRequest<'o, 'a> {
@@ -30,18 +38,6 @@ pub struct ShootRequest<'o, 'a> {
     /// Whether the Shoot is known to be new.
     pub create: bool,
     pub gates: Gates,
-}
-
-impl ShootRequest<'_, '_> {
-    /// The release that admits the Shoot. The checks that depend on it need the profile.
-    pub(super) fn release(&self) -> GardenerRelease {
-        match self.profile {
-            ProfileAvailability::Offer(catalog) => catalog.release,
-            ProfileAvailability::Nothing | ProfileAvailability::Absent { .. } => {
-                GardenerRelease::NEWEST
-            }
-        }
-    }
 }
 
 /// An old Shoot, defaulted as on create against its own profile.
@@ -55,10 +51,7 @@ pub struct StoredShoot<'a> {
 
 impl<'a> StoredShoot<'a> {
     pub(super) fn new(shoot: Shoot<'a>, admitted: bool) -> Self {
-        let mut by_name = BTreeMap::new();
-        for (at, worker) in shoot.workers.iter().enumerate() {
-            by_name.entry(*worker.name).or_insert(at);
-        }
+        let by_name = index_by_key(shoot.workers.iter().map(|worker| *worker.name));
         Self {
             shoot,
             admitted,
@@ -71,6 +64,6 @@ impl<'a> StoredShoot<'a> {
     pub fn worker(&self, name: &str) -> Option<&Worker<'a>> {
         self.by_name
             .get(name)
-            .and_then(|at| self.shoot.workers.get(*at))
+            .and_then(|index| self.shoot.workers.get(*index))
     }
 }

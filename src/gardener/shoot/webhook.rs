@@ -44,55 +44,36 @@ pub(super) fn run_profile_check<'a>(
     let Some(rejected_pools) = find_rejected_pools(admitted) else {
         return Vec::new();
     };
-    let WebhookProfile {
-        profile,
-        is_merged,
-        part,
-        ..
-    } = profile;
-    let old = admitted.old.as_ref().map(|old| &old.shoot);
-    let mut faults = shoots::ShootWebhookErrors::default();
-    check(
-        &shoots::ShootWebhookRequest {
-            shoot: &admitted.shoot,
-            old,
-            profile,
-            is_merged,
-            part,
-        },
-        &mut faults,
-    );
-    let found = faults.into_found().into_iter().filter(|fault| {
-        fault
-            .worker
-            .is_none_or(|worker| !rejected_pools.contains(&worker))
-    });
-    let as_fault = |fault: shoots::ShootWebhookError<'a>| {
-        let shoots::ShootWebhookError {
-            field,
-            span,
-            error,
-            value,
-            worker,
-            what,
-        } = fault;
-        ShootError {
-            path: field,
-            span,
-            error,
-            value,
-            worker,
-            reason: ShootErrorReason::Webhook(what),
-        }
+    let request = shoots::ShootWebhookRequest {
+        shoot: &admitted.shoot,
+        old: admitted.old.as_ref().map(|old| &old.shoot),
+        profile: profile.profile,
+        is_merged: profile.is_merged,
+        part: profile.part,
     };
-    found.map(as_fault).collect()
+    let mut errors = shoots::ShootWebhookErrors::default();
+    check(&request, &mut errors);
+    let is_rejected = |pool| rejected_pools.contains(&pool);
+    errors
+        .into_found()
+        .into_iter()
+        .filter(|error| !error.worker.is_some_and(is_rejected))
+        .map(|error| ShootError {
+            path: error.field,
+            span: error.span,
+            error: error.error,
+            value: error.value,
+            worker: error.worker,
+            reason: ShootErrorReason::Webhook(error.what),
+        })
+        .collect()
 }
 
 /// The indexes of the pools that admission rejects, or `None` if the webhook checks are skipped.
 pub(super) fn find_rejected_pools(admitted: &AdmittedShoot<'_>) -> Option<BTreeSet<usize>> {
-    let ends = |fault: &ShootError<'_>| {
+    let ends = |error: &ShootError<'_>| {
         matches!(
-            fault.reason,
+            error.reason,
             ShootErrorReason::Move(_)
                 | ShootErrorReason::UnknownRegion(_)
                 | ShootErrorReason::ProviderType { .. }
@@ -107,5 +88,5 @@ pub(super) fn find_rejected_pools(admitted: &AdmittedShoot<'_>) -> Option<BTreeS
         .iter()
         .chain(&admitted.admission)
         .chain(&admitted.afterwards);
-    Some(by_profile.filter_map(|fault| fault.worker).collect())
+    Some(by_profile.filter_map(|error| error.worker).collect())
 }

@@ -2,7 +2,6 @@
 
 use crate::base::finding::ErrorType::{Invalid, NotSupported};
 use crate::base::model::constraint::Operator;
-use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::normalised::cmp_normalised;
 use crate::base::model::path::Path;
@@ -12,29 +11,30 @@ use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::shoot::admission::pool::PoolAdmission;
 use crate::gardener::shoot::admission::{MAX_LISTED, kubelet_version};
 use crate::gardener::shoot::error::{ImageCause, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::read_or_empty;
 
 impl<'a> PoolAdmission<'_, 'a> {
     /// Validates the image and its capabilities. `path` is that of `machine`.
-    pub(super) fn validate_image(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    pub(super) fn validate_image(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
         let Some(image) = self.worker.image else {
             return;
         };
-        let catalog = self.context.offer;
+        let catalog = self.context.catalog;
         let at_type = path.field("type");
-        let before = faults.list.len();
-        self.validate_image_version(path, true, faults);
-        if faults.list.len() > before || catalog.matcher.vocabulary().is_empty() {
+        let before = errors.list.len();
+        self.validate_image_version(path, true, errors);
+        if errors.list.len() > before || catalog.matcher.vocabulary().is_empty() {
             return;
         }
         // Only an unchanged machine type can be missing from the profile at this point.
         let Some(machine) = catalog.machine(*self.worker.machine_type) else {
-            return faults.reject(
+            return errors.reject(
                 &at_type,
                 self.worker.machine_type.span,
                 ShootErrorReason::LostMachineType,
             );
         };
-        let written = Spanned::new(image.version.unwrap_or_default(), image.version.span);
+        let written = read_or_empty(image.version);
         if let Some(version) = catalog.version(*image.name, *written)
             && !catalog
                 .matcher
@@ -45,7 +45,7 @@ impl<'a> PoolAdmission<'_, 'a> {
                 )
                 .compatible
         {
-            faults.add(
+            errors.add(
                 Invalid,
                 &path.field("image").field("version"),
                 written,
@@ -60,51 +60,51 @@ impl<'a> PoolAdmission<'_, 'a> {
         self,
         path: &Path<'_>,
         certain: bool,
-        faults: &mut ShootErrors<'a>,
+        errors: &mut ShootErrors<'a>,
     ) {
         let Some(image) = self.worker.image else {
             return;
         };
-        let catalog = self.context.offer;
+        if self.same_architecture() && self.same_image() {
+            return;
+        }
+        let catalog = self.context.catalog;
         let path = path.field("image");
         let at_version = path.field("version");
-        let written = Spanned::new(image.version.unwrap_or_default(), image.version.span);
-        let causes = |at: usize| {
-            let mut causes = self.image_causes(at);
+        let written = read_or_empty(image.version);
+        let causes = |index: usize| {
+            let mut causes = self.image_causes(index);
             causes.retain(|cause| certain || !matches!(cause, ImageCause::Architecture { .. }));
             causes
         };
-        let version = catalog.version(*image.name, *written);
-        if !(self.same_architecture() && self.same_image()) {
-            let Some(version) = version else {
-                let usable = catalog
-                    .versions_of(*image.name)
-                    .filter(|at| causes(*at).is_empty());
-                let supported = usable
-                    .map(|at| *catalog.version_at(at).version.version())
-                    .take(MAX_LISTED)
-                    .collect();
-                let known = catalog.image(*image.name).is_some();
-                return faults.add(
-                    NotSupported,
-                    &at_version,
-                    written,
-                    ShootErrorReason::UnknownImage {
-                        image: *image.name,
-                        known,
-                        supported,
-                    },
-                );
-            };
-            let causes = causes(version);
-            if !causes.is_empty() {
-                faults.add(
-                    Invalid,
-                    &path,
-                    written,
-                    ShootErrorReason::UnfitImage { version, causes },
-                );
-            }
+        let Some(version) = catalog.version(*image.name, *written) else {
+            let usable_versions = catalog
+                .versions_of(*image.name)
+                .filter(|index| causes(*index).is_empty());
+            let supported = usable_versions
+                .map(|index| *catalog.version_at(index).version.version())
+                .take(MAX_LISTED)
+                .collect();
+            let known = catalog.image(*image.name).is_some();
+            return errors.add(
+                NotSupported,
+                &at_version,
+                written,
+                ShootErrorReason::UnknownImage {
+                    image: *image.name,
+                    known,
+                    supported,
+                },
+            );
+        };
+        let causes = causes(version);
+        if !causes.is_empty() {
+            errors.add(
+                Invalid,
+                &path,
+                written,
+                ShootErrorReason::UnfitImage { version, causes },
+            );
         }
     }
 
@@ -130,12 +130,12 @@ impl<'a> PoolAdmission<'_, 'a> {
         self.old.is_some_and(same)
     }
 
-    fn image_causes(self, at: usize) -> Vec<ImageCause<'a>> {
-        let catalog = self.context.offer;
-        let version = catalog.version_at(at);
+    fn image_causes(self, index: usize) -> Vec<ImageCause<'a>> {
+        let catalog = self.context.catalog;
+        let version = catalog.version_at(index);
         let name = *version.version.version();
         let mut causes = Vec::new();
-        let state = catalog.matcher.current(at, catalog.now);
+        let state = catalog.matcher.current(index, catalog.now);
         let current = self.old.map(|old| {
             old.image
                 .and_then(|image| *image.version)
@@ -173,30 +173,30 @@ impl<'a> PoolAdmission<'_, 'a> {
     }
 
     /// Checks container runtimes and the kubelet constraint, once machine type and image are valid.
-    pub(super) fn validate_runtime(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    pub(super) fn validate_runtime(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
         let Some(image) = self.worker.image else {
             return;
         };
-        let catalog = self.context.offer;
-        let Some(at) = catalog.version(*image.name, image.version.unwrap_or_default()) else {
+        let catalog = self.context.catalog;
+        let Some(index) = catalog.version(*image.name, image.version.unwrap_or_default()) else {
             return;
         };
         if let Some(cri) = &self.worker.cri {
-            self.validate_cri(cri, at, path, faults);
+            self.validate_cri(cri, index, path, errors);
         }
         let kubelet = kubelet_version(self.shoot, self.worker);
         if let (Some(Some(constraint)), Some(number)) =
-            (catalog.constraint(at), Version::parse(*kubelet))
+            (catalog.constraint(index), Version::parse(*kubelet))
             && !constraint.check(&number)
         {
             let reason = ShootErrorReason::KubeletConstraint {
-                version: at,
+                version: index,
                 kubelet: *kubelet,
                 at: kubelet.span,
             };
-            let written = Spanned::new(image.version.unwrap_or_default(), image.version.span);
+            let written = read_or_empty(image.version);
             let path = path.field("machine");
-            faults.add(Invalid, &path.field("image"), written, reason);
+            errors.add(Invalid, &path.field("image"), written, reason);
         }
     }
 
@@ -205,7 +205,7 @@ impl<'a> PoolAdmission<'_, 'a> {
         cri: &WorkerCri<'a>,
         version: usize,
         path: &Path<'_>,
-        faults: &mut ShootErrors<'a>,
+        errors: &mut ShootErrors<'a>,
     ) {
         if self.same_image()
             && self
@@ -216,12 +216,12 @@ impl<'a> PoolAdmission<'_, 'a> {
             return;
         }
         let path = path.field("cri");
-        let available = &self.context.offer.version_at(version).version.cri;
-        let Some(found) = available
+        let available = &self.context.catalog.version_at(version).version.cri;
+        let Some(supported) = available
             .iter()
             .find(|available| *available.name == *cri.name)
         else {
-            return faults.add(
+            return errors.add(
                 Invalid,
                 &path.field("name"),
                 cri.name,
@@ -231,7 +231,7 @@ impl<'a> PoolAdmission<'_, 'a> {
         let list = path.field("containerRuntimes");
         for (index, runtime) in cri.container_runtimes.iter().enumerate() {
             let name = runtime.runtime_type;
-            if !found
+            if !supported
                 .container_runtimes
                 .iter()
                 .any(|available| available.value == *name)
@@ -240,7 +240,7 @@ impl<'a> PoolAdmission<'_, 'a> {
                     version,
                     cri: *cri.name,
                 };
-                faults.add(Invalid, &list.index(index).field("type"), name, reason);
+                errors.add(Invalid, &list.index(index).field("type"), name, reason);
             }
         }
     }

@@ -3,6 +3,7 @@
 use crate::base::finding::ErrorType::{Invalid, NotSupported};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
+use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::shoot::admission::MAX_LISTED;
 use crate::gardener::shoot::admission::pool::PoolAdmission;
 use crate::gardener::shoot::error::{
@@ -13,33 +14,27 @@ use crate::gardener::shoot::statics::ARCHITECTURES;
 impl<'a> PoolAdmission<'_, 'a> {
     /// Validates machine type, image and runtimes. After an error, independent checks still run and
     /// are reported as deferred.
-    pub(super) fn validate_machine(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
-        let before = faults.list.len();
+    pub(super) fn validate_machine(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
+        let before = errors.list.len();
         let machine = path.field("machine");
-        let architecture = self.architecture();
+        errors.require_one_of(
+            &machine.field("architecture"),
+            self.architecture(),
+            EnumeratedField::Architecture,
+            ARCHITECTURES,
+        );
         let is_known = self.knows_architecture();
-        if !is_known {
-            let reason = ShootErrorReason::UnknownWord {
-                what: EnumeratedField::Architecture,
-                supported: ARCHITECTURES,
-            };
-            faults.add(
-                NotSupported,
-                &machine.field("architecture"),
-                architecture,
-                reason,
-            );
-        } else if !self.same_machine_type() {
-            self.validate_machine_type(&machine, faults);
+        if is_known && !self.same_machine_type() {
+            self.validate_machine_type(&machine, errors);
         }
-        if faults.list.len() == before {
-            self.validate_image(&machine, faults);
-            if faults.list.len() == before {
-                self.validate_runtime(path, faults);
+        if errors.list.len() == before {
+            self.validate_image(&machine, errors);
+            if errors.list.len() == before {
+                self.validate_runtime(path, errors);
             }
             return;
         }
-        faults.defer(|later| {
+        errors.defer(|later| {
             if !is_known && !self.same_machine_type() {
                 self.validate_machine_type(&machine, later);
             }
@@ -58,10 +53,7 @@ impl<'a> PoolAdmission<'_, 'a> {
 
     /// Whether the architecture itself may be the mistake, so that the image should not be blamed.
     fn is_architecture_suspect(self) -> bool {
-        let catalog = self.context.offer;
-        let machine = catalog
-            .machine(*self.worker.machine_type)
-            .map(|at| catalog.machine_at(at));
+        let machine = self.context.catalog.find_machine(*self.worker.machine_type);
         !self.knows_architecture()
             || machine.is_none_or(|machine| machine.architecture != Some(*self.architecture()))
     }
@@ -86,29 +78,29 @@ impl<'a> PoolAdmission<'_, 'a> {
                 .is_some_and(|old| *old.machine_type == *self.worker.machine_type)
     }
 
-    fn validate_machine_type(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    fn validate_machine_type(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
         let path = path.field("type");
         let name = self.worker.machine_type;
-        let machines = self.context.offer.matcher.machines();
-        match self.context.offer.machine(*name) {
+        let machines = self.context.catalog.matcher.machines();
+        match self.context.catalog.machine(*name) {
             None => {
-                let usable =
-                    (0..machines.len()).filter(|at| self.machine_type_causes(*at).is_empty());
-                let usable = usable
-                    .map(|at| *machines[at].machine_type.name)
+                let usable_types =
+                    (0..machines.len()).filter(|index| self.machine_type_causes(*index).is_empty());
+                let usable_types = usable_types
+                    .map(|index| *machines[index].machine_type.name)
                     .take(MAX_LISTED)
                     .collect();
-                faults.add(
+                errors.add(
                     NotSupported,
                     &path,
                     name,
-                    ShootErrorReason::UnknownMachineType(usable),
+                    ShootErrorReason::UnknownMachineType(usable_types),
                 );
             }
-            Some(at) => {
-                let causes = self.machine_type_causes(at);
+            Some(index) => {
+                let causes = self.machine_type_causes(index);
                 if !causes.is_empty() {
-                    faults.add(
+                    errors.add(
                         Invalid,
                         &path,
                         name,
@@ -120,7 +112,7 @@ impl<'a> PoolAdmission<'_, 'a> {
     }
 
     fn machine_type_causes(self, at: usize) -> Vec<MachineTypeCause<'a>> {
-        let catalog = self.context.offer;
+        let catalog = self.context.catalog;
         let machine = catalog.machine_at(at);
         let (machine_type, pool) = (machine.machine_type, *self.architecture());
         let mut causes = Vec::new();
@@ -128,7 +120,7 @@ impl<'a> PoolAdmission<'_, 'a> {
             let written = machine_type
                 .capabilities
                 .iter()
-                .find(|capability| *capability.name == crate::gardener::capability::ARCHITECTURE);
+                .find(|capability| *capability.name == ARCHITECTURE);
             let at = written.map_or(machine_type.architecture.span, |capability| {
                 capability.name.span
             });

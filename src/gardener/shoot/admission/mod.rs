@@ -5,6 +5,8 @@ mod image;
 mod machine;
 mod pool;
 
+pub(super) use pool::{PoolAdmission, PoolKubelet};
+
 use std::collections::BTreeSet;
 
 use crate::base::finding::ErrorType::{Forbidden, Invalid, NotSupported};
@@ -12,16 +14,17 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
-use crate::base::model::shoot::{KubeletReservations, ProviderConfig, Shoot, Worker};
+use crate::base::model::shoot::{ProviderConfig, Shoot, Worker};
 use crate::base::model::version::Version;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::error::{PoolSkipReason, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS};
 use crate::gardener::shoot::request::StoredShoot;
 
 /// The objects that admission compares a Shoot with.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct AdmissionContext<'o, 'a> {
-    pub offer: &'o ProfileCatalog<'a>,
+pub(crate) struct AdmissionContext<'o, 'a> {
+    pub catalog: &'o ProfileCatalog<'a>,
     /// The old Shoot, after defaulting.
     pub old: Option<&'o StoredShoot<'a>>,
 }
@@ -38,22 +41,19 @@ const INTERNAL: &str = "__internal";
 pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,
     context: AdmissionContext<'_, 'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) -> Result<(), PoolSkipReason> {
-    let spec = Path::new("spec");
-    let provider = spec.field("provider");
-    let list = provider.field("workers");
-    validate_control_plane_version(shoot, context, faults);
-    validate_region(shoot, context, faults);
+    validate_control_plane_version(shoot, context, errors);
+    validate_region(shoot, context, errors);
     if !shoot.control_plane_zones.is_empty()
         && context
             .old
             .is_none_or(|old| old.shoot.control_plane_zones.is_empty())
     {
-        let allowed = context.offer.profile().allow_zone_pinning;
+        let allowed = context.catalog.profile().allow_zone_pinning;
         if allowed.value != Some(true) {
-            let path = spec.field("controlPlane");
-            faults.add_at(
+            let path = SPEC.field("controlPlane");
+            errors.add_at(
                 Forbidden,
                 &path.field("zones"),
                 shoot.control_plane_zones.span,
@@ -64,50 +64,49 @@ pub(super) fn validate<'a>(
     let config = &shoot.provider;
     reject_internal_version(
         config.infrastructure_config.as_deref(),
-        &provider.field("infrastructureConfig"),
-        faults,
+        &PROVIDER.field("infrastructureConfig"),
+        errors,
     );
     reject_internal_version(
         config.control_plane_config.as_deref(),
-        &provider.field("controlPlaneConfig"),
-        faults,
+        &PROVIDER.field("controlPlaneConfig"),
+        errors,
     );
     reject_internal_version(
         shoot.networking_config.as_deref(),
-        &spec.field("networking").field("providerConfig"),
-        faults,
+        &SPEC.field("networking").field("providerConfig"),
+        errors,
     );
-    validate_node_limit(shoot, context, &list, faults);
+    validate_node_limit(shoot, context, errors);
     for (index, worker) in shoot.workers.iter().enumerate() {
-        faults.worker = Some(index);
-        validate_pool_configs(worker, &list.index(index), faults);
+        errors.worker = Some(index);
+        validate_pool_configs(worker, &WORKERS.index(index), errors);
     }
-    faults.worker = None;
-    let profile_type = context.offer.profile().provider_type;
+    errors.worker = None;
+    let profile_type = context.catalog.profile().provider_type;
     if *config.provider_type != *profile_type {
         let reason = ShootErrorReason::ProviderType {
             profile: *profile_type,
             at: profile_type.span,
         };
-        faults.add(
+        errors.add(
             Invalid,
-            &provider.field("type"),
+            &PROVIDER.field("type"),
             config.provider_type,
             reason,
         );
         return Err(PoolSkipReason::ProviderType);
     }
     if Version::parse(*shoot.kubernetes_version).is_none() {
-        let path = spec.field("kubernetes");
-        faults.add(
+        errors.add(
             Invalid,
-            &path.field("version"),
+            &KUBERNETES.field("version"),
             shoot.kubernetes_version,
             ShootErrorReason::UnreadableControlPlane,
         );
         return Err(PoolSkipReason::KubernetesVersion);
     }
-    validate_pools(shoot, context, faults);
+    validate_pools(shoot, context, errors);
     Ok(())
 }
 
@@ -115,76 +114,33 @@ pub(super) fn validate<'a>(
 pub(super) fn validate_pools<'a>(
     shoot: &Shoot<'a>,
     context: AdmissionContext<'_, 'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let spec = Path::new("spec");
-    let provider = spec.field("provider");
-    let list = provider.field("workers");
-    // Admission carries a pool's kubelet settings over to later pools that have none.
-    let mut kubelet = shoot.kubelet.as_deref();
-    for (index, worker) in shoot.workers.iter().enumerate() {
-        faults.worker = Some(index);
+    for (index, (worker, kubelet)) in PoolKubelet::for_pools(shoot).enumerate() {
+        errors.worker = Some(index);
         let old = context.old.and_then(|old| old.worker(*worker.name));
-        kubelet = worker
-            .kubernetes
-            .as_ref()
-            .and_then(|kubernetes| kubernetes.kubelet.as_ref())
-            .or(kubelet);
-        pool::PoolAdmission {
+        PoolAdmission {
             shoot,
             worker,
             old,
             kubelet,
             context,
         }
-        .validate(&list.index(index), faults);
+        .validate(&WORKERS.index(index), errors);
     }
-    faults.worker = None;
-}
-
-/// Validates a single pool with its effective kubelet settings, either as `unchanged` by an update
-/// or as new.
-pub(super) fn validate_single_pool<'a>(
-    stored: &StoredShoot<'a>,
-    (worker, kubelet): (&Worker<'a>, Option<&KubeletReservations>),
-    catalog: &ProfileCatalog<'a>,
-    unchanged: bool,
-    faults: &mut ShootErrors<'a>,
-) {
-    let (spec, shoot) = (Path::new("spec"), &stored.shoot);
-    let provider = spec.field("provider");
-    let context = AdmissionContext {
-        offer: catalog,
-        old: unchanged.then_some(stored),
-    };
-    let old = unchanged.then_some(worker);
-    pool::PoolAdmission {
-        shoot,
-        worker,
-        old,
-        kubelet,
-        context,
-    }
-    .validate(&provider.field("workers"), faults);
+    errors.worker = None;
 }
 
 fn validate_control_plane_version<'a>(
     shoot: &Shoot<'a>,
     context: AdmissionContext<'_, 'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let spec = Path::new("spec");
-    let path = spec.field("kubernetes");
     let version = shoot.kubernetes_version;
     let old = context.old.map(|old| *old.shoot.kubernetes_version);
     if old != Some(*version) {
-        validate_kubernetes_version(
-            version,
-            old.is_some(),
-            context.offer,
-            &path.field("version"),
-            faults,
-        );
+        let path = KUBERNETES.field("version");
+        validate_kubernetes_version(version, old.is_some(), context.catalog, &path, errors);
     }
 }
 
@@ -194,10 +150,10 @@ fn validate_kubernetes_version<'a>(
     any: bool,
     catalog: &ProfileCatalog<'a>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let known = catalog.kubernetes(*version);
-    let state = known.map(|known| known.classification_at(catalog.now));
+    let entry = catalog.kubernetes(*version);
+    let state = entry.map(|entry| entry.classification_at(catalog.now));
     if state.is_some_and(|state| any || state.is_active()) {
         return;
     }
@@ -210,7 +166,7 @@ fn validate_kubernetes_version<'a>(
         *version.classification == Some(Classification::Preview.as_str())
     };
     let reason = ShootErrorReason::KubernetesVersion {
-        state: state.zip(known.map(|known| known.version.span)),
+        state: state.zip(entry.map(|entry| entry.version.span)),
         supported: listed.iter().map(|version| *version.version).collect(),
         preview: listed
             .iter()
@@ -219,20 +175,19 @@ fn validate_kubernetes_version<'a>(
             .collect(),
         any,
     };
-    faults.add(NotSupported, path, version, reason);
+    errors.add(NotSupported, path, version, reason);
 }
 
 fn validate_region<'a>(
     shoot: &Shoot<'a>,
     context: AdmissionContext<'_, 'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let spec = Path::new("spec");
-    let path = spec.field("region");
-    let (catalog, name) = (context.offer, shoot.region);
-    let known = catalog.region(*name);
+    let path = SPEC.field("region");
+    let (catalog, name) = (context.catalog, shoot.region);
+    let entry = catalog.region(*name);
     // On create, an empty region is reported only by static validation.
-    if known.is_none()
+    if entry.is_none()
         && context
             .old
             .map_or(!name.is_empty(), |old| *old.shoot.region != *name)
@@ -243,7 +198,7 @@ fn validate_region<'a>(
             .iter()
             .map(|region| *region.name)
             .collect();
-        faults.add(
+        errors.add(
             NotSupported,
             &path,
             name,
@@ -264,15 +219,15 @@ fn validate_region<'a>(
     {
         return;
     }
-    let Some(region) = known else {
-        return faults.add(
+    let Some(region) = entry else {
+        return errors.add(
             Invalid,
             &path,
             name,
             ShootErrorReason::RestrictionsWithoutRegion,
         );
     };
-    let list = spec.field("accessRestrictions");
+    let list = SPEC.field("accessRestrictions");
     for (index, restriction) in shoot.access_restrictions.iter().enumerate() {
         let available = &region.access_restrictions;
         if !available
@@ -280,7 +235,7 @@ fn validate_region<'a>(
             .any(|available| available.value == restriction.value)
         {
             let available = available.iter().map(|available| available.value).collect();
-            faults.add(
+            errors.add(
                 NotSupported,
                 &list.index(index),
                 *restriction,
@@ -291,16 +246,16 @@ fn validate_region<'a>(
 }
 
 /// Rejects the internal API version in a pool's extension configs, regardless of other errors.
-fn validate_pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+fn validate_pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     reject_internal_version(
         worker.provider_config.as_deref(),
         &path.field("providerConfig"),
-        faults,
+        errors,
     );
     reject_internal_version(
         worker.image_config.as_deref(),
         &path.field("machine").field("image").field("providerConfig"),
-        faults,
+        errors,
     );
     if let Some(cri) = &worker.cri {
         let path = path.field("cri");
@@ -309,7 +264,7 @@ fn validate_pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut 
             reject_internal_version(
                 runtime.provider_config.as_ref(),
                 &list.index(index).field("providerConfig"),
-                faults,
+                errors,
             );
         }
     }
@@ -318,7 +273,7 @@ fn validate_pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut 
 fn reject_internal_version<'a>(
     config: Option<&ProviderConfig<'a>>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     let Some(config) = config else { return };
     let version = config
@@ -326,7 +281,7 @@ fn reject_internal_version<'a>(
         .rsplit_once('/')
         .map_or(*config.api_version, |(_, version)| version);
     if version == INTERNAL {
-        faults.add(
+        errors.add(
             Invalid,
             path,
             config.api_version,
@@ -338,15 +293,14 @@ fn reject_internal_version<'a>(
 fn validate_node_limit<'a>(
     shoot: &Shoot<'a>,
     context: AdmissionContext<'_, 'a>,
-    list: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let limit = context.offer.profile().max_nodes_total;
+    let limit = context.catalog.profile().max_nodes_total;
     let minimum = minimum_node_count(shoot);
     if let Some(most) = limit.value.filter(|most| minimum > *most) {
-        faults.add_at(
+        errors.add_at(
             Forbidden,
-            list,
+            &WORKERS,
             shoot.workers.span,
             ShootErrorReason::NodeLimit {
                 minimum,

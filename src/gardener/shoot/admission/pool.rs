@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::ErrorType::{Duplicate, Invalid, NotSupported};
-use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::quantity::Quantity;
 use crate::base::model::shoot::{KubeletReservations, Shoot, Worker};
@@ -12,27 +11,59 @@ use crate::gardener::shoot::admission::{
 };
 use crate::gardener::shoot::error::{ShootErrorReason, ShootErrors};
 
+/// The kubelet settings that admission checks a pool with.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PoolKubelet<'o> {
+    /// The pool's own settings, or those of the nearest earlier pool, or the cluster's.
+    pub settings: Option<&'o KubeletReservations>,
+    /// An admission plugin completes the cluster-wide reservations, but not those of a pool.
+    pub is_cluster_wide: bool,
+}
+
+impl<'o> PoolKubelet<'o> {
+    /// Pairs each pool with its settings. Admission carries a pool's settings over to later pools
+    /// that have none.
+    pub(crate) fn for_pools<'a>(
+        shoot: &'o Shoot<'a>,
+    ) -> impl Iterator<Item = (&'o Worker<'a>, Self)> {
+        let mut kubelet = Self {
+            settings: shoot.kubelet.as_deref(),
+            is_cluster_wide: true,
+        };
+        shoot.workers.iter().map(move |worker| {
+            if let Some(kubernetes) = &worker.kubernetes
+                && let Some(own) = &kubernetes.kubelet
+            {
+                kubelet = Self {
+                    settings: Some(own),
+                    is_cluster_wide: false,
+                };
+            }
+            (worker, kubelet)
+        })
+    }
+}
+
 /// A pool under validation.
 #[derive(Clone, Copy)]
-pub(super) struct PoolAdmission<'o, 'a> {
+pub(crate) struct PoolAdmission<'o, 'a> {
     pub shoot: &'o Shoot<'a>,
     pub worker: &'o Worker<'a>,
     pub old: Option<&'o Worker<'a>>,
-    /// The pool's own kubelet settings, or those of the nearest earlier pool, or the cluster's.
-    pub kubelet: Option<&'o KubeletReservations>,
+    pub kubelet: PoolKubelet<'o>,
     pub context: AdmissionContext<'o, 'a>,
 }
 
 impl<'o, 'a> PoolAdmission<'o, 'a> {
-    pub(super) fn validate(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
-        self.validate_kubernetes_version(path, faults);
-        self.validate_machine(path, faults);
-        self.validate_volume(path, faults);
-        self.validate_reservations(path, faults);
-        self.validate_zones(path, faults);
+    pub(crate) fn validate(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
+        self.validate_kubernetes_version(path, errors);
+        self.validate_machine(path, errors);
+        self.validate_volume(path, errors);
+        self.validate_reservations(path, errors);
+        self.validate_zones(path, errors);
     }
 
-    fn validate_kubernetes_version(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    fn validate_kubernetes_version(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
         let Some(own) = self.worker.kubernetes_version() else {
             return;
         };
@@ -47,52 +78,52 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
             validate_kubernetes_version(
                 own,
                 self.old.is_some(),
-                self.context.offer,
+                self.context.catalog,
                 &path.field("version"),
-                faults,
+                errors,
             );
         }
     }
 
     /// Reports at most one error, like the API server.
-    fn validate_volume(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    fn validate_volume(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
         let Some(volume) = &self.worker.volume else {
             return;
         };
         let Some(name) = self.worker.volume_type() else {
             return;
         };
-        let catalog = self.context.offer;
+        let catalog = self.context.catalog;
         let path = path.field("volume");
         let region = catalog.region(*self.shoot.region);
         let lacking =
             |name: &str| catalog.zones_without_volume_type(region, self.zone_names(), name);
-        let known = catalog.volume_type(*name);
+        let entry = catalog.volume_type(*name);
         let unchanged = self
             .old
             .and_then(Worker::volume_type)
             .is_some_and(|old| *old == *name);
         if !unchanged {
-            let Some(known) = known else {
-                let usable = catalog
+            let Some(entry) = entry else {
+                let usable_types = catalog
                     .profile()
                     .volume_types
                     .iter()
                     .filter(|volume_type| *volume_type.usable != Some(false));
-                let usable = usable
+                let usable_types = usable_types
                     .map(|volume_type| *volume_type.name)
                     .filter(|name| lacking(name).is_empty());
-                return faults.add(
+                return errors.add(
                     NotSupported,
                     &path.field("type"),
                     name,
-                    ShootErrorReason::UnknownVolumeType(usable.take(MAX_LISTED).collect()),
+                    ShootErrorReason::UnknownVolumeType(usable_types.take(MAX_LISTED).collect()),
                 );
             };
-            let unusable = (*known.usable == Some(false)).then_some(known.usable.span);
+            let unusable = (*entry.usable == Some(false)).then_some(entry.usable.span);
             let zones = lacking(*name);
             if unusable.is_some() || !zones.is_empty() {
-                return faults.add(
+                return errors.add(
                     Invalid,
                     &path.field("type"),
                     name,
@@ -100,11 +131,9 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 );
             }
         }
-        let machine = catalog
-            .machine(*self.worker.machine_type)
-            .map(|at| catalog.machine_at(at).machine_type);
-        let storage = machine
-            .and_then(|machine| machine.storage.as_ref())
+        let storage = catalog
+            .find_machine(*self.worker.machine_type)
+            .and_then(|machine| machine.machine_type.storage.as_ref())
             .filter(|storage| *storage.storage_type == *name);
         let by_machine = storage.and_then(|storage| {
             Some((
@@ -113,8 +142,8 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 true,
             ))
         });
-        let by_type = known
-            .and_then(|known| Some((known.min_size.value.as_ref()?, known.min_size.span, false)));
+        let by_type = entry
+            .and_then(|entry| Some((entry.min_size.value.as_ref()?, entry.min_size.span, false)));
         let least = [by_machine, by_type]
             .into_iter()
             .flatten()
@@ -125,30 +154,21 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 at,
                 by_machine_type,
             };
-            faults.add(Invalid, &path.field("size"), volume.size, reason);
+            errors.add(Invalid, &path.field("size"), volume.size, reason);
         }
     }
 
-    fn validate_reservations(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
-        if self.worker.kubernetes.is_none() {
-            return;
-        }
-        let catalog = self.context.offer;
-        let Some(machine) = catalog
-            .machine(*self.worker.machine_type)
-            .map(|at| catalog.machine_at(at).machine_type)
-        else {
+    fn validate_reservations(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
+        let Some(kubernetes) = &self.worker.kubernetes else {
             return;
         };
-        let kubelet = self.kubelet;
+        let Some(machine) = self.context.catalog.find_machine(*self.worker.machine_type) else {
+            return;
+        };
+        let (machine, kubelet) = (machine.machine_type, self.kubelet.settings);
         let path = path.field("kubernetes");
         let path = path.field("kubelet");
-        let at = self
-            .worker
-            .kubernetes
-            .as_ref()
-            .map_or(self.worker.at, |kubernetes| kubernetes.at);
-        let sides = [
+        let resources = [
             (
                 "cpu",
                 "80m",
@@ -162,14 +182,15 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 &machine.memory,
             ),
         ];
-        // An admission plugin completes the cluster-wide reservations, but not those of a pool.
-        let is_cluster_wide = kubelet.map(std::ptr::from_ref)
-            == self.shoot.kubelet.as_deref().map(std::ptr::from_ref);
-        for (what, default, reserved, capacity) in sides {
-            let quantity = |amount: &Spanned<Option<Quantity>>| amount.value.clone();
+        for (what, default, reserved, capacity) in resources {
+            let default = || {
+                Quantity::parse(default)
+                    .ok()
+                    .filter(|_| self.kubelet.is_cluster_wide)
+            };
             let value = reserved
-                .and_then(quantity)
-                .or_else(|| Quantity::parse(default).ok().filter(|_| is_cluster_wide));
+                .and_then(|amount| amount.value.clone())
+                .or_else(default);
             let enough = match (&value, &capacity.value) {
                 (Some(reserved), Some(capacity)) => reserved < capacity,
                 (Some(reserved), None) => reserved.sign() < 0,
@@ -183,19 +204,19 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                     .map_or_else(|| "0".to_owned(), Quantity::to_string);
                 let span = reserved
                     .filter(|reserved| reserved.is_some())
-                    .map_or(at, |reserved| reserved.span);
+                    .map_or(kubernetes.at, |reserved| reserved.span);
                 let reason = ShootErrorReason::Reserved {
                     what,
                     reserved: value.map(|value| value.to_string()),
                     machine,
                     at: capacity.span,
                 };
-                faults.add_at(Invalid, &path, span, reason);
+                errors.add_at(Invalid, &path, span, reason);
             }
         }
     }
 
-    fn validate_zones(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    fn validate_zones(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
         let same = |old: &Worker<'_>| {
             old.zones
                 .iter()
@@ -209,7 +230,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
         if same_region && self.old.is_some_and(same) {
             return;
         }
-        let region = self.context.offer.region(*self.shoot.region);
+        let region = self.context.catalog.region(*self.shoot.region);
         let available: Vec<&'a str> = region
             .map(|region| region.zones.iter().map(|zone| *zone.name).collect())
             .unwrap_or_default();
@@ -223,7 +244,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 } else {
                     NotSupported
                 };
-                faults.add(
+                errors.add(
                     error,
                     &path,
                     *zone,
@@ -234,7 +255,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 );
             }
             if let Some(first) = seen.get(zone.value) {
-                faults.add(
+                errors.add(
                     Duplicate,
                     &path,
                     *zone,

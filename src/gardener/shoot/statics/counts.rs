@@ -6,11 +6,11 @@ use crate::base::model::path::Path;
 use crate::base::model::shoot::{UpdateStrategy, Worker};
 use crate::gardener::shoot::error::{RolloutBudgetError, ShootErrorReason, ShootErrors};
 
-pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     let (minimum, maximum) = (worker.minimum.unwrap_or(0), worker.maximum.unwrap_or(0));
     for (name, count) in [("minimum", worker.minimum), ("maximum", worker.maximum)] {
         if count.is_some_and(|count| count < 0) {
-            faults.add_at(
+            errors.add_at(
                 Invalid,
                 &path.field(name),
                 count.span,
@@ -23,17 +23,17 @@ pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Sh
             minimum,
             at: worker.minimum.span,
         };
-        faults.add_at(
+        errors.add_at(
             Forbidden,
             &path.field("maximum"),
             worker.maximum.span,
             reason,
         );
     }
-    validate_budgets(worker, path, faults);
+    validate_budgets(worker, path, errors);
 }
 
-fn validate_budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+fn validate_budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     const SURGE: &str = "maxSurge";
     const UNAVAILABLE: &str = "maxUnavailable";
     let manual = worker.strategy() == Some(UpdateStrategy::ManualInPlace);
@@ -43,7 +43,7 @@ fn validate_budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Shoot
         } else {
             ""
         };
-        faults.add(
+        errors.add(
             Invalid,
             &path.field(name),
             Spanned::new(text, budget.span),

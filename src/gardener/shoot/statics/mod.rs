@@ -12,14 +12,14 @@ pub(super) use pool::ARCHITECTURES;
 use std::collections::BTreeMap;
 
 use crate::base::config::Gates;
-use crate::base::finding::ErrorType::{Duplicate, Forbidden, Invalid, Required};
+use crate::base::finding::ErrorType::{Forbidden, Invalid};
 use crate::base::model::name::label_faults;
-use crate::base::model::path::Path;
 use crate::base::model::shoot::Shoot;
 use crate::base::release::GardenerRelease;
 use crate::gardener::shoot::error::{
     DuplicateKind, MissingShootField, NameKind, ShootErrorReason, ShootErrors,
 };
+use crate::gardener::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS};
 use crate::gardener::shoot::reference;
 use crate::gardener::shoot::request::StoredShoot;
 
@@ -34,89 +34,62 @@ pub(super) struct StaticContext<'o, 'a> {
     pub release: GardenerRelease,
     /// Whether mutation has run. Without the profile, omitted values are unknown rather than
     /// missing.
-    pub filled: bool,
+    pub is_defaulted: bool,
 }
 
 pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,
     context: StaticContext<'_, 'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let spec = Path::new("spec");
-    reference::validate(shoot, context.is_update, faults);
-    if shoot.region.is_empty() {
-        faults.add_at(
-            Required,
-            &spec.field("region"),
-            shoot.region.span,
-            ShootErrorReason::Missing(MissingShootField::Region),
+    reference::validate(shoot, context.is_update, errors);
+    errors.require(
+        &SPEC.field("region"),
+        shoot.region,
+        MissingShootField::Region,
+    );
+    if context.is_defaulted {
+        let field = MissingShootField::KubernetesVersion;
+        errors.require(
+            &KUBERNETES.field("version"),
+            shoot.kubernetes_version,
+            field,
         );
     }
-    if shoot.kubernetes_version.is_empty() && context.filled {
-        let path = spec.field("kubernetes");
-        faults.add_at(
-            Required,
-            &path.field("version"),
-            shoot.kubernetes_version.span,
-            ShootErrorReason::Missing(MissingShootField::KubernetesVersion),
-        );
-    }
-    validate_provider(shoot, faults);
-    validate_workers(shoot, context, faults);
+    validate_provider(shoot, errors);
+    validate_workers(shoot, context, errors);
     if let Some(old) = context.old.filter(|_| context.is_update) {
-        update::validate(shoot, old, context, faults);
+        update::validate(shoot, old, context, errors);
     }
 }
 
-fn validate_provider<'a>(shoot: &Shoot<'a>, faults: &mut ShootErrors<'a>) {
-    let spec = Path::new("spec");
-    let path = spec.field("provider");
+fn validate_provider<'a>(shoot: &Shoot<'a>, errors: &mut ShootErrors<'a>) {
     let provider = &shoot.provider;
-    let type_path = path.field("type");
-    if provider.provider_type.is_empty() {
-        faults.add_at(
-            Required,
-            &type_path,
-            provider.provider_type.span,
-            ShootErrorReason::Missing(MissingShootField::ProviderType),
-        );
+    let (path, name) = (PROVIDER.field("type"), provider.provider_type);
+    if name.is_empty() {
+        errors.add_missing(&path, name.span, MissingShootField::ProviderType);
     } else {
-        for fault in label_faults(*provider.provider_type) {
-            faults.add(
-                Invalid,
-                &type_path,
-                provider.provider_type,
-                ShootErrorReason::Name(NameKind::ProviderType, fault),
-            );
+        for fault in label_faults(*name) {
+            let reason = ShootErrorReason::Name(NameKind::ProviderType, fault);
+            errors.add(Invalid, &path, name, reason);
         }
     }
-    if shoot.workers.is_empty() {
-        let settings = [
-            (
-                "infrastructureConfig",
-                provider
-                    .infrastructure_config
-                    .as_ref()
-                    .map(|config| config.at),
-            ),
-            (
-                "controlPlaneConfig",
-                provider
-                    .control_plane_config
-                    .as_ref()
-                    .map(|config| config.at),
-            ),
-            ("workersSettings", provider.workers_settings),
-        ];
-        for (name, at) in settings {
-            if let Some(at) = at {
-                faults.add_at(
-                    Forbidden,
-                    &path.field(name),
-                    at,
-                    ShootErrorReason::Workerless(name),
-                );
-            }
+    if !shoot.workers.is_empty() {
+        return;
+    }
+    let [infrastructure, control_plane] = [
+        &provider.infrastructure_config,
+        &provider.control_plane_config,
+    ]
+    .map(|config| config.as_ref().map(|config| config.at));
+    for (name, span) in [
+        ("infrastructureConfig", infrastructure),
+        ("controlPlaneConfig", control_plane),
+        ("workersSettings", provider.workers_settings),
+    ] {
+        if let Some(span) = span {
+            let reason = ShootErrorReason::Workerless(name);
+            errors.add_at(Forbidden, &PROVIDER.field(name), span, reason);
         }
     }
 }
@@ -124,27 +97,16 @@ fn validate_provider<'a>(shoot: &Shoot<'a>, faults: &mut ShootErrors<'a>) {
 fn validate_workers<'a>(
     shoot: &Shoot<'a>,
     context: StaticContext<'_, 'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let spec = Path::new("spec");
-    let provider = spec.field("provider");
-    let list = provider.field("workers");
     let mut seen = BTreeMap::new();
     for (index, worker) in shoot.workers.iter().enumerate() {
-        faults.worker = Some(index);
-        let path = list.index(index);
-        pool::validate(shoot, worker, context, &path, faults);
-        if let Some(first) = seen.get(*worker.name) {
-            faults.add(
-                Duplicate,
-                &path.field("name"),
-                worker.name,
-                ShootErrorReason::Duplicate(DuplicateKind::Worker, *first),
-            );
-        } else {
-            seen.insert(*worker.name, worker.name.span);
-        }
+        errors.worker = Some(index);
+        let path = WORKERS.index(index);
+        pool::validate(shoot, worker, context, &path, errors);
+        let (path, name) = (path.field("name"), worker.name);
+        errors.require_unique(&mut seen, *name, &path, name, DuplicateKind::Worker);
     }
-    faults.worker = None;
-    system::validate(shoot, &list, faults);
+    errors.worker = None;
+    system::validate(shoot, errors);
 }

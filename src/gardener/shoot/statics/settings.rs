@@ -2,15 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::finding::ErrorType::{
-    self, Duplicate, Forbidden, Invalid, NotSupported, Required, TooLong,
-};
+use crate::base::finding::ErrorType::{Forbidden, Invalid, TooLong};
 use crate::base::model::cursor::Spanned;
-use crate::base::model::duration::Duration;
 use crate::base::model::name::{annotation_key_faults, label_value_faults, qualified_name_faults};
 use crate::base::model::path::Path;
 use crate::base::model::pem::first_certificate;
 use crate::base::model::shoot::{ClusterAutoscaler, MachineControllerManager, Worker};
+use crate::base::source::Span;
 use crate::gardener::shoot::error::{
     AllowedRange, DuplicateKind, EnumeratedField, MissingShootField, ShootErrorReason, ShootErrors,
     SysctlError,
@@ -26,14 +24,14 @@ static EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 const MAX_SYSCTL_LENGTH: usize = 4086;
 const MAX_SYSCTL_SEGMENT: usize = 255;
 
-pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
-    validate_labels(worker, path, faults);
-    validate_taints(worker, path, faults);
-    validate_sysctls(worker, path, faults);
+pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
+    validate_labels(worker, path, errors);
+    validate_taints(worker, path, errors);
+    validate_sysctls(worker, path, errors);
     if let Some(bundle) = worker.ca_bundle.value
         && let Err(fault) = first_certificate(bundle)
     {
-        faults.add_at(
+        errors.add_at(
             Invalid,
             &path.field("caBundle"),
             worker.ca_bundle.span,
@@ -41,35 +39,39 @@ pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Sh
         );
     }
     if worker.priority.is_some_and(|priority| priority < -1) {
-        let reason = ShootErrorReason::OutOfRange {
-            name: "priority",
-            range: AllowedRange::Priority,
-        };
-        faults.add_at(
-            Invalid,
-            &path.field("priority"),
-            worker.priority.span,
-            reason,
-        );
+        let span = worker.priority.span;
+        add_out_of_range(path, "priority", span, AllowedRange::Priority, errors);
     }
     if let Some(options) = &worker.cluster_autoscaler {
-        validate_autoscaler(options, &path.field("autoscaler"), faults);
+        validate_autoscaler(options, &path.field("autoscaler"), errors);
     }
     if let Some(settings) = &worker.machine_controller_manager {
         validate_machine_controller(
             worker,
             settings,
             &path.field("machineControllerManagerSettings"),
-            faults,
+            errors,
         );
     }
 }
 
-fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+/// Reports the field `name` below `path`.
+fn add_out_of_range(
+    path: &Path<'_>,
+    name: &'static str,
+    span: Span,
+    range: AllowedRange,
+    errors: &mut ShootErrors<'_>,
+) {
+    let reason = ShootErrorReason::OutOfRange { name, range };
+    errors.add_at(Invalid, &path.field(name), span, reason);
+}
+
+fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     let labels = path.field("labels");
     for (key, value) in worker.labels.iter() {
         for fault in qualified_name_faults(**key) {
-            faults.add(
+            errors.add(
                 Invalid,
                 &labels,
                 *key,
@@ -77,7 +79,7 @@ fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootE
             );
         }
         for fault in label_value_faults(**value) {
-            faults.add(
+            errors.add(
                 Invalid,
                 &labels,
                 *value,
@@ -88,7 +90,7 @@ fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootE
     let annotations = path.field("annotations");
     for (key, _) in worker.annotations.iter() {
         for fault in annotation_key_faults(**key) {
-            faults.add(
+            errors.add(
                 Invalid,
                 &annotations,
                 *key,
@@ -102,7 +104,7 @@ fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootE
         .map(|(key, value)| key.len() + value.len())
         .sum();
     if bytes > MAX_ANNOTATIONS_SIZE {
-        faults.add_at(
+        errors.add_at(
             TooLong,
             &annotations,
             worker.annotations.span,
@@ -111,13 +113,13 @@ fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootE
     }
 }
 
-fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     let list = path.field("taints");
     let mut seen = BTreeMap::new();
     for (index, taint) in worker.taints.iter().enumerate() {
         let path = list.index(index);
         for fault in qualified_name_faults(*taint.key) {
-            faults.add(
+            errors.add(
                 Invalid,
                 &path.field("key"),
                 taint.key,
@@ -125,7 +127,7 @@ fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootE
             );
         }
         if *taint.key == RESERVED_TAINT {
-            faults.add(
+            errors.add(
                 Forbidden,
                 &path.field("key"),
                 taint.key,
@@ -133,7 +135,7 @@ fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootE
             );
         }
         if let Some(fault) = label_value_faults(*taint.value).into_iter().next() {
-            faults.add(
+            errors.add(
                 Invalid,
                 &path.field("value"),
                 taint.value,
@@ -142,43 +144,29 @@ fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootE
         }
         let effect = path.field("effect");
         if taint.effect.is_empty() {
-            faults.add_at(
-                Required,
-                &effect,
-                taint.effect.span,
-                ShootErrorReason::Missing(MissingShootField::TaintEffect),
-            );
-        } else if !EFFECTS.contains(&*taint.effect) {
-            faults.add(
-                NotSupported,
+            errors.add_missing(&effect, taint.effect.span, MissingShootField::TaintEffect);
+        } else {
+            errors.require_one_of(
                 &effect,
                 taint.effect,
-                ShootErrorReason::UnknownWord {
-                    what: EnumeratedField::TaintEffect,
-                    supported: &EFFECTS,
-                },
+                EnumeratedField::TaintEffect,
+                &EFFECTS,
             );
         }
-        let key = (*taint.key, *taint.effect);
-        if let Some(first) = seen.get(&key) {
-            faults.add(
-                Duplicate,
-                &path,
-                Spanned::new(*taint.key, taint.at),
-                ShootErrorReason::Duplicate(DuplicateKind::Taint, *first),
-            );
-        } else {
-            seen.insert(key, taint.at);
-        }
+        let (key, value) = (
+            (*taint.key, *taint.effect),
+            Spanned::new(*taint.key, taint.at),
+        );
+        errors.require_unique(&mut seen, key, &path, value, DuplicateKind::Taint);
     }
 }
 
-fn validate_sysctls<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+fn validate_sysctls<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     let path = path.field("sysctls");
     for (key, value) in worker.sysctls.iter() {
         let path = path.field(**key);
         let mut fault =
-            |error, fault| faults.add(error, &path, *key, ShootErrorReason::Sysctl(fault));
+            |error, fault| errors.add(error, &path, *key, ShootErrorReason::Sysctl(fault));
         if !is_sysctl(**key) {
             fault(Invalid, SysctlError::Malformed);
         }
@@ -191,14 +179,7 @@ fn validate_sysctls<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Shoot
         {
             fault(Invalid, SysctlError::PartTooLong);
         }
-        if value.is_empty() {
-            faults.add_at(
-                Required,
-                &path,
-                value.span,
-                ShootErrorReason::Missing(MissingShootField::SysctlValue),
-            );
-        }
+        errors.require(&path, *value, MissingShootField::SysctlValue);
     }
 }
 
@@ -220,11 +201,7 @@ fn is_sysctl(key: &str) -> bool {
         && parts.all(before)
 }
 
-fn validate_autoscaler<'a>(
-    options: &ClusterAutoscaler,
-    path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
-) {
+fn validate_autoscaler(options: &ClusterAutoscaler, path: &Path<'_>, errors: &mut ShootErrors<'_>) {
     let thresholds = [
         (
             "scaleDownUtilizationThreshold",
@@ -237,15 +214,7 @@ fn validate_autoscaler<'a>(
     ];
     for (name, threshold) in thresholds {
         if threshold.is_some_and(|share| !(0.0..=1.0).contains(&share)) {
-            faults.add_at(
-                Invalid,
-                &path.field(name),
-                threshold.span,
-                ShootErrorReason::OutOfRange {
-                    name,
-                    range: AllowedRange::Share,
-                },
-            );
+            add_out_of_range(path, name, threshold.span, AllowedRange::Share, errors);
         }
     }
     let times = [
@@ -255,15 +224,7 @@ fn validate_autoscaler<'a>(
     ];
     for (name, time) in times {
         if time.is_some_and(|time| time.nanoseconds() < 0) {
-            faults.add_at(
-                Invalid,
-                &path.field(name),
-                time.span,
-                ShootErrorReason::OutOfRange {
-                    name,
-                    range: AllowedRange::NotNegative,
-                },
-            );
+            add_out_of_range(path, name, time.span, AllowedRange::NotNegative, errors);
         }
     }
 }
@@ -272,19 +233,8 @@ fn validate_machine_controller<'a>(
     worker: &Worker<'a>,
     settings: &MachineControllerManager,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
-    let negative = |name, value: Spanned<Option<i64>>| {
-        (
-            name,
-            value.span,
-            value.is_some_and(|value| value < 0),
-            ShootErrorReason::OutOfRange {
-                name,
-                range: AllowedRange::NotNegative,
-            },
-        )
-    };
     let times = [
         ("machineDrainTimeout", settings.drain_timeout),
         ("machineHealthTimeout", settings.health_timeout),
@@ -295,29 +245,23 @@ fn validate_machine_controller<'a>(
     let in_place = worker.is_in_place();
     for (name, time) in times {
         if name == "inPlaceUpdateTimeout" && time.is_some() && !in_place {
-            faults.add_at(
+            errors.add_at(
                 Forbidden,
                 &path.field(name),
                 time.span,
                 ShootErrorReason::NeedsInPlace(name),
             );
-            continue;
-        }
-        let (name, span, bad, reason) = negative(
-            name,
-            Spanned::new(time.map(Duration::nanoseconds), time.span),
-        );
-        if bad {
-            faults.add_at(Invalid, &path.field(name), span, reason);
+        } else if time.is_some_and(|time| time.nanoseconds() < 0) {
+            add_out_of_range(path, name, time.span, AllowedRange::NotNegative, errors);
         }
     }
-    let (name, span, bad, reason) = negative("maxEvictRetries", settings.max_evict_retries);
-    if bad {
-        faults.add_at(Invalid, &path.field(name), span, reason);
+    if settings.max_evict_retries.is_some_and(|count| count < 0) {
+        let (name, span) = ("maxEvictRetries", settings.max_evict_retries.span);
+        add_out_of_range(path, name, span, AllowedRange::NotNegative, errors);
     }
     if settings.disable_health_timeout.value == Some(true) && !in_place {
         let name = "disableHealthTimeout";
-        faults.add_at(
+        errors.add_at(
             Forbidden,
             &path.field(name),
             settings.disable_health_timeout.span,
@@ -328,7 +272,7 @@ fn validate_machine_controller<'a>(
         worker,
         settings.auto_preserve_failed_machine_max,
         path,
-        faults,
+        errors,
     );
 }
 
@@ -336,7 +280,7 @@ fn validate_preserved_machines<'a>(
     worker: &Worker<'a>,
     most: Spanned<Option<i64>>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     let Some(number) = *most else { return };
     let maximum = worker.maximum.unwrap_or(0);
@@ -353,10 +297,5 @@ fn validate_preserved_machines<'a>(
     } else {
         return;
     };
-    faults.add_at(
-        ErrorType::Invalid,
-        &path.field(name),
-        most.span,
-        ShootErrorReason::OutOfRange { name, range },
-    );
+    add_out_of_range(path, name, most.span, range, errors);
 }

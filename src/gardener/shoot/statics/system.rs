@@ -3,37 +3,30 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::ErrorType::Forbidden;
-use crate::base::model::path::Path;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::shoot::error::{ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::WORKERS;
 
 /// Whether a pool may run system components.
 pub(super) fn may_run_system_components(worker: &Worker<'_>) -> bool {
     worker.system_components.is_none_or(|allow| *allow)
 }
 
-pub(super) fn validate<'a>(shoot: &Shoot<'a>, list: &Path<'_>, faults: &mut ShootErrors<'a>) {
+pub(super) fn validate<'a>(shoot: &Shoot<'a>, errors: &mut ShootErrors<'a>) {
     if shoot.workers.is_empty() {
         return;
     }
-    let counts =
-        |worker: &Worker<'_>| may_run_system_components(worker) && worker.maximum.unwrap_or(0) != 0;
     let mut groups: BTreeMap<BTreeSet<&str>, Vec<usize>> = BTreeMap::new();
-    for (index, worker) in shoot
-        .workers
-        .iter()
-        .enumerate()
-        .filter(|(_, worker)| counts(worker))
-    {
-        groups
-            .entry(worker.zones.iter().map(|zone| zone.value).collect())
-            .or_default()
-            .push(index);
+    for (index, worker) in shoot.workers.iter().enumerate() {
+        if may_run_system_components(worker) && worker.maximum.unwrap_or(0) != 0 {
+            let zones = worker.zones.iter().map(|zone| zone.value).collect();
+            groups.entry(zones).or_default().push(index);
+        }
     }
     if groups.is_empty() {
-        return faults.add_at(
+        return errors.add_at(
             Forbidden,
-            list,
+            &WORKERS,
             shoot.workers.span,
             ShootErrorReason::NoSystemComponents,
         );
@@ -54,14 +47,14 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, list: &Path<'_>, faults: &mut Shoo
                     .map(|pool| *shoot.workers[*pool].name)
                     .collect(),
             };
-            faults.worker = Some(*last);
-            faults.add_at(
+            errors.worker = Some(*last);
+            errors.add_at(
                 Forbidden,
-                &list.index(*last).field("maximum"),
+                &WORKERS.index(*last).field("maximum"),
                 worker.maximum.span,
                 reason,
             );
-            faults.worker = None;
+            errors.worker = None;
         }
     }
 }

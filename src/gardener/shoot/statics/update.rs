@@ -9,6 +9,7 @@ use crate::base::model::shoot::{Shoot, Volume, Worker};
 use crate::base::model::version::Version;
 use crate::base::release::Behavior;
 use crate::gardener::shoot::error::{ImmutabilityReason, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS, read_or_empty};
 use crate::gardener::shoot::request::StoredShoot;
 use crate::gardener::shoot::statics::StaticContext;
 
@@ -16,52 +17,48 @@ pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,
     stored: &StoredShoot<'a>,
     context: StaticContext<'_, 'a>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     let old = &stored.shoot;
-    let spec = Path::new("spec");
     require_unchanged(
         ("region", shoot.region),
         old.region,
         ImmutabilityReason::Always,
-        &spec.field("region"),
-        faults,
+        &SPEC.field("region"),
+        errors,
     );
-    if context.filled || is_step_known(*old.kubernetes_version, *shoot.kubernetes_version) {
-        let path = spec.field("kubernetes");
+    if context.is_defaulted || is_step_known(*old.kubernetes_version, *shoot.kubernetes_version) {
         let step = KubernetesVersionChange {
             new: shoot.kubernetes_version,
             old: *old.kubernetes_version,
             skip: false,
             follows: false,
         };
-        step.validate(&path.field("version"), faults);
+        step.validate(&KUBERNETES.field("version"), errors);
     }
-    let path = spec.field("provider");
-    let list = path.field("workers");
     if shoot.workers.is_empty() != old.workers.is_empty() {
         let reason = ShootErrorReason::WorkersComeOrGo {
             now: !shoot.workers.is_empty(),
             mutator: false,
         };
-        return faults.add_at(Forbidden, &list, shoot.workers.span, reason);
+        return errors.add_at(Forbidden, &WORKERS, shoot.workers.span, reason);
     }
     let provider_type = ("provider.type", shoot.provider.provider_type);
     require_unchanged(
         provider_type,
         old.provider.provider_type,
         ImmutabilityReason::Always,
-        &path.field("type"),
-        faults,
+        &PROVIDER.field("type"),
+        errors,
     );
     for (index, worker) in shoot.workers.iter().enumerate() {
-        faults.worker = Some(index);
-        let path = list.index(index);
+        errors.worker = Some(index);
+        let path = WORKERS.index(index);
         let stored = stored.worker(*worker.name);
-        validate_pool_update(worker, stored, context, &path, faults);
-        validate_pool_version_change((shoot, worker), (old, stored), context, &path, faults);
+        validate_pool_update(worker, stored, context, &path, errors);
+        validate_pool_version_change((shoot, worker), (old, stored), context, &path, errors);
     }
-    faults.worker = None;
+    errors.worker = None;
 }
 
 fn require_unchanged<'a>(
@@ -69,10 +66,10 @@ fn require_unchanged<'a>(
     old: Spanned<&'a str>,
     why: ImmutabilityReason,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     if *new != *old {
-        faults.add(
+        errors.add(
             Invalid,
             path,
             new,
@@ -91,33 +88,27 @@ fn validate_pool_update<'a>(
     stored: Option<&Worker<'a>>,
     context: StaticContext<'_, 'a>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     if let Some(old) = stored {
-        let strategy = |worker: &Worker<'a>| {
-            Spanned::new(
-                worker.update_strategy.unwrap_or_default(),
-                worker.update_strategy.span,
-            )
-        };
         if worker.is_in_place() != old.is_in_place() {
-            let name = ("updateStrategy", strategy(worker));
+            let name = ("updateStrategy", read_or_empty(worker.update_strategy));
             require_unchanged(
                 name,
-                strategy(old),
+                read_or_empty(old.update_strategy),
                 ImmutabilityReason::Strategy,
                 &path.field("updateStrategy"),
-                faults,
+                errors,
             );
         } else if worker.is_in_place() && worker.strategy() == old.strategy() {
-            validate_in_place_update(worker, old, path, faults);
+            validate_in_place_update(worker, old, path, errors);
         }
     }
     if worker.is_in_place()
-        && (context.filled || has_complete_image_versions([worker, stored.unwrap_or(worker)]))
+        && (context.is_defaulted || has_complete_image_versions([worker, stored.unwrap_or(worker)]))
         && context.release.has(Behavior::NoInPlaceImageDowngrade)
     {
-        reject_image_downgrade(worker, stored.unwrap_or(worker), path, faults);
+        reject_image_downgrade(worker, stored.unwrap_or(worker), path, errors);
     }
 }
 
@@ -126,7 +117,7 @@ fn validate_in_place_update<'a>(
     worker: &Worker<'a>,
     old: &Worker<'a>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     let why = ImmutabilityReason::InPlace;
     let machine = path.field("machine");
@@ -135,7 +126,7 @@ fn validate_in_place_update<'a>(
         old.machine_type,
         why,
         &machine.field("type"),
-        faults,
+        errors,
     );
     if let (Some(new), Some(old)) = (worker.image, old.image) {
         require_unchanged(
@@ -143,7 +134,7 @@ fn validate_in_place_update<'a>(
             old.name,
             why,
             &machine.field("image").field("name"),
-            faults,
+            errors,
         );
     }
     let cri = |worker: &Worker<'a>| {
@@ -157,14 +148,17 @@ fn validate_in_place_update<'a>(
         cri(old),
         why,
         &path.field("cri").field("name"),
-        faults,
+        errors,
     );
-    let same = match (&worker.volume, &old.volume) {
-        (Some(new), Some(old)) => same_volume(new, old),
-        (None, None) => true,
-        _ => false,
+    let values = |volume: &Volume<'a>| {
+        (
+            *volume.name,
+            *volume.volume_type,
+            *volume.size,
+            *volume.encrypted,
+        )
     };
-    if !same {
+    if worker.volume.as_ref().map(values) != old.volume.as_ref().map(values) {
         let show = |volume: &Volume<'_>| {
             format!(
                 "{} {}",
@@ -174,34 +168,28 @@ fn validate_in_place_update<'a>(
             .trim()
             .to_owned()
         };
-        let at = |worker: &Worker<'_>| worker.volume.as_ref().map_or(worker.at, |volume| volume.at);
+        let span =
+            |worker: &Worker<'_>| worker.volume.as_ref().map_or(worker.at, |volume| volume.at);
         let reason = ShootErrorReason::Immutable {
             name: "volume",
             old: old.volume.as_ref().map(show).unwrap_or_default(),
             why,
-            old_at: at(old),
+            old_at: span(old),
         };
-        faults.add_at(Invalid, &path.field("volume"), at(worker), reason);
+        errors.add_at(Invalid, &path.field("volume"), span(worker), reason);
     }
-}
-
-fn same_volume(new: &Volume<'_>, old: &Volume<'_>) -> bool {
-    *new.name == *old.name
-        && *new.volume_type == *old.volume_type
-        && *new.size == *old.size
-        && *new.encrypted == *old.encrypted
 }
 
 fn reject_image_downgrade<'a>(
     worker: &Worker<'a>,
     old: &Worker<'a>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     let version = |worker: &Worker<'a>| worker.image.and_then(|image| *image.version);
-    let at = worker.image.map_or(worker.at, |image| image.version.span);
+    let span = worker.image.map_or(worker.at, |image| image.version.span);
     let (new, old) = (version(worker), version(old));
-    let new_text = Spanned::new(new.unwrap_or_default(), at);
+    let new_text = Spanned::new(new.unwrap_or_default(), span);
     let path = path.field("machine");
     let path = path.field("image");
     let path = path.field("version");
@@ -209,14 +197,14 @@ fn reject_image_downgrade<'a>(
         .zip(old)
         .and_then(|(new, old)| Some((cmp_normalised(new, Operator::Less, old)?, old)))
     {
-        Some((true, old)) => faults.add(
+        Some((true, old)) => errors.add(
             Forbidden,
             &path,
             new_text,
             ShootErrorReason::ImageStep { old },
         ),
         Some((false, _)) => {}
-        None => faults.add(
+        None => errors.add(
             Invalid,
             &path,
             new_text,
@@ -230,7 +218,7 @@ fn validate_pool_version_change<'a>(
     (old_shoot, stored): (&Shoot<'a>, Option<&Worker<'a>>),
     context: StaticContext<'_, 'a>,
     path: &Path<'_>,
-    faults: &mut ShootErrors<'a>,
+    errors: &mut ShootErrors<'a>,
 ) {
     let own = worker.kubernetes_version();
     // A new pool is compared with itself.
@@ -238,16 +226,16 @@ fn validate_pool_version_change<'a>(
         .unwrap_or(worker)
         .kubernetes_version()
         .map_or(*old_shoot.kubernetes_version, |version| *version);
-    let at = own.map_or(worker.at, |own| own.span);
-    let new = Spanned::new(own.map_or(*shoot.kubernetes_version, |own| *own), at);
+    let span = own.map_or(worker.at, |own| own.span);
+    let new = Spanned::new(own.map_or(*shoot.kubernetes_version, |own| *own), span);
     let step = KubernetesVersionChange {
         new,
         old,
         skip: !worker.is_in_place(),
         follows: own.is_none(),
     };
-    if context.filled || is_step_known(old, *new) {
-        step.validate(&path.field("kubernetes").field("version"), faults);
+    if context.is_defaulted || is_step_known(old, *new) {
+        step.validate(&path.field("kubernetes").field("version"), errors);
     }
 }
 
@@ -288,19 +276,19 @@ struct KubernetesVersionChange<'a> {
 }
 
 impl<'a> KubernetesVersionChange<'a> {
-    fn validate(&self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    fn validate(&self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
         let reason = |down| ShootErrorReason::KubernetesStep {
             old: self.old,
             down,
             follows: self.follows,
         };
         let mut unreadable =
-            || faults.add(Invalid, path, self.new, ShootErrorReason::UnreadableVersion);
+            || errors.add(Invalid, path, self.new, ShootErrorReason::UnreadableVersion);
         if self.new.is_empty() {
             return unreadable();
         }
         match cmp_normalised(*self.new, Operator::Less, self.old) {
-            Some(true) => faults.add(Forbidden, path, self.new, reason(true)),
+            Some(true) => errors.add(Forbidden, path, self.new, reason(true)),
             Some(false) => {}
             None => unreadable(),
         }
@@ -312,9 +300,9 @@ impl<'a> KubernetesVersionChange<'a> {
         };
         let too_new = format!("{}.{}.0", number.major, number.minor.saturating_add(2));
         match cmp_normalised(*self.new, Operator::GreaterEqual, &too_new) {
-            Some(true) => faults.add(Forbidden, path, self.new, reason(false)),
+            Some(true) => errors.add(Forbidden, path, self.new, reason(false)),
             Some(false) => {}
-            None => faults.add(Invalid, path, self.new, ShootErrorReason::UnreadableVersion),
+            None => errors.add(Invalid, path, self.new, ShootErrorReason::UnreadableVersion),
         }
     }
 }

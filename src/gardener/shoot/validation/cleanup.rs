@@ -118,8 +118,8 @@ fn list_unavailable_gates(gates: Cursor<'_>, minor: u64) -> impl Iterator<Item =
 }
 
 fn is_available(table: &[KubernetesFeature], name: &str, minor: u64) -> bool {
-    let found = table.binary_search_by_key(&name, |feature| feature.name);
-    found.is_ok_and(|index| {
+    let position = table.binary_search_by_key(&name, |feature| feature.name);
+    position.is_ok_and(|index| {
         let KubernetesFeature { added, removed, .. } = table[index];
         minor >= added.into() && removed.is_none_or(|removed| minor < removed.into())
     })

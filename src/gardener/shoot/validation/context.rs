@@ -102,6 +102,14 @@ impl<'a> ShootSections<'a> {
         self.workers.items().zip(&self.defaulted.workers.value)
     }
 
+    /// The field at `path` in each worker pool.
+    pub(crate) fn pool_fields(
+        &self,
+        path: &'static str,
+    ) -> impl Iterator<Item = ShootField<'a>> + use<'a> {
+        self.workers.items().map(move |pool| pool.get(path))
+    }
+
     pub(crate) fn pools_by_name(&self) -> HashMap<&'a str, (ShootField<'a>, &'a Worker<'a>)> {
         let mut pools = HashMap::new();
         for pool in self.pools() {

@@ -507,6 +507,16 @@ impl<'a> ShootField<'a> {
         }
     }
 
+    /// Like [`require_unchanged`](Self::require_unchanged), for strings that are not pointers in Go,
+    /// so that an empty value equals an omitted one.
+    pub(crate) fn require_unchanged_text(&self, old: ShootField<'_>, paths: &[&'static str]) {
+        for path in paths {
+            if self.get(path).text() != old.get(path).text() {
+                self.get(path).immutable(old.get(path));
+            }
+        }
+    }
+
     /// Like [`require_unchanged`](Self::require_unchanged), but an unset field may be set.
     pub(crate) fn require_unchanged_once_set(&self, old: ShootField<'_>, paths: &[&'static str]) {
         for path in paths.iter().filter(|path| old.has(path)) {

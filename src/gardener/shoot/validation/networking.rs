@@ -7,6 +7,7 @@ use super::formats::LABEL_VALUE;
 use super::table::FieldRequirement::{OneOf, Unique};
 use super::table::{CheckRow, check_section, row};
 use super::violation::ViolationKind::{Conflict, Immutable, Network, OutOfRange};
+use crate::gardener::shoot::admission::minimum_node_count;
 
 pub(super) const CHECKS: &[ShootCheck] = &[validate_type, validate_ranges, validate_mask_sizes];
 
@@ -183,13 +184,7 @@ pub(super) fn warn_about_pod_range(context: &ValidationContext<'_, '_>) {
     let Some(range) = context.pods.cidr.filter(|range| range.is_ipv4()) else {
         return;
     };
-    let minimums = context
-        .new
-        .defaulted
-        .workers
-        .iter()
-        .filter_map(|pool| *pool.minimum);
-    let nodes = minimums.fold(0, i64::saturating_add);
+    let nodes = minimum_node_count(context.new.defaulted);
     let count_nodes = |mask_size: i64| {
         let bits = mask_size
             .min(32)
@@ -238,11 +233,7 @@ pub(super) fn validate_networking_update(context: &ValidationContext<'_, '_>) {
     if !is_type_defaulted(context, new) && !is_type_defaulted(context, old) {
         new.networking.require_unchanged(old.networking, &["type"]);
     }
-    for path in ["networking.pods", "networking.services"] {
-        if old.spec.has(path) && context.seed_default(path).differs(old.spec.get(path)) {
-            new.spec.get(path).immutable(old.spec.get(path));
-        }
-    }
+    require_unchanged_ranges(context, old);
     let (families, previous) = (
         new.networking.get("ipFamilies"),
         old.networking.get("ipFamilies"),
@@ -253,5 +244,17 @@ pub(super) fn validate_networking_update(context: &ValidationContext<'_, '_>) {
         families
             .forbidden(Immutable, "can change only between [IPv4] and [IPv4, IPv6]")
             .related(previous, "previous value");
+    }
+}
+
+/// Requires that the pod and service ranges do not change once they are set.
+pub(super) fn require_unchanged_ranges(
+    context: &ValidationContext<'_, '_>,
+    old: &ShootSections<'_>,
+) {
+    for path in ["networking.pods", "networking.services"] {
+        if old.spec.has(path) && context.seed_default(path).differs(old.spec.get(path)) {
+            context.new.spec.get(path).immutable(old.spec.get(path));
+        }
     }
 }

@@ -97,7 +97,7 @@ impl<'a> RequestedOperation<'a> {
     fn parse_all(annotations: ShootField<'a>, key: &'static str) -> Vec<Self> {
         let value = annotations.key(key).text();
         let parse = |text: &'a str| {
-            let known = OPERATIONS.iter().find(|(name, action, _)| {
+            let entry = OPERATIONS.iter().find(|(name, action, _)| {
                 text == *name
                     || matches!(action, Rollout | RotationRollout) && text.starts_with(name)
             });
@@ -105,8 +105,8 @@ impl<'a> RequestedOperation<'a> {
                 annotations,
                 key,
                 text,
-                action: known.map(|known| known.1),
-                credentials: known.map_or(&[], |known| known.2),
+                action: entry.map(|entry| entry.1),
+                credentials: entry.map_or(&[], |entry| entry.2),
             }
         };
         value
@@ -269,7 +269,7 @@ fn validate_names(
             let violation = operation
                 .reject("is not a known operation")
                 .error_type(NotSupported);
-            if let Some(name) = near(operation.text, OPERATIONS.iter().map(|known| known.0)) {
+            if let Some(name) = near(operation.text, OPERATIONS.iter().map(|entry| entry.0)) {
                 violation.help(format!("did you mean `{name}`?"));
             }
         } else if operation.action == Some(Exclusive) && operations.len() > 1 {

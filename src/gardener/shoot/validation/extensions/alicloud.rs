@@ -9,6 +9,7 @@ use crate::gardener::shoot::validation::cidr::{Cidr, CidrField, DisjointRanges};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
+use crate::gardener::shoot::validation::networking::require_unchanged_ranges;
 use crate::gardener::shoot::validation::table::FieldRequirement::{Format, NotEmpty};
 use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
 use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Immutable, Network};
@@ -208,9 +209,5 @@ fn validate_range_update(context: &ValidationContext<'_, '_>, _: &ProviderConfig
         .new
         .networking
         .require_unchanged_once_set(old.networking, &["nodes"]);
-    for path in ["networking.pods", "networking.services"] {
-        if old.spec.has(path) && context.seed_default(path).differs(old.spec.get(path)) {
-            context.new.spec.get(path).immutable(old.spec.get(path));
-        }
-    }
+    require_unchanged_ranges(context, old);
 }

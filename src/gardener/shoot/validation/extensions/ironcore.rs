@@ -72,13 +72,10 @@ fn validate(
 }
 
 fn require_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
-    for pool in context
-        .new
-        .workers
-        .items()
-        .filter(|pool| !pool.has("volume"))
-    {
-        pool.get("volume").required("is required by the provider");
+    for volume in context.new.pool_fields("volume") {
+        if !volume.is_set() {
+            volume.required("is required by the provider");
+        }
     }
 }
 

@@ -158,11 +158,7 @@ fn validate_update(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
     if context.old.is_none() || !new.differs(old) {
         return;
     }
-    for name in ["projectID", "partitionID"] {
-        if new.get(name).text() != old.get(name).text() {
-            new.get(name).immutable(old.get(name));
-        }
-    }
+    new.require_unchanged_text(old, &["projectID", "partitionID"]);
     require_firewall_networks(context, configs);
     context.check_profile(shoots::check_changed_firewall);
 }
@@ -238,7 +234,8 @@ fn validate_network_access(context: &ValidationContext<'_, '_>, configs: &Provid
     if access.optional_text().is_none_or(|text| text == "baseline") {
         return;
     }
-    let Some(partition) = find_partition(context, configs).filter(|found| !found.is_isolated())
+    let Some(partition) =
+        find_partition(context, configs).filter(|partition| !partition.is_isolated())
     else {
         return;
     };

@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use super::Extension;
 use super::decoding::ProviderConfigs;
 use crate::base::finding::ErrorType::{NotSupported, TooLong};
 use crate::base::model::quantity::Quantity;
@@ -112,6 +113,17 @@ pub(super) fn crashes_on_overlay(context: &ValidationContext<'_, '_>) -> bool {
         })
 }
 
+/// Decodes the configurations of an extension whose mutator always reads the overlay.
+pub(super) fn decode_with_overlay<'a>(
+    context: &ValidationContext<'a, '_>,
+    extension: &'static Extension,
+) -> Option<ProviderConfigs<'a>> {
+    let crashes = crashes_on_overlay(context);
+    extension
+        .decode_provider_configs(context)
+        .filter(|_| !crashes)
+}
+
 /// For a mutator that overwrites `snatToUpstreamDNS` unless the overlay is enabled.
 pub(super) fn find_replaced_dns_snat(network_config: ShootField<'_>) -> Option<&'static str> {
     (!network_config.get("overlay.enabled").is_true()).then_some("snatToUpstreamDNS")
@@ -174,7 +186,7 @@ pub(super) fn validate_ipv6_overlay(context: &ValidationContext<'_, '_>, _: &Pro
 }
 
 pub(super) fn require_pool_zones(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
-    for zones in context.new.workers.items().map(|pool| pool.get("zones")) {
+    for zones in context.new.pool_fields("zones") {
         if zones.is_empty() {
             zones.required("must list at least one zone on this provider");
         }
@@ -212,12 +224,7 @@ pub(super) fn require_subnets(
     configured: &HashSet<&str>,
     subnets: ShootField<'_>,
 ) {
-    for zone in context
-        .new
-        .workers
-        .items()
-        .flat_map(|pool| pool.get("zones").items())
-    {
+    for zone in context.new.pool_fields("zones").flat_map(ShootField::items) {
         if !zone.is_unknown() && !configured.contains(zone.text()) {
             zone.invalid(
                 ZoneWithoutSubnet,

@@ -142,10 +142,7 @@ fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>)
         return;
     };
     new.require_unchanged(old, &["floatingPoolSubnetName"]);
-    let (pool, old_pool) = (new.get("floatingPoolName"), old.get("floatingPoolName"));
-    if pool.text() != old_pool.text() {
-        pool.immutable(old_pool);
-    }
+    new.require_unchanged_text(old, &["floatingPoolName"]);
     let (networks, old_networks) = (configs.networks, old.get("networks"));
     let fields = configs
         .extension

@@ -86,11 +86,7 @@ fn is_id(text: &str, prefix: &str) -> bool {
 }
 
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
-    let crashes = shared::crashes_on_overlay(context);
-    let Some(configs) = &extension
-        .decode_provider_configs(context)
-        .filter(|_| !crashes)
-    else {
+    let Some(configs) = &shared::decode_with_overlay(context, extension) else {
         return true;
     };
     let collector = context.collector;

@@ -180,16 +180,12 @@ fn validate_zones(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs
             shared::require_subnets(context, &names.iter().map(String::as_str).collect(), zones);
         }
     } else {
-        for zones in context
-            .new
-            .workers
-            .items()
-            .map(|pool| pool.get("zones"))
-            .filter(|zones| !zones.is_empty())
-        {
-            zones
-                .invalid(Conflict, "requires `infrastructureConfig.zoned: true`")
-                .error_type(Required);
+        for zones in context.new.pool_fields("zones") {
+            if !zones.is_empty() {
+                zones
+                    .invalid(Conflict, "requires `infrastructureConfig.zoned: true`")
+                    .error_type(Required);
+            }
         }
     }
     let existing: HashSet<_> = configs

@@ -96,11 +96,7 @@ const HYPERDISKS: &[(&str, &str, &[&str])] = &[
 ];
 
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
-    let crashes = shared::crashes_on_overlay(context);
-    let Some(configs) = &extension
-        .decode_provider_configs(context)
-        .filter(|_| !crashes)
-    else {
+    let Some(configs) = &shared::decode_with_overlay(context, extension) else {
         return true;
     };
     run_checks(context, configs, &[validate_ranges]);
@@ -128,7 +124,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
 }
 
 fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
-    for volume in context.new.workers.items().map(|pool| pool.get("volume")) {
+    for volume in context.new.pool_fields("volume") {
         shared::require_root_volume(volume);
         if volume.get("type").text() == "SCRATCH" {
             volume
@@ -217,13 +213,8 @@ fn validate_zone(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<
     } else {
         shared::require_profile_zone(context, zone, zone.text());
     }
-    if !context
-        .new
-        .workers
-        .items()
-        .flat_map(|pool| pool.get("zones").texts())
-        .any(|name| name == zone.text())
-    {
+    let mut pool_zones = context.new.pool_fields("zones").flat_map(ShootField::texts);
+    if !pool_zones.any(|name| name == zone.text()) {
         zone.invalid(Conflict, "must be a zone of at least one worker pool");
     }
 }

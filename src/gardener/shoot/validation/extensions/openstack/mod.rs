@@ -75,11 +75,7 @@ const LOAD_BALANCER_CLASS: &[CheckRow] = &[
 ];
 
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
-    let crashes = shared::crashes_on_overlay(context);
-    let Some(configs) = &extension
-        .decode_provider_configs(context)
-        .filter(|_| !crashes)
-    else {
+    let Some(configs) = &shared::decode_with_overlay(context, extension) else {
         context.collector.defer_remaining();
         context.check_profile(shoots::validate_shoot);
         return true;
@@ -229,10 +225,8 @@ fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>)
     if old.get("networks.shareNetwork.enabled").is_true() {
         new.require_unchanged(old, &["networks.shareNetwork"]);
     }
-    // These are not pointers, so an empty value equals an omitted one.
-    for path in ["floatingPoolName", "networks.workers", "networks.worker"] {
-        if new.get(path).text() != old.get(path).text() {
-            new.get(path).immutable(old.get(path));
-        }
-    }
+    new.require_unchanged_text(
+        old,
+        &["floatingPoolName", "networks.workers", "networks.worker"],
+    );
 }
