@@ -1,6 +1,7 @@
 //! Maps every Shoot admission error to the rule that reports it.
 
 use crate::check::rules::provider::{disallowed_in_shoot, unsupported_pool_setting};
+use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::shoot::{
     bad_node_count, bad_profile_reference, bad_rollout_budget, disabled_in_place_updates,
     duplicate_name, forbidden_profile_move, immutable_field, inactive_kubernetes_version,
@@ -24,124 +25,128 @@ use crate::gardener::shoot::{ShootError, ShootErrorReason};
 #[must_use]
 #[allow(clippy::too_many_lines, reason = "one exhaustive dispatch table")]
 pub fn report_error<'a>(
-    view: &ShootView<'a>,
-    fault: &ShootError<'a>,
+    shoot: &ShootView<'a>,
+    error: &ShootError<'a>,
 ) -> Option<(&'static Rule, FindingBuilder)> {
-    Some(match &fault.reason {
-        ShootErrorReason::Reference(why) => (
+    let view = &ErrorView { shoot, error };
+    Some(match &error.reason {
+        ShootErrorReason::Reference(reason) => (
             &bad_profile_reference::RULE,
-            bad_profile_reference::report(fault, *why),
+            bad_profile_reference::report(view, *reason),
         ),
         ShootErrorReason::NoKubernetesVersion { malformed } => (
             &unresolvable_kubernetes_version::RULE,
-            unresolvable_kubernetes_version::report(view, fault, *malformed),
+            unresolvable_kubernetes_version::report(view, *malformed),
         ),
-        ShootErrorReason::NoImage(why) => (
+        ShootErrorReason::NoImage(reason) => (
             &no_default_image::RULE,
-            no_default_image::report(view, fault, why)?,
+            no_default_image::report(view, reason)?,
         ),
 
-        ShootErrorReason::NoProfile { retired } => (
-            &missing_profile::RULE,
-            missing_profile::report(fault, *retired),
-        ),
-        ShootErrorReason::Missing(what) => (
-            &missing_value::RULE,
-            missing_value::report(view, fault, *what),
-        ),
+        ShootErrorReason::NoProfile { .. } => {
+            (&missing_profile::RULE, missing_profile::report(view))
+        }
+        ShootErrorReason::Missing(what) => {
+            (&missing_value::RULE, missing_value::report(view, *what))
+        }
         ShootErrorReason::RetiredProfileName => (
             &retired_profile_name::RULE,
-            retired_profile_name::report(view, fault),
+            retired_profile_name::report(view),
         ),
-        ShootErrorReason::Name(kind, why) => (
+        ShootErrorReason::Name(kind, reason) => (
             &malformed_name::RULE,
-            malformed_name::report(fault, *kind, why),
+            malformed_name::report(view, *kind, reason),
         ),
         ShootErrorReason::NameTooLong(kind, most) => (
             &malformed_name::RULE,
-            malformed_name::too_long(fault, *kind, *most),
+            malformed_name::report_too_long(view, *kind, *most),
         ),
         ShootErrorReason::Duplicate(kind, first) => (
             &duplicate_name::RULE,
-            duplicate_name::report(fault, *kind, *first),
+            duplicate_name::report(view, *kind, *first),
         ),
         ShootErrorReason::Workerless(name) => (
             &workerless_setting::RULE,
-            workerless_setting::report(fault, name),
+            workerless_setting::report(view, name),
         ),
         ShootErrorReason::UnknownWord { what, supported } => (
             &unsupported_value::RULE,
-            unsupported_value::report(view, fault, *what, supported),
+            unsupported_value::report(view, *what, supported),
         ),
         ShootErrorReason::InPlaceDisabled => (
             &disabled_in_place_updates::RULE,
-            disabled_in_place_updates::report(view, fault),
+            disabled_in_place_updates::report(view),
         ),
         ShootErrorReason::NegativeCount(name) => (
             &bad_node_count::RULE,
-            bad_node_count::negative(view, fault, name),
+            bad_node_count::report_negative(view, name),
         ),
         ShootErrorReason::MaximumBelowMinimum { minimum, at } => (
             &bad_node_count::RULE,
-            bad_node_count::swapped(view, fault, *minimum, *at),
+            bad_node_count::report_maximum_below_minimum(view, *minimum, *at),
         ),
-        ShootErrorReason::Budget(name, why) => (
+        ShootErrorReason::Budget(name, reason) => (
             &bad_rollout_budget::RULE,
-            bad_rollout_budget::report(view, fault, name, *why),
+            bad_rollout_budget::report(view, name, *reason),
         ),
-        ShootErrorReason::LabelKey(what, why) => (
+        ShootErrorReason::LabelKey(what, reason) => (
             &malformed_label::RULE,
-            malformed_label::key(fault, what, why),
+            malformed_label::report_key(view, what, reason),
         ),
-        ShootErrorReason::LabelValue(why) => {
-            (&malformed_label::RULE, malformed_label::value(fault, why))
-        }
+        ShootErrorReason::LabelValue(reason) => (
+            &malformed_label::RULE,
+            malformed_label::report_value(view, reason),
+        ),
         ShootErrorReason::AnnotationsTooLong(bytes) => (
             &malformed_label::RULE,
-            malformed_label::too_long(view, fault, *bytes),
+            malformed_label::report_too_long(view, *bytes),
         ),
-        ShootErrorReason::ReservedTaint => {
-            (&malformed_label::RULE, malformed_label::reserved(fault))
-        }
-        ShootErrorReason::UnreadableVersion => {
-            (&kubernetes_skew::RULE, kubernetes_skew::unreadable(fault))
-        }
+        ShootErrorReason::ReservedTaint => (
+            &malformed_label::RULE,
+            malformed_label::report_reserved_taint(view),
+        ),
+        ShootErrorReason::UnreadableVersion => (
+            &kubernetes_skew::RULE,
+            kubernetes_skew::report_incomparable(view),
+        ),
         ShootErrorReason::Skew {
             control_plane,
             at,
             above,
         } => (
             &kubernetes_skew::RULE,
-            kubernetes_skew::skew(view, fault, control_plane, *at, *above),
+            kubernetes_skew::report(view, control_plane, *at, *above),
         ),
-        ShootErrorReason::VolumeSize => (&malformed_volume::RULE, malformed_volume::size(fault)),
+        ShootErrorReason::VolumeSize => {
+            (&malformed_volume::RULE, malformed_volume::report_size(view))
+        }
         ShootErrorReason::UnknownDataVolume(names) => (
             &malformed_volume::RULE,
-            malformed_volume::unknown_name(view, fault, names),
+            malformed_volume::report_unknown_name(view, names),
         ),
-        ShootErrorReason::CaBundle(why) => (
+        ShootErrorReason::CaBundle(reason) => (
             &malformed_ca_bundle::RULE,
-            malformed_ca_bundle::report(view, fault, why),
+            malformed_ca_bundle::report(view, reason),
         ),
         ShootErrorReason::OutOfRange { name, range } => (
             &setting_out_of_range::RULE,
-            setting_out_of_range::report(view, fault, name, *range),
+            setting_out_of_range::report(view, name, *range),
         ),
         ShootErrorReason::NeedsInPlace(name) => (
             &setting_out_of_range::RULE,
-            setting_out_of_range::needs_in_place(view, fault, name),
+            setting_out_of_range::report_needs_in_place(view, name),
         ),
-        ShootErrorReason::Sysctl(why) => (
+        ShootErrorReason::Sysctl(reason) => (
             &malformed_sysctl::RULE,
-            malformed_sysctl::report(fault, *why),
+            malformed_sysctl::report(view, *reason),
         ),
         ShootErrorReason::NoSystemComponents => (
             &no_room_for_system_components::RULE,
-            no_room_for_system_components::nowhere(view, fault)?,
+            no_room_for_system_components::report_no_pool(view)?,
         ),
         ShootErrorReason::TooFewNodes { zones, pools } => (
             &no_room_for_system_components::RULE,
-            no_room_for_system_components::too_few(view, fault, *zones, pools)?,
+            no_room_for_system_components::report_too_few_nodes(view, *zones, pools)?,
         ),
 
         ShootErrorReason::Immutable {
@@ -151,90 +156,86 @@ pub fn report_error<'a>(
             old_at,
         } => (
             &immutable_field::RULE,
-            immutable_field::report(view, fault, name, old, *why, *old_at),
+            immutable_field::report(view, name, old, *why, *old_at),
         ),
         ShootErrorReason::WorkersComeOrGo { now, mutator } => (
             &workers_come_or_go::RULE,
-            workers_come_or_go::report(fault, *now, *mutator),
+            workers_come_or_go::report(view, *now, *mutator),
         ),
         ShootErrorReason::KubernetesStep { old, down, follows } => (
             &kubernetes_version_step::RULE,
-            kubernetes_version_step::report(view, fault, old, *down, *follows),
+            kubernetes_version_step::report(view, old, *down, *follows),
         ),
         ShootErrorReason::ImageStep { old } => (
             &lowered_image_version::RULE,
-            lowered_image_version::lowered(view, fault, old),
+            lowered_image_version::report(view, old),
         ),
         ShootErrorReason::ImageStepUnreadable { old } => (
             &lowered_image_version::RULE,
-            lowered_image_version::unreadable(view, fault, *old),
+            lowered_image_version::report_incomparable(view, *old),
         ),
 
-        ShootErrorReason::Move(why) => (
+        ShootErrorReason::Move(reason) => (
             &forbidden_profile_move::RULE,
-            forbidden_profile_move::report(view, fault, why),
+            forbidden_profile_move::report(view, reason),
         ),
         ShootErrorReason::KubernetesVersion {
-            state: Some(state),
+            state,
             supported,
             preview,
             ..
-        } => (
-            &inactive_kubernetes_version::RULE,
-            inactive_kubernetes_version::report(view, fault, state.0, supported, preview)?,
-        ),
-        ShootErrorReason::KubernetesVersion {
-            state: None,
-            supported,
-            preview,
-            ..
-        } => (
-            &unknown_kubernetes_version::RULE,
-            unknown_kubernetes_version::report(view, fault, supported, preview),
-        ),
+        } => match state {
+            Some((state, _)) => (
+                &inactive_kubernetes_version::RULE,
+                inactive_kubernetes_version::report(view, *state, supported, preview)?,
+            ),
+            None => (
+                &unknown_kubernetes_version::RULE,
+                unknown_kubernetes_version::report(view, supported, preview),
+            ),
+        },
         ShootErrorReason::UnreadableControlPlane => (
             &unknown_kubernetes_version::RULE,
-            unknown_kubernetes_version::unreadable(fault),
+            unknown_kubernetes_version::report_malformed(view),
         ),
-        ShootErrorReason::UnknownRegion(names) => (
-            &unknown_region::RULE,
-            unknown_region::report(view, fault, names),
-        ),
+        ShootErrorReason::UnknownRegion(names) => {
+            (&unknown_region::RULE, unknown_region::report(view, names))
+        }
         ShootErrorReason::RestrictionsWithoutRegion => (
             &unknown_region::RULE,
-            unknown_region::report_unchecked_restrictions(view, fault),
+            unknown_region::report_unchecked_restrictions(view),
         ),
         ShootErrorReason::UnknownRestriction(names) => (
             &unknown_access_restriction::RULE,
-            unknown_access_restriction::report(view, fault, names),
+            unknown_access_restriction::report(view, names),
         ),
         ShootErrorReason::ZonePinning(at) => (
             &pinned_control_plane_zones::RULE,
-            pinned_control_plane_zones::report(view, fault, *at),
+            pinned_control_plane_zones::report(view, *at),
         ),
         ShootErrorReason::ProviderType { profile, at } => (
             &other_provider_type::RULE,
-            other_provider_type::report(view, fault, profile, *at),
+            other_provider_type::report(view, profile, *at),
         ),
         ShootErrorReason::InternalConfig => (
             &internal_provider_config::RULE,
-            internal_provider_config::report(fault),
+            internal_provider_config::report(view),
         ),
         ShootErrorReason::NodeLimit { minimum, limit, at } => (
             &node_limit_exceeded::RULE,
-            node_limit_exceeded::report(view, fault, *minimum, *limit, *at),
+            node_limit_exceeded::report(view, *minimum, *limit, *at),
         ),
         ShootErrorReason::UnknownMachineType(compatible) => (
             &unknown_machine_type::RULE,
-            unknown_machine_type::report(view, fault, compatible)?,
+            unknown_machine_type::report(view, compatible)?,
         ),
         ShootErrorReason::LostMachineType => (
             &unknown_machine_type::RULE,
-            unknown_machine_type::lost(view, fault)?,
+            unknown_machine_type::report_removed(view)?,
         ),
         ShootErrorReason::UnfitMachineType(causes) => (
             &unfit_machine_type::RULE,
-            unfit_machine_type::report(view, fault, causes),
+            unfit_machine_type::report(view, causes),
         ),
         ShootErrorReason::UnknownImage {
             image,
@@ -242,23 +243,23 @@ pub fn report_error<'a>(
             supported,
         } => (
             &unknown_image_version::RULE,
-            unknown_image_version::report(view, fault, image, *known, supported)?,
+            unknown_image_version::report(view, image, *known, supported)?,
         ),
         ShootErrorReason::UnfitImage { version, causes } => (
             &unfit_image_version::RULE,
-            unfit_image_version::report(view, fault, *version, causes)?,
+            unfit_image_version::report(view, *version, causes)?,
         ),
         ShootErrorReason::IncompatibleImage { machine, version } => (
             &incompatible_machine_image::RULE,
-            incompatible_machine_image::report(view, fault, *machine, *version)?,
+            incompatible_machine_image::report(view, *machine, *version)?,
         ),
         ShootErrorReason::UnsupportedCri { version } => (
             &unsupported_cri::RULE,
-            unsupported_cri::cri(view, fault, *version)?,
+            unsupported_cri::report_cri(view, *version)?,
         ),
         ShootErrorReason::UnsupportedRuntime { version, cri } => (
             &unsupported_cri::RULE,
-            unsupported_cri::runtime(view, fault, *version, cri)?,
+            unsupported_cri::report_runtime(view, *version, cri)?,
         ),
         ShootErrorReason::KubeletConstraint {
             version,
@@ -266,15 +267,15 @@ pub fn report_error<'a>(
             at,
         } => (
             &unmet_kubelet_constraint::RULE,
-            unmet_kubelet_constraint::report(view, fault, *version, kubelet, *at)?,
+            unmet_kubelet_constraint::report(view, *version, kubelet, *at)?,
         ),
         ShootErrorReason::UnknownVolumeType(usable) => (
             &unknown_volume_type::RULE,
-            unknown_volume_type::report(view, fault, usable),
+            unknown_volume_type::report(view, usable),
         ),
         ShootErrorReason::UnfitVolumeType { unusable, zones } => (
             &unfit_volume_type::RULE,
-            unfit_volume_type::report(view, fault, *unusable, zones),
+            unfit_volume_type::report(view, *unusable, zones),
         ),
         ShootErrorReason::VolumeTooSmall {
             least,
@@ -282,7 +283,7 @@ pub fn report_error<'a>(
             by_machine_type,
         } => (
             &volume_too_small::RULE,
-            volume_too_small::report(view, fault, least, *at, *by_machine_type)?,
+            volume_too_small::report(view, least, *at, *by_machine_type)?,
         ),
         ShootErrorReason::Reserved {
             what,
@@ -291,23 +292,22 @@ pub fn report_error<'a>(
             at,
         } => (
             &too_much_reserved::RULE,
-            too_much_reserved::report(view, fault, what, reserved.as_deref(), machine, *at)?,
+            too_much_reserved::report(view, what, reserved.as_deref(), machine, *at)?,
         ),
         ShootErrorReason::UnknownZone {
             known_region,
             zones,
         } => (
             &unknown_zone::RULE,
-            unknown_zone::report(view, fault, *known_region, zones),
+            unknown_zone::report(view, *known_region, zones),
         ),
-        ShootErrorReason::RepeatedZone(first) => (
-            &repeated_zone::RULE,
-            repeated_zone::report(view, fault, *first),
-        ),
+        ShootErrorReason::RepeatedZone(first) => {
+            (&repeated_zone::RULE, repeated_zone::report(view, *first))
+        }
 
         ShootErrorReason::NoArtifact { why, refused } => (
             &no_artifact::RULE,
-            no_artifact::report(view, fault, why, *refused)?,
+            no_artifact::report(view, why, *refused)?,
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::NotAllowed {
             what,
@@ -316,23 +316,23 @@ pub fn report_error<'a>(
             at,
         }) => (
             &disallowed_in_shoot::RULE,
-            disallowed_in_shoot::value(view, fault, what, allowed, *in_region, *at),
+            disallowed_in_shoot::value(shoot, error, what, allowed, *in_region, *at),
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::NoPolicy { allowed, at }) => (
             &disallowed_in_shoot::RULE,
-            disallowed_in_shoot::no_policy(view, fault, allowed, *at),
+            disallowed_in_shoot::no_policy(shoot, error, allowed, *at),
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::LostImage { image }) => (
             &disallowed_in_shoot::RULE,
-            disallowed_in_shoot::lost_image(view, fault, image),
+            disallowed_in_shoot::lost_image(shoot, error, image),
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::Unsupported(field)) => (
             &unsupported_pool_setting::RULE,
-            unsupported_pool_setting::field(view, fault, field),
+            unsupported_pool_setting::field(shoot, error, field),
         ),
         ShootErrorReason::Webhook(ShootWebhookErrorKind::SeveralZones(zones)) => (
             &unsupported_pool_setting::RULE,
-            unsupported_pool_setting::zones(view, fault, *zones),
+            unsupported_pool_setting::zones(shoot, error, *zones),
         ),
     })
 }

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/bad-node-count",
@@ -11,27 +11,22 @@ rule!(
     reads: Pool(&["minimum", "maximum"])
 );
 
-pub(in crate::check::rules) fn negative(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    name: &str,
-) -> FindingBuilder {
-    let message = format!("the `{name}` of {} is negative", view.describe_pool(fault));
-    ShootView::report(fault, message).help("set a node count of 0 or more")
+pub(crate) fn report_negative(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
+    let message = format!("the `{name}` of {} is negative", view.describe_pool());
+    view.report(message).help("set a node count of 0 or more")
 }
 
-pub(in crate::check::rules) fn swapped(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report_maximum_below_minimum(
+    view: &ErrorView<'_>,
     minimum: i64,
-    at: Span,
+    span: Span,
 ) -> FindingBuilder {
     let message = format!(
         "the `maximum` of {} is below its `minimum` of {minimum}",
-        view.describe_pool(fault)
+        view.describe_pool()
     );
-    let report = ShootView::report(fault, message).help(format!(
+    let report = view.report(message).help(format!(
         "raise `maximum` to {minimum} or more, or lower `minimum`"
     ));
-    report.also(at, "the minimum")
+    report.also(span, "the minimum")
 }

@@ -1,5 +1,6 @@
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::{ProfileReferenceError, ShootError};
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::gardener::shoot::ProfileReferenceError;
 
 rule!(
     "shoot/bad-profile-reference",
@@ -9,11 +10,8 @@ rule!(
     "A Shoot's profile reference is invalid."
 );
 
-pub(in crate::check::rules) fn report(
-    fault: &ShootError<'_>,
-    why: ProfileReferenceError,
-) -> FindingBuilder {
-    let (message, help) = match why {
+pub(crate) fn report(view: &ErrorView<'_>, reason: ProfileReferenceError) -> FindingBuilder {
+    let (message, help) = match reason {
         ProfileReferenceError::Both => (
             "the Shoot has both `cloudProfile` and `cloudProfileName`, but a new Shoot may have \
              only one of them",
@@ -29,5 +27,5 @@ pub(in crate::check::rules) fn report(
             "set `cloudProfile.name`",
         ),
     };
-    ShootView::report(fault, message).help(help)
+    view.report(message).help(help)
 }

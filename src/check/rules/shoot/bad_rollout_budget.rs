@@ -1,5 +1,6 @@
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::{RolloutBudgetError, ShootError};
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::gardener::shoot::RolloutBudgetError;
 
 rule!(
     "shoot/bad-rollout-budget",
@@ -9,14 +10,13 @@ rule!(
     "A worker pool has an invalid `maxSurge` or `maxUnavailable`."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
     name: &str,
-    why: RolloutBudgetError,
+    reason: RolloutBudgetError,
 ) -> FindingBuilder {
-    let pool = view.describe_pool(fault);
-    let (message, help) = match why {
+    let pool = view.describe_pool();
+    let (message, help) = match reason {
         RolloutBudgetError::Malformed => (
             format!("`{name}` of {pool} is neither a number of nodes nor a percentage"),
             "use a non-negative number or percentage, such as `1` or `10%`",
@@ -38,5 +38,5 @@ pub(in crate::check::rules) fn report(
              `maxUnavailable: 0`",
         ),
     };
-    ShootView::report(fault, message).help(help)
+    view.report(message).help(help)
 }

@@ -28,18 +28,18 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         )
     };
     if (kind == ObjectKind::CloudProfile && *reference.name == name_text)
-        || view.faults().any(|fault| rejected(&fault.reason))
+        || view.faults().any(|error| rejected(&error.reason))
     {
         return;
     }
-    let then = if kind == ObjectKind::CloudProfile {
+    let effect = if kind == ObjectKind::CloudProfile {
         "overwrites `cloudProfileName`"
     } else {
         "removes `cloudProfileName`"
     };
     let message = format!(
         "`cloudProfileName` is {}, but `cloudProfile` refers to the {} {}: the API server uses \
-         `cloudProfile` and silently {then}",
+         `cloudProfile` and silently {effect}",
         messages::quoted(name_text),
         kind.as_str(),
         messages::quoted(*reference.name)

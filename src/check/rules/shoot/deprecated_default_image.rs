@@ -1,7 +1,7 @@
 use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::Path;
 use crate::check::rules::shoot::images;
 use crate::check::rules::{FindingBuilder, Reporter, ShootView, messages};
+use crate::gardener::shoot::fields::WORKERS;
 
 rule!(
     "shoot/deprecated-default-image",
@@ -12,27 +12,17 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(catalog) = view.catalog() else {
+    let Some(catalog) = view.catalog_if_defaulted() else {
         return;
     };
-    if !view.judged.mutation.is_empty() {
-        return;
-    }
-    for (index, (worker, written)) in view
-        .judged
-        .shoot
-        .workers
-        .iter()
-        .zip(view.written.workers.iter())
-        .enumerate()
-    {
+    for (index, (written, worker)) in view.pools().enumerate() {
         let Some(image) = worker
             .image
             .filter(|_| images::is_defaulted(written, worker))
         else {
             continue;
         };
-        let begun = written
+        let prefix = written
             .image
             .and_then(|image| *image.version)
             .filter(|version| !version.is_empty());
@@ -45,23 +35,21 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         if kept.is_some_and(|old| (*old.name, *old.version) == (*image.name, *image.version)) {
             continue;
         }
-        let Some(at) = catalog.version(*image.name, image.version.unwrap_or_default()) else {
+        let Some(version_index) = catalog.version(*image.name, image.version.unwrap_or_default())
+        else {
             continue;
         };
-        if catalog.matcher.current(at, catalog.now) != Classification::Deprecated {
+        if catalog.matcher.current(version_index, catalog.now) != Classification::Deprecated {
             continue;
         }
-        let version = catalog.version_at(at);
-        let spec = Path::new("spec");
-        let provider = spec.field("provider");
-        let list = provider.field("workers");
-        let path = list.index(index);
-        let among = begun.map_or_else(String::new, |begun| {
-            format!(" matching {}", messages::quoted(begun))
+        let version = catalog.version_at(version_index);
+        let path = WORKERS.index(index);
+        let prefix_clause = prefix.map_or_else(String::new, |prefix| {
+            format!(" matching {}", messages::quoted(prefix))
         });
         let message = format!(
             "pool {} defaults to version {} of image {}, which is deprecated: all compatible \
-             versions{among} are deprecated or in preview",
+             versions{prefix_clause} are deprecated or in preview",
             messages::quoted(*worker.name),
             messages::quoted(*version.version.version()),
             messages::quoted(*version.image.name)

@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/disabled-in-place-updates",
@@ -9,15 +9,12 @@ rule!(
     "A worker pool uses in-place updates while their feature gate is disabled."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let message = format!(
         "{} uses in-place updates, but the feature gate `InPlaceNodeUpdates` is disabled",
-        view.describe_pool(fault)
+        view.describe_pool()
     );
     let help = "use `AutoRollingUpdate`. If your Gardener installation enables the gate, pass \
                 `--feature-gate InPlaceNodeUpdates=true`";
-    ShootView::report(fault, message).help(help)
+    view.report(message).help(help)
 }

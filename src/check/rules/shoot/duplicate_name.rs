@@ -1,6 +1,7 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::{DuplicateKind, ShootError};
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::gardener::shoot::DuplicateKind;
 
 rule!(
     "shoot/duplicate-name",
@@ -11,12 +12,8 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn report(
-    fault: &ShootError<'_>,
-    kind: DuplicateKind,
-    first: Span,
-) -> FindingBuilder {
-    let name = messages::quoted(fault.value);
+pub(crate) fn report(view: &ErrorView<'_>, kind: DuplicateKind, first: Span) -> FindingBuilder {
+    let name = view.quoted_value();
     let (message, help) = match kind {
         DuplicateKind::Worker => (
             format!("two worker pools have the name {name}"),
@@ -35,7 +32,7 @@ pub(in crate::check::rules) fn report(
             "remove one of the two",
         ),
     };
-    ShootView::report(fault, message)
+    view.report(message)
         .help(help)
         .also(first, "first used here")
 }

@@ -1,8 +1,8 @@
 use crate::analysis::messages::{QuoteStyle, maintenance};
-use crate::base::model::path::Path;
 use crate::check::rules::shoot::planned_updates::{pending_updates, upgrade_path_help};
 use crate::check::rules::{FindingBuilder, Reporter, ShootView};
 use crate::gardener::maintenance::{ImagesFault, Outcome};
+use crate::gardener::shoot::fields::WORKERS;
 
 rule!(
     "shoot/failing-maintenance",
@@ -14,30 +14,30 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    for moving in pending_updates(view) {
-        let Outcome::Fails { cause, fault } = moving.outcome else {
+    for update in pending_updates(view) {
+        let Outcome::Fails { cause, fault } = update.outcome else {
             continue;
         };
-        let (way, help) = (
+        let (obstacle, help) = (
             maintenance::describe_missing_upgrade_path(*fault, QuoteStyle::Quoted),
             upgrade_path_help(*fault),
         );
         let message = format!(
             "maintenance will fail for {}, which runs {}. This version must be replaced because \
-             {}. However, {way}",
-            moving.describe_component(),
-            moving.version(),
-            moving.describe_cause(cause)
+             {}. However, {obstacle}",
+            update.describe_component(),
+            update.version(),
+            update.describe_cause(cause)
         );
-        let candidates = moving.candidates();
+        let candidates = update.candidates();
         let others = if candidates.is_empty() {
             String::new()
         } else {
             format!(". Excluded versions: {}", candidates.join("; "))
         };
-        let mut report = moving.report(message).help(format!("{help}{others}"));
-        if let Some(listed) = moving.listed(moving.index) {
-            report = moving.in_profile(
+        let mut report = update.report(message).help(format!("{help}{others}"));
+        if let Some(listed) = update.listed(update.index) {
+            report = view.label_in_profile(
                 report,
                 listed.because(),
                 "the profile's entry for the current version",
@@ -53,17 +53,14 @@ fn images_blocked(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(Err(fault)) = view.planned.as_ref().map(|planned| &planned.plan.images) else {
         return;
     };
-    let (ImagesFault::UnknownMachineType(at) | ImagesFault::UnknownImage(at)) = *fault;
-    if view.faults().any(|fault| fault.worker == Some(at)) {
+    let (ImagesFault::UnknownMachineType(index) | ImagesFault::UnknownImage(index)) = *fault;
+    if view.faults().any(|fault| fault.worker == Some(index)) {
         return;
     }
-    let Some(worker) = view.judged.shoot.workers.get(at) else {
+    let Some(worker) = view.judged.shoot.workers.get(index) else {
         return;
     };
-    let spec = Path::new("spec");
-    let provider = spec.field("provider");
-    let list = provider.field("workers");
-    let path = list.index(at);
+    let path = WORKERS.index(index);
     let machine = path.field("machine");
     let blocked = |symbol, name| {
         maintenance::describe_blocked_updates(

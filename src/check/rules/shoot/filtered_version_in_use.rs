@@ -12,13 +12,13 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    for moving in pending_updates(view) {
+    for update in pending_updates(view) {
         let (Some(to), Some(UpdateCause::Missing(Absence::Filtered(filter)))) =
-            (moving.outcome.moves(), moving.outcome.cause())
+            (update.outcome.moves(), update.outcome.cause())
         else {
             continue;
         };
-        let although = if moving.is_automatic() {
+        let although = if update.is_automatic() {
             ""
         } else {
             ", although automatic updates are off"
@@ -26,20 +26,20 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "the next maintenance window force-updates {} from {} to {}{although}. The current \
              version {}",
-            moving.describe_component(),
-            moving.version(),
+            update.describe_component(),
+            update.version(),
             messages::quoted(to.to),
-            moving.filtered(filter)
+            update.filtered(filter)
         );
-        let mut report = moving.report(message).help(
+        let mut report = update.report(message).help(
             "if the current version does support this pool, correct its entry in the profile. \
              Otherwise, update the pool before the next maintenance window",
         );
-        if let Some(listed) = moving.listed(moving.index) {
-            report = moving.in_profile(report, listed.version.span, "the version in use");
+        if let Some(listed) = update.listed(update.index) {
+            report = view.label_in_profile(report, listed.version.span, "the version in use");
         }
-        if let Some(listed) = moving.listed(to.index) {
-            report = moving.in_profile(report, listed.version.span, "update target");
+        if let Some(listed) = update.listed(to.index) {
+            report = view.label_in_profile(report, listed.version.span, "update target");
         }
         reporter.report(report);
     }

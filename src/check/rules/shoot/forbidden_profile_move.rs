@@ -1,7 +1,8 @@
 use crate::base::source::Span;
+use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::walk::VersionOwner;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::{ProfileSwitchError, ShootError};
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::shoot::ProfileSwitchError;
 
 rule!(
     "shoot/forbidden-profile-move",
@@ -11,13 +12,9 @@ rule!(
     "An update switches a Shoot to an unrelated or incompatible profile."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    why: &ProfileSwitchError<'_>,
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, reason: &ProfileSwitchError<'_>) -> FindingBuilder {
     let new = view.profile_name();
-    let (message, help) = match why {
+    let (message, help) = match reason {
         ProfileSwitchError::Family { kind, old } => (
             format!(
                 "the Shoot cannot switch to {new}, which is unrelated to its previous {kind} {}",
@@ -30,7 +27,7 @@ pub(in crate::check::rules) fn report(
                 "the Shoot's previous NamespacedCloudProfile {} is not in the input: unless its \
                  parent is the CloudProfile {}, the API server rejects the switch to {new}",
                 messages::quoted(old),
-                messages::quoted(view.catalog().map_or("", |offer| offer.identity.family)),
+                messages::quoted(view.catalog().map_or("", |catalog| catalog.identity.family)),
             ),
             "pass the file of the old profile with `--with`, or create a new Shoot",
         ),
@@ -72,9 +69,5 @@ pub(in crate::check::rules) fn report(
         .as_ref()
         .and_then(|old| old.shoot.profile())
         .map_or_else(Span::default, |old| old.name.span);
-    view.label_in_stored(
-        ShootView::report(fault, message).help(help),
-        old,
-        "previous profile",
-    )
+    view.label_in_stored(view.report(message).help(help), old, "previous profile")
 }

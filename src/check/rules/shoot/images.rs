@@ -1,8 +1,8 @@
 //! Finds alternative image versions to suggest when a pool's version is rejected.
 
 use crate::base::model::shoot::Worker;
-use crate::check::rules::ShootView;
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::messages;
+use crate::check::rules::shoot::view::ErrorView;
 
 /// Whether the pool's image version was defaulted.
 pub(super) fn is_defaulted(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
@@ -13,15 +13,22 @@ pub(super) fn is_defaulted(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
     }
 }
 
-/// The versions of an image that the rejected pool could use now, newest first.
-pub(super) fn compatible_versions<'a>(
-    view: &ShootView<'a>,
-    fault: &ShootError<'_>,
+/// Lists the newest versions of an image that the rejected pool could use, or returns `fallback`.
+pub(super) fn describe_compatible_versions(
+    view: &ErrorView<'_>,
     image: usize,
-) -> impl Iterator<Item = String> + use<'a> {
-    let found = view.catalog().zip(view.worker(fault));
-    let compatible = found.map_or_else(Vec::new, |(catalog, worker)| {
-        catalog.compatible_versions(&view.judged.shoot, worker, image)
-    });
-    compatible.into_iter().map(str::to_owned)
+    fallback: &str,
+) -> String {
+    const MAX_LISTED: usize = 6;
+    let versions = view
+        .catalog()
+        .zip(view.pool())
+        .map_or_else(Vec::new, |(catalog, worker)| {
+            catalog.compatible_versions(&view.judged.shoot, worker, image)
+        });
+    if versions.is_empty() {
+        return fallback.to_owned();
+    }
+    let versions = messages::quoted_list(versions.into_iter().take(MAX_LISTED));
+    format!("compatible versions: {versions}")
 }

@@ -1,6 +1,7 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::{ImmutabilityReason, ShootError};
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::shoot::ImmutabilityReason;
 
 rule!(
     "shoot/immutable-field",
@@ -10,12 +11,11 @@ rule!(
     "An update changes an immutable field of a Shoot."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
     name: &str,
     old: &str,
-    why: ImmutabilityReason,
+    reason: ImmutabilityReason,
     old_at: Span,
 ) -> FindingBuilder {
     let was = if old.is_empty() {
@@ -23,7 +23,7 @@ pub(in crate::check::rules) fn report(
     } else {
         format!("it was {}", messages::quoted(old))
     };
-    let (because, help) = match why {
+    let (because, help) = match reason {
         ImmutabilityReason::Always => (
             "this field determines where the Shoot runs",
             "create a new Shoot and migrate the workload",
@@ -38,9 +38,5 @@ pub(in crate::check::rules) fn report(
         ),
     };
     let message = format!("`{name}` cannot change ({was}): {because}");
-    view.label_in_stored(
-        ShootView::report(fault, message).help(help),
-        old_at,
-        "stored value",
-    )
+    view.label_in_stored(view.report(message).help(help), old_at, "stored value")
 }

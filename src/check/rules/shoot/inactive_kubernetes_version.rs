@@ -1,7 +1,7 @@
 use crate::base::model::lifecycle::CurrentClassification;
+use crate::check::rules::FindingBuilder;
 use crate::check::rules::shoot::versions;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/inactive-kubernetes-version",
@@ -11,16 +11,15 @@ rule!(
     "A Shoot uses a Kubernetes version that is expired or not yet available."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
     state: CurrentClassification<'_>,
     supported: &[&str],
     preview: &[&str],
 ) -> Option<FindingBuilder> {
     let version = view
         .catalog()
-        .and_then(|catalog| catalog.kubernetes(fault.value))?;
+        .and_then(|catalog| catalog.kubernetes(view.value()))?;
     let new = if view.old.is_some() {
         "worker pool"
     } else {
@@ -28,7 +27,7 @@ pub(in crate::check::rules) fn report(
     };
     let message = format!(
         "Kubernetes version {} of {} {}, so a new {new} cannot use it",
-        messages::quoted(fault.value),
+        view.quoted_value(),
         view.profile_name(),
         versions::describe_state(state, Some(version), view.settings.now)
     );
@@ -39,11 +38,10 @@ pub(in crate::check::rules) fn report(
              the previous Shoot with `--old`",
         );
     }
-    let report = ShootView::report(fault, message).help(help);
-    let report = view.label_in_profile(
+    let report = view.report(message).help(help);
+    Some(view.label_in_profile(
         report,
         version.because(),
         format!("the version is {state} because of this"),
-    );
-    Some(report)
+    ))
 }

@@ -1,8 +1,8 @@
 use crate::check::rules::selection::names;
 use crate::check::rules::shoot::images;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/incompatible-machine-image",
@@ -16,17 +16,16 @@ rule!(
 /// How many flavors a message explains.
 const MOST_FLAVORS: usize = 3;
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
     machine: usize,
     version: usize,
 ) -> Option<FindingBuilder> {
     let catalog = view.catalog()?;
     let (machine, version) = (catalog.machine_at(machine), catalog.version_at(version));
-    let worker = view.worker(fault)?;
-    let demand = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
-    let reasons = catalog.matcher.reasons_for(machine, version, demand);
+    let worker = view.pool()?;
+    let requirements = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
+    let reasons = catalog.matcher.reasons_for(machine, version, requirements);
     let flavors = reasons.flavors.iter().enumerate().map(|(index, clashes)| {
         format!(
             "{} does not match ({})",
@@ -37,27 +36,20 @@ pub(in crate::check::rules) fn report(
     let message = format!(
         "{} uses machine type {}, whose capabilities are incompatible with version {} of \
          image {}. {}",
-        view.describe_pool(fault),
+        view.describe_pool(),
         messages::quoted(*machine.machine_type.name),
-        messages::quoted(fault.value),
+        view.quoted_value(),
         messages::quoted(*version.image.name),
         messages::truncate_list(flavors, MOST_FLAVORS, "and ").join("; "),
     );
-    let compatible: Vec<String> = images::compatible_versions(view, fault, version.image_index)
-        .take(6)
-        .collect();
-    let help = if compatible.is_empty() {
+    let help = images::describe_compatible_versions(
+        view,
+        version.image_index,
         "no version of the image is compatible with this machine type: choose a different image \
-         or machine type"
-            .to_owned()
-    } else {
-        format!(
-            "compatible versions: {}",
-            messages::quoted_short_list(compatible.iter().map(String::as_str), 5)
-        )
-    };
+         or machine type",
+    );
     let mut report = view.label_in_profile(
-        ShootView::report(fault, message).help(help),
+        view.report(message).help(help),
         machine.machine_type.name.span,
         "the machine type",
     );

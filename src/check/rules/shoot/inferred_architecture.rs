@@ -1,7 +1,7 @@
 use crate::base::finding::Edit;
-use crate::base::model::path::Path;
 use crate::check::rules::{FindingBuilder, Reporter, ShootView, messages};
 use crate::edit::{insert_entry_after, is_simple_name};
+use crate::gardener::shoot::fields::WORKERS;
 
 rule!(
     "shoot/inferred-architecture",
@@ -15,20 +15,10 @@ rule!(
 const USUAL: &str = "amd64";
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(catalog) = view.catalog() else {
+    let Some(catalog) = view.catalog_if_defaulted() else {
         return;
     };
-    if !view.judged.mutation.is_empty() {
-        return;
-    }
-    for (index, (worker, written)) in view
-        .judged
-        .shoot
-        .workers
-        .iter()
-        .zip(view.written.workers.iter())
-        .enumerate()
-    {
+    for (index, (written, worker)) in view.pools().enumerate() {
         let Some(architecture) = worker
             .architecture
             .value
@@ -36,10 +26,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         else {
             continue;
         };
-        let spec = Path::new("spec");
-        let provider = spec.field("provider");
-        let list = provider.field("workers");
-        let path = list.index(index);
+        let path = WORKERS.index(index);
         let message = format!(
             "pool {} inherits the architecture {} from machine type {}; older Gardener versions \
              default to `{USUAL}` and then reject the Shoot",
@@ -61,13 +48,9 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             }
             None => report,
         };
-        let at = catalog
-            .machine(*worker.machine_type)
-            .map(|at| catalog.machine_at(at).machine_type.name.span);
-        reporter.report(match at {
-            Some(at) => view.label_in_profile(report, at, "the machine type"),
-            None => report,
-        });
+        let machine = catalog.find_machine(*worker.machine_type);
+        let span = machine.map(|machine| machine.machine_type.name.span);
+        reporter.report(view.label_in_profile(report, span, "the machine type"));
     }
 }
 

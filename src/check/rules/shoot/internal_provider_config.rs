@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/internal-provider-config",
@@ -9,12 +9,9 @@ rule!(
     "A provider-specific section of a Shoot uses an internal API version."
 );
 
-pub(in crate::check::rules) fn report(fault: &ShootError<'_>) -> FindingBuilder {
-    let message = format!(
-        "{} is an internal API version",
-        messages::quoted(fault.value)
-    );
+pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
+    let message = format!("{} is an internal API version", view.quoted_value());
 
-    ShootView::report(fault, message)
+    view.report(message)
         .help("write a version that the provider extension publishes, such as `v1alpha1`")
 }

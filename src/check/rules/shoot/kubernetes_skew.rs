@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/kubernetes-skew",
@@ -10,16 +10,15 @@ rule!(
     "A worker pool's Kubernetes version violates the version skew policy."
 );
 
-pub(in crate::check::rules) fn skew(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
     control_plane: &str,
-    at: Span,
+    span: Span,
     above: bool,
 ) -> FindingBuilder {
     let (pool, own, theirs) = (
-        view.describe_pool(fault),
-        messages::quoted(fault.value),
+        view.describe_pool(),
+        view.quoted_value(),
         messages::quoted(control_plane),
     );
     let (message, help) = if above {
@@ -40,20 +39,21 @@ pub(in crate::check::rules) fn skew(
              control plane",
         )
     };
-    ShootView::report(fault, message)
+    view.report(message)
         .help(help)
-        .also(at, "control plane version")
+        .also(span, "control plane version")
 }
 
-pub(in crate::check::rules) fn unreadable(fault: &ShootError<'_>) -> FindingBuilder {
-    let message = if fault.value.is_empty() {
+pub(crate) fn report_incomparable(view: &ErrorView<'_>) -> FindingBuilder {
+    let message = if view.value().is_empty() {
         "cpcap cannot compare the Shoot with the stored object without a Kubernetes version"
             .to_owned()
     } else {
         format!(
             "cannot compare Kubernetes version {}: one of the two versions is invalid",
-            messages::quoted(fault.value)
+            view.quoted_value()
         )
     };
-    ShootView::report(fault, message).help("write full versions, such as `1.33.1`")
+    view.report(message)
+        .help("write full versions, such as `1.33.1`")
 }

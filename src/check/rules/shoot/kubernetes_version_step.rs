@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/kubernetes-version-step",
@@ -10,19 +10,13 @@ rule!(
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    old: &str,
-    down: bool,
-    follows: bool,
-) -> FindingBuilder {
-    let subject = if fault.worker.is_some() {
-        view.describe_pool(fault)
+pub(crate) fn report(view: &ErrorView<'_>, old: &str, down: bool, follows: bool) -> FindingBuilder {
+    let subject = if view.error.worker.is_some() {
+        view.describe_pool()
     } else {
         "the control plane".to_owned()
     };
-    let (new, old) = (messages::quoted(fault.value), messages::quoted(old));
+    let (new, old) = (view.quoted_value(), messages::quoted(old));
     let (message, help) = if down {
         let with = if follows {
             " (the pool inherits the control plane's version)"
@@ -46,5 +40,5 @@ pub(in crate::check::rules) fn report(
             "upgrade one minor version at a time",
         )
     };
-    ShootView::report(fault, message).help(help)
+    view.report(message).help(help)
 }

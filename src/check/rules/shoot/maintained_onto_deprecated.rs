@@ -12,8 +12,8 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    for moving in pending_updates(view) {
-        let Some((to, cause)) = moving.outcome.moves().zip(moving.outcome.cause()) else {
+    for update in pending_updates(view) {
+        let Some((to, cause)) = update.outcome.moves().zip(update.outcome.cause()) else {
             continue;
         };
         let is_deprecated = |state: CurrentClassification<'_>| {
@@ -23,37 +23,37 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         // Not worth a warning if the current version is already deprecated.
-        if moving
-            .listed(moving.index)
+        if update
+            .listed(update.index)
             .is_some_and(|listed| is_deprecated(listed.classification_at(view.settings.now)))
         {
             continue;
         }
-        let listed = moving.listed(to.index);
+        let listed = update.listed(to.index);
         let now = view.settings.now;
         let end = listed.and_then(|listed| messages::maintenance::next_expiration(listed, now));
         let until = end.map_or_else(String::new, |date| {
             format!(" and expires after {}", messages::format_date(date))
         });
-        let how = if cause.forces() { " (forced)" } else { "" };
+        let forced_suffix = if cause.forces() { " (forced)" } else { "" };
         let message = format!(
-            "the next maintenance window updates {} from {} to {}{how}, which is \
+            "the next maintenance window updates {} from {} to {}{forced_suffix}, which is \
              deprecated{until}. Reason for the update: {}{}",
-            moving.describe_component(),
-            moving.version(),
+            update.describe_component(),
+            update.version(),
             messages::quoted(to.to),
-            moving.describe_cause(cause),
+            update.describe_cause(cause),
             if to.how == UpdateMethod::Capped {
                 ", and a pool cannot be newer than its control plane"
             } else {
                 ""
             }
         );
-        let mut report = moving
+        let mut report = update
             .report(message)
             .help("choose a version that is not deprecated, or add one to the profile");
         if let Some(listed) = listed {
-            report = moving.in_profile(report, listed.version.span, "update target");
+            report = view.label_in_profile(report, listed.version.span, "update target");
         }
         reporter.report(report);
     }

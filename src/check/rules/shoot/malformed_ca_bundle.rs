@@ -1,6 +1,6 @@
 use crate::base::model::pem::CertificateFault;
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/malformed-ca-bundle",
@@ -10,16 +10,12 @@ rule!(
     "A worker pool's CA bundle does not start with a certificate."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    why: &CertificateFault,
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, reason: &CertificateFault) -> FindingBuilder {
     let message = format!(
-        "`caBundle` of {} does not start with a valid certificate: {why}",
-        view.describe_pool(fault)
+        "`caBundle` of {} does not start with a valid certificate: {reason}",
+        view.describe_pool()
     );
     let help = "paste the complete PEM block, including the BEGIN and END lines, below \
          `caBundle: |` with uniform indentation";
-    ShootView::report(fault, message).help(help)
+    view.report(message).help(help)
 }

@@ -1,6 +1,6 @@
 use crate::base::model::name::NameFault;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/malformed-label",
@@ -11,56 +11,40 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn key(
-    fault: &ShootError<'_>,
-    what: &str,
-    why: &NameFault,
-) -> FindingBuilder {
-    let article = if what == "annotation" { "an" } else { "a" };
+pub(crate) fn report_key(view: &ErrorView<'_>, noun: &str, reason: &NameFault) -> FindingBuilder {
+    let article = if noun == "annotation" { "an" } else { "a" };
     let message = format!(
-        "{} is not valid as {article} {what} key: it {why}",
-        messages::quoted(fault.value)
+        "{} is not valid as {article} {noun} key: it {reason}",
+        view.quoted_value()
     );
-    ShootView::report(fault, message).help(
+    view.report(message).help(
         "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or \
          digit, optionally prefixed with a domain and `/`",
     )
 }
 
-pub(in crate::check::rules) fn value(fault: &ShootError<'_>, why: &NameFault) -> FindingBuilder {
-    ShootView::report(
-        fault,
-        format!(
-            "the value {} is invalid: it {why}",
-            messages::quoted(fault.value)
-        ),
-    )
-    .help(
+pub(crate) fn report_value(view: &ErrorView<'_>, reason: &NameFault) -> FindingBuilder {
+    let message = format!("the value {} is invalid: it {reason}", view.quoted_value());
+    view.report(message).help(
         "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or \
          digit. An empty value is also valid",
     )
 }
 
-pub(in crate::check::rules) fn too_long(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    bytes: usize,
-) -> FindingBuilder {
+pub(crate) fn report_too_long(view: &ErrorView<'_>, bytes: usize) -> FindingBuilder {
     let message = format!(
         "the annotations of {} total {bytes} bytes, which exceeds the limit of 262144",
-        view.describe_pool(fault)
+        view.describe_pool()
     );
-    ShootView::report(fault, message)
+    view.report(message)
         .help("keep large data in a ConfigMap or outside of the cluster")
 }
 
-pub(in crate::check::rules) fn reserved(fault: &ShootError<'_>) -> FindingBuilder {
-    ShootView::report(
-        fault,
-        format!(
-            "Gardener sets the taint {} itself while a node is not ready yet",
-            messages::quoted(fault.value)
-        ),
-    )
-    .help("remove it; to keep pods away from the pool, choose another key")
+pub(crate) fn report_reserved_taint(view: &ErrorView<'_>) -> FindingBuilder {
+    let message = format!(
+        "Gardener sets the taint {} itself while a node is not ready yet",
+        view.quoted_value()
+    );
+    view.report(message)
+        .help("remove it; to keep pods away from the pool, choose another key")
 }

@@ -1,7 +1,8 @@
 use std::fmt::Display;
 
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::{NameKind, ShootError};
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::gardener::shoot::NameKind;
 
 rule!(
     "shoot/malformed-name",
@@ -12,27 +13,19 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn too_long(
-    fault: &ShootError<'_>,
-    kind: NameKind,
-    most: usize,
-) -> FindingBuilder {
+pub(crate) fn report_too_long(view: &ErrorView<'_>, kind: NameKind, most: usize) -> FindingBuilder {
     report(
-        fault,
+        view,
         kind,
         format_args!(
             "is {} bytes long, but the limit is {most}",
-            fault.value.len()
+            view.value().len()
         ),
     )
 }
 
-pub(in crate::check::rules) fn report(
-    fault: &ShootError<'_>,
-    kind: NameKind,
-    clause: impl Display,
-) -> FindingBuilder {
-    let (what, why) = match kind {
+pub(crate) fn report(view: &ErrorView<'_>, kind: NameKind, clause: impl Display) -> FindingBuilder {
+    let (noun, purpose) = match kind {
         NameKind::ProviderType => (
             "the provider type",
             "the type identifies the extension that manages the Shoot",
@@ -47,8 +40,8 @@ pub(in crate::check::rules) fn report(
         ),
     };
     let message = format!(
-        "{} cannot be {what}: it {clause} ({why})",
-        messages::quoted(fault.value)
+        "{} cannot be {noun}: it {clause} ({purpose})",
+        view.quoted_value()
     );
     let help = if kind == NameKind::ProviderType {
         "write the `type` of the profile: lower-case letters, digits and `-`"
@@ -56,5 +49,5 @@ pub(in crate::check::rules) fn report(
         "use at most 15 lower-case letters, digits and `-`, starting and ending with a letter or \
          digit"
     };
-    ShootView::report(fault, message).help(help)
+    view.report(message).help(help)
 }

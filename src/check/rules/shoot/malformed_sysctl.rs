@@ -1,5 +1,6 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::{ShootError, SysctlError};
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::shoot::SysctlError;
 
 rule!(
     "shoot/malformed-sysctl",
@@ -10,17 +11,17 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn report(fault: &ShootError<'_>, why: SysctlError) -> FindingBuilder {
-    let why = match why {
+pub(crate) fn report(view: &ErrorView<'_>, reason: SysctlError) -> FindingBuilder {
+    let reason = match reason {
         SysctlError::Malformed => "contains an invalid character or an empty segment",
         SysctlError::TooLong => "is longer than 4086 bytes",
         SysctlError::PartTooLong => "has a segment longer than 255 bytes",
     };
-    let key: String = fault.value.chars().take(100).collect();
+    let key: String = view.value().chars().take(100).collect();
     let message = format!(
-        "{} is not the name of a kernel parameter: it {why}",
+        "{} is not the name of a kernel parameter: it {reason}",
         messages::quoted(&key)
     );
-    ShootView::report(fault, message)
+    view.report(message)
         .help("write the name as `sysctl -a` prints it, such as `net.core.somaxconn`")
 }

@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/malformed-volume",
@@ -10,37 +10,30 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn size(fault: &ShootError<'_>) -> FindingBuilder {
+pub(crate) fn report_size(view: &ErrorView<'_>) -> FindingBuilder {
     let message = format!(
         "invalid volume size {}: it must be a whole number of gibibytes",
-        messages::quoted(fault.value)
+        view.quoted_value()
     );
-    ShootView::report(fault, message).help("use a size such as `50Gi`")
+    view.report(message).help("use a size such as `50Gi`")
 }
 
-pub(in crate::check::rules) fn unknown_name(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    names: &[&str],
-) -> FindingBuilder {
+pub(crate) fn report_unknown_name(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
     let help = if names.is_empty() {
         "remove the field: the pool has no data volumes".to_owned()
     } else {
         let near =
-            messages::did_you_mean(messages::closest_match(fault.value, names.iter().copied()));
+            messages::did_you_mean(messages::closest_match(view.value(), names.iter().copied()));
         format!(
             "{near}available: {}",
             messages::quoted_list(names.iter().copied())
         )
     };
-    let report = ShootView::report(
-        fault,
-        format!(
-            "{} has no data volume {}",
-            view.describe_pool(fault),
-            messages::quoted(fault.value)
-        ),
-    )
-    .help(help);
-    view.suggest_closest(report, fault, names.iter().copied())
+    let message = format!(
+        "{} has no data volume {}",
+        view.describe_pool(),
+        view.quoted_value()
+    );
+    let report = view.report(message).help(help);
+    view.suggest_closest(report, names.iter().copied())
 }

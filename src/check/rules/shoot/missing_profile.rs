@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/missing-profile",
@@ -9,15 +9,9 @@ rule!(
     "A Shoot does not reference a profile."
 );
 
-pub(in crate::check::rules) fn report(fault: &ShootError<'_>, retired: bool) -> FindingBuilder {
-    if retired {
-        let message = "the Shoot references no profile: in Kubernetes 1.34 and later, \
-             `cloudProfile` is no longer defaulted from `cloudProfileName`";
-        return ShootView::report(fault, message)
-            .follows()
-            .help("move the name to `cloudProfile.name`");
-    }
+pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let message = "the Shoot references no profile, but the API server needs one to validate \
                    versions, machine types and zones";
-    ShootView::report(fault, message).help("add `cloudProfile: {kind: CloudProfile, name: ...}`")
+    view.report(message)
+        .help("add `cloudProfile: {kind: CloudProfile, name: ...}`")
 }

@@ -1,5 +1,6 @@
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::{MissingShootField, ShootError};
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::gardener::shoot::MissingShootField;
 
 rule!(
     "shoot/missing-value",
@@ -9,12 +10,8 @@ rule!(
     "A required Shoot field is not set."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    what: MissingShootField,
-) -> FindingBuilder {
-    let (what, help) = match what {
+pub(crate) fn report(view: &ErrorView<'_>, field: MissingShootField) -> FindingBuilder {
+    let (field, help) = match field {
         MissingShootField::KubernetesVersion => (
             "the Kubernetes version",
             "use a version listed in the profile, such as `version: 1.33.1`",
@@ -54,10 +51,6 @@ pub(in crate::check::rules) fn report(
             ("the sysctl value", "write a value, or remove the entry")
         }
     };
-    let owner = if fault.worker.is_some() {
-        format!(" of {}", view.describe_pool(fault))
-    } else {
-        String::new()
-    };
-    ShootView::report(fault, format!("{what}{owner} is missing")).help(help)
+    let owner = view.pool_suffix();
+    view.report(format!("{field}{owner} is missing")).help(help)
 }

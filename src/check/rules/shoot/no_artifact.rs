@@ -1,8 +1,8 @@
 use crate::analysis::messages::{self, artifacts};
 use crate::base::finding::{Origin, Severity};
-use crate::check::rules::{FindingBuilder, ShootView};
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 use crate::gardener::provider::lookup::{AbsentEntry, NoArtifact};
-use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/no-artifact",
@@ -12,41 +12,37 @@ rule!(
     "The profile has no provider image, such as an AMI, for a worker pool in the Shoot's region."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    why: &NoArtifact,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    reason: &NoArtifact,
     rejected: bool,
 ) -> Option<FindingBuilder> {
-    let (catalog, worker) = (view.catalog()?, view.worker(fault)?);
+    let (catalog, worker) = (view.catalog()?, view.pool()?);
     let image = worker.image?;
     let (name, version) = (*image.name, image.version.unwrap_or_default());
-    let what = format!(
+    let problem = format!(
         "{} (machine type {}) cannot run version {} of image {} in region {}: {}",
-        view.describe_pool(fault),
+        view.describe_pool(),
         messages::quoted(*worker.machine_type),
         messages::quoted(version),
         messages::quoted(name),
         messages::quoted(*view.judged.shoot.region),
-        artifacts::describe_lookup_failure(why),
+        artifacts::describe_lookup_failure(reason),
     );
     let message = if rejected {
-        format!("{what}. The provider's webhook rejects the Shoot")
+        format!("{problem}. The provider's webhook rejects the Shoot")
     } else {
-        format!("{what}. The API server admits the Shoot, but machine creation fails")
+        format!("{problem}. The API server admits the Shoot, but machine creation fails")
     };
-    let mut report = ShootView::report(fault, message).help(help(why));
+    let mut report = view.report(message).help(help(reason));
     if !rejected {
         report = report.severity(Severity::Warning).origin(Origin::Selection);
     }
-    if let Some(at) = catalog.version(name, version) {
-        report = view.label_in_profile(
-            report,
-            catalog.version_at(at).version.version().span,
-            "the version in the profile",
-        );
-    }
-    let flavors: &[_] = match why {
+    let span = catalog
+        .version(name, version)
+        .map(|index| catalog.version_at(index).version.version().span);
+    report = view.label_in_profile(report, span, "the version in the profile");
+    let flavors: &[_] = match reason {
         NoArtifact::Ambiguous(flavors) => flavors.get(..2).unwrap_or(flavors),
         NoArtifact::NoArchitecture(flavor) | NoArtifact::Nameless(flavor) => {
             std::slice::from_ref(flavor)
@@ -59,8 +55,8 @@ pub(in crate::check::rules) fn report(
     Some(report)
 }
 
-fn help(why: &NoArtifact) -> &'static str {
-    match why {
+fn help(reason: &NoArtifact) -> &'static str {
+    match reason {
         NoArtifact::UnknownMachineType => {
             "choose a machine type that the profile has; `cpcap match` lists them"
         }

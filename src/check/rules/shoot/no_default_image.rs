@@ -1,8 +1,9 @@
 use crate::base::model::shoot::Worker;
+use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::{FindingBuilder, ShootView, messages};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, ImageRequest, default_image};
-use crate::gardener::shoot::ShootError;
+use crate::gardener::shoot::ProfileCatalog;
 
 rule!(
     "shoot/no-default-image",
@@ -12,26 +13,16 @@ rule!(
     "The API server cannot choose a default machine image for a worker pool."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    why: &DefaultFault,
-) -> Option<FindingBuilder> {
-    let (worker, catalog) = (view.worker(fault)?, view.catalog()?);
+pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<FindingBuilder> {
+    let (worker, catalog) = (view.pool()?, view.catalog()?);
     let written = worker
         .image
         .and_then(|image| *image.version)
         .unwrap_or_default();
     let architecture = messages::quoted(worker.architecture.unwrap_or_default());
     let machine = messages::quoted(*worker.machine_type);
-    let names = || {
-        catalog
-            .profile()
-            .machine_images
-            .iter()
-            .map(|image| *image.name)
-    };
-    let others = messages::quoted_short_list(usable_images(view, worker), 3);
+    let names = || catalog.image_names();
+    let others = messages::quoted_short_list(find_usable_images(view, catalog, worker), 3);
     let named = if others.is_empty() {
         format!(
             "no image in {} is compatible: choose a different machine type",
@@ -40,7 +31,7 @@ pub(in crate::check::rules) fn report(
     } else {
         format!("set `machine.image` to a compatible image: {others}")
     };
-    let (because, help) = match why {
+    let (because, help) = match reason {
         DefaultFault::NoImages => (
             format!("{} has no machine images", view.profile_name()),
             "choose another profile".to_owned(),
@@ -49,11 +40,11 @@ pub(in crate::check::rules) fn report(
             format!(
                 "{} has no image {}",
                 view.profile_name(),
-                messages::quoted(fault.value)
+                view.quoted_value()
             ),
             format!(
                 "{}available images: {}",
-                messages::did_you_mean(messages::closest_match(fault.value, names())),
+                messages::did_you_mean(messages::closest_match(view.value(), names())),
                 messages::quoted_list(names())
             ),
         ),
@@ -85,10 +76,17 @@ pub(in crate::check::rules) fn report(
             } else {
                 ""
             };
-            let what = if *preview > 0 {
+            let is_named = worker.image.is_some_and(|image| !image.name.is_empty());
+            let problem = if *preview > 0 {
                 format!(
                     "all compatible versions of image {}{begins} are in preview and must be \
                      requested explicitly",
+                    messages::quoted(image)
+                )
+            } else if is_named {
+                format!(
+                    "no version of image {}{begins} supports {architecture} and is compatible \
+                     with machine type {machine}{place}",
                     messages::quoted(image)
                 )
             } else {
@@ -99,68 +97,43 @@ pub(in crate::check::rules) fn report(
                     messages::quoted(image)
                 )
             };
-            let named_image = worker.image.is_some_and(|image| !image.name.is_empty());
-            let what = if *preview == 0 && named_image {
-                format!(
-                    "no version of image {}{begins} supports {architecture} and is compatible \
-                     with machine type {machine}{place}",
-                    messages::quoted(image)
-                )
-            } else {
-                what
-            };
-            (what, named)
+            (problem, named)
         }
     };
     let message = format!(
         "the API server cannot choose a default image version for {} and rejects the Shoot: \
          {because}",
-        view.describe_pool(fault)
+        view.describe_pool()
     );
-    let machine = catalog
-        .machine(*worker.machine_type)
-        .map(|at| catalog.machine_at(at).machine_type.name.span);
-    let mut report = ShootView::report(fault, message).help(help);
-    if let DefaultFault::NoSuchImage = why {
-        report = view.suggest_closest(report, fault, names());
+    let mut report = view.report(message).help(help);
+    if let DefaultFault::NoSuchImage = reason {
+        report = view.suggest_closest(report, names());
     }
-    if let (Some(span), DefaultFault::NoCandidate { .. } | DefaultFault::NoImageFits) =
-        (machine, why)
-    {
+    if let DefaultFault::NoCandidate { .. } | DefaultFault::NoImageFits = reason {
+        let machine = catalog.find_machine(*worker.machine_type);
+        let span = machine.map(|machine| machine.machine_type.name.span);
         report = view.label_in_profile(report, span, "the machine type");
     }
     Some(report)
 }
 
 /// The images for which defaulting would succeed if the pool specified them.
-fn usable_images<'a>(
+fn find_usable_images<'a>(
     view: &ShootView<'a>,
+    catalog: &'a ProfileCatalog<'a>,
     worker: &'a Worker<'a>,
 ) -> impl Iterator<Item = &'a str> {
-    let catalog = view.catalog();
-    let images = catalog.into_iter().flat_map(|catalog| {
-        catalog
-            .profile()
-            .machine_images
-            .iter()
-            .map(|image| *image.name)
-    });
-    images.filter(move |image| {
-        let Some(catalog) = catalog else { return false };
-        let machine = catalog
-            .machine(*worker.machine_type)
-            .map(|at| catalog.machine_at(at));
-        let architecture = worker.architecture.unwrap_or_default();
-        let demand = Some(WorkerRequirements::of(
-            worker,
-            *view.judged.shoot.provider.provider_type,
-        ));
+    let machine = catalog.find_machine(*worker.machine_type);
+    let architecture = worker.architecture.unwrap_or_default();
+    let provider_type = *view.judged.shoot.provider.provider_type;
+    let requirements = Some(WorkerRequirements::of(worker, provider_type));
+    catalog.image_names().filter(move |image| {
         let wanted = ImageRequest {
             image: Some(*image),
             version: None,
             architecture,
             in_place: worker.is_in_place(),
-            demand,
+            demand: requirements,
         };
         match default_image(catalog.matcher, machine, wanted, catalog.now) {
             Ok(DefaultImageVersion::Chosen { version, .. }) => version

@@ -1,6 +1,6 @@
 use crate::base::model::path::FieldPath;
+use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/no-room-for-system-components",
@@ -10,25 +10,21 @@ rule!(
     "A Shoot's worker pools cannot run its system components."
 );
 
-pub(in crate::check::rules) fn nowhere(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-) -> Option<FindingBuilder> {
+pub(crate) fn report_no_pool(view: &ErrorView<'_>) -> Option<FindingBuilder> {
     let message = "no worker pool can run system components such as cluster DNS: each pool \
          disallows them or has `maximum: 0`";
     let help = "set `systemComponents.allow: true` on a pool whose `maximum` is above 0. Note \
      that `systemComponents: {}` means `allow: false`";
-    is_certain(view).then(|| ShootView::report(fault, message).help(help))
+    is_certain(view).then(|| view.report(message).help(help))
 }
 
-pub(in crate::check::rules) fn too_few(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report_too_few_nodes(
+    view: &ErrorView<'_>,
     zones: usize,
     pools: &[&str],
 ) -> Option<FindingBuilder> {
     let pools_named = if pools.len() == 1 {
-        view.describe_pool(fault)
+        view.describe_pool()
     } else {
         format!(
             "none of the pools {}",
@@ -44,7 +40,7 @@ pub(in crate::check::rules) fn too_few(
         "raise a pool's `maximum` to at least {zones}, use fewer zones, or allow system \
          components on another pool"
     );
-    is_certain(view).then(|| ShootView::report(fault, message).help(help))
+    is_certain(view).then(|| view.report(message).help(help))
 }
 
 /// Whether all pool fields were decoded. An undecodable one could be the real cause.

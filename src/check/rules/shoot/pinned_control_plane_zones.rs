@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/pinned-control-plane-zones",
@@ -10,24 +10,17 @@ rule!(
     "A Shoot pins its control plane zones, but the profile does not allow it."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    at: Span,
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, span: Span) -> FindingBuilder {
     let message = format!(
         "{} does not allow Shoots to choose the zones of the control plane",
         view.profile_name()
     );
     let help =
         "remove `controlPlane.zones`, or set `controlPlane.allowZonePinning: true` in the profile";
-    let report = ShootView::report(fault, message).help(help);
-    let at = view
+    let report = view.report(message).help(help);
+    let span = view
         .catalog()
         .filter(|catalog| catalog.profile().allow_zone_pinning.is_some())
-        .map(|_| at);
-    match at {
-        Some(at) => view.label_in_profile(report, at, "zone pinning is disabled here"),
-        None => report,
-    }
+        .map(|_| span);
+    view.label_in_profile(report, span, "zone pinning is disabled here")
 }

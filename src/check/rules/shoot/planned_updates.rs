@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::maintenance::{self, PoolContext};
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::path::Path;
-use crate::base::source::Span;
+use crate::base::model::path::FieldPath;
 use crate::check::rules::shoot::view::PlannedMaintenance;
 use crate::check::rules::{FindingBuilder, ShootView, messages};
 use crate::gardener::maintenance::{
     ImageFilter, MaintainedPool, Outcome, UpdateCause, UpdateFailure,
 };
+use crate::gardener::shoot::fields::{KUBERNETES, WORKERS};
 
 /// Maximum number of versions listed per exclusion reason.
 const MAX_LISTED: usize = 3;
@@ -37,101 +37,67 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
     };
     let (cluster, plan) = (&planned.cluster, &planned.plan);
     let rejected: BTreeSet<usize> = view.faults().filter_map(|fault| fault.worker).collect();
-    let mut all = Vec::new();
-    if !view
-        .faults()
-        .any(|fault| fault.path.after(["spec", "kubernetes"]).is_some())
-    {
-        let step = &plan.kubernetes;
-        all.push(PendingUpdate {
-            view,
-            planned,
-            pool: None,
-            image: None,
-            version: cluster.kubernetes,
-            index: step.current,
-            outcome: &step.outcome,
-        });
-    }
-    for (at, pool) in cluster
-        .pools
-        .iter()
-        .enumerate()
-        .filter(|(at, _)| !rejected.contains(at))
-    {
-        if let (Some(image), Some(step)) = (
-            pool.image,
-            plan.images.as_ref().ok().and_then(|steps| steps.get(at)),
-        ) {
-            let (index, outcome) = (step.current, &step.outcome);
-            all.push(PendingUpdate {
+    let mut updates = Vec::new();
+    let mut add = |pool, image, version, index, outcome: &'v Outcome<'a>| {
+        if outcome.cause().is_some() {
+            updates.push(PendingUpdate {
                 view,
                 planned,
-                pool: Some(at),
-                image: Some(image.name),
-                version: image.version,
-                index,
-                outcome,
-            });
-        }
-        if let (Some(version), Some(step)) = (pool.kubernetes, plan.workers_kubernetes.get(at)) {
-            let (index, outcome) = (step.current, &step.outcome);
-            all.push(PendingUpdate {
-                view,
-                planned,
-                pool: Some(at),
-                image: None,
+                pool,
+                image,
                 version,
                 index,
                 outcome,
             });
         }
+    };
+    if !view
+        .faults()
+        .any(|fault| fault.path.after(["spec", "kubernetes"]).is_some())
+    {
+        let step = &plan.kubernetes;
+        add(None, None, cluster.kubernetes, step.current, &step.outcome);
     }
-    all.retain(|moving| moving.outcome.cause().is_some());
-    all
+    for (index, pool) in cluster.pools.iter().enumerate() {
+        if rejected.contains(&index) {
+            continue;
+        }
+        let image_step = plan.images.as_ref().ok().and_then(|steps| steps.get(index));
+        if let (Some(image), Some(step)) = (pool.image, image_step) {
+            let (name, version) = (Some(image.name), image.version);
+            add(Some(index), name, version, step.current, &step.outcome);
+        }
+        if let (Some(version), Some(step)) = (pool.kubernetes, plan.workers_kubernetes.get(index)) {
+            add(Some(index), None, version, step.current, &step.outcome);
+        }
+    }
+    updates
 }
 
 impl<'a> PendingUpdate<'_, 'a> {
     /// Starts a report at the version field.
     pub(crate) fn report(&self, message: String) -> FindingBuilder {
-        let spec = Path::new("spec");
         let shoot = &self.view.judged.shoot;
-        let Some(at) = self.pool else {
-            return FindingBuilder::new(
-                shoot.kubernetes_version.span,
-                spec.field("kubernetes").field("version"),
-                message,
-            )
-            .value(self.version);
+        let (span, path) = match self.pool {
+            None => (shoot.kubernetes_version.span, FieldPath::from(KUBERNETES)),
+            Some(index) => {
+                let worker = &shoot.workers[index];
+                let (span, section) = if self.image.is_some() {
+                    (
+                        worker.image.map(|image| image.version.span),
+                        "machine.image",
+                    )
+                } else {
+                    (
+                        worker.kubernetes.as_ref().map(|own| own.version.span),
+                        "kubernetes",
+                    )
+                };
+                let path = FieldPath::from(WORKERS.index(index)).join(&section.into());
+                (span.unwrap_or(worker.at), path)
+            }
         };
-        let (provider, worker) = (spec.field("provider"), &shoot.workers[at]);
-        let list = provider.field("workers");
-        let path = list.index(at);
-        let report = if self.image.is_some() {
-            let span = worker.image.map_or(worker.at, |image| image.version.span);
-            FindingBuilder::new(
-                span,
-                path.field("machine").field("image").field("version"),
-                message,
-            )
-        } else {
-            let span = worker
-                .kubernetes
-                .as_ref()
-                .map_or(worker.at, |kubernetes| kubernetes.version.span);
-            FindingBuilder::new(span, path.field("kubernetes").field("version"), message)
-        };
-        report.value(self.version)
-    }
-
-    /// Adds a label in the profile.
-    pub(crate) fn in_profile(
-        &self,
-        report: FindingBuilder,
-        span: Span,
-        text: &str,
-    ) -> FindingBuilder {
-        self.view.label_in_profile(report, span, text)
+        FindingBuilder::new(span, path.field("version"), message).value(self.version)
     }
 
     /// Describes the pool or the control plane.

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView, edit, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, edit};
 
 rule!(
     "shoot/repeated-zone",
@@ -11,18 +11,15 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    first: Span,
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, first: Span) -> FindingBuilder {
     let message = format!(
         "{} lists the zone {} twice",
-        view.describe_pool(fault),
-        messages::quoted(fault.value)
+        view.describe_pool(),
+        view.quoted_value()
     );
-    let report = ShootView::report(fault, message)
+    let report = view
+        .report(message)
         .help("remove one of the two")
         .also(first, "first listed here");
-    edit::without_repetition(report, view.item, &fault.path, fault.span)
+    edit::without_repetition(report, view.item, &view.error.path, view.error.span)
 }

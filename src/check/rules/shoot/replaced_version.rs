@@ -3,6 +3,7 @@ use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::check::rules::{FindingBuilder, Reporter, ShootView, messages};
 use crate::gardener::matching::VersionPrefix;
+use crate::gardener::shoot::fields::{KUBERNETES, WORKERS, read_if_set};
 
 rule!(
     "shoot/replaced-version",
@@ -13,7 +14,7 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(catalog) = view.catalog().filter(|_| view.judged.mutation.is_empty()) else {
+    let Some(catalog) = view.catalog_if_defaulted() else {
         return;
     };
     let pool_versions = view.written.workers.iter().flat_map(|pool| {
@@ -32,64 +33,57 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let kubernetes = |version: &str| {
         catalog
             .kubernetes(version)
-            .map_or_else(Span::default, |listed| listed.version.span)
+            .map(|listed| listed.version.span)
     };
-    let (spec, shoot) = (Path::new("spec"), &view.judged.shoot);
-    let (written, taken) = (view.written.kubernetes_version, *shoot.kubernetes_version);
-    let mut describe =
-        |path: &Path<'_>, subject: &str, written: Spanned<&str>, taken: &str, listed: Span| {
-            if *written != taken && VersionPrefix::drops_parts(*written) {
-                reporter.report(view.label_in_profile(
-                    report(view, path, subject, written, taken),
-                    listed,
-                    "the API server selects this version",
-                ));
-            }
-        };
+    let shoot = &view.judged.shoot;
+    let (written, resolved) = (view.written.kubernetes_version, *shoot.kubernetes_version);
+    let mut describe = |path: &Path<'_>,
+                        subject: &str,
+                        written: Spanned<&str>,
+                        resolved: &str,
+                        listed: Option<Span>| {
+        if *written != resolved && VersionPrefix::drops_parts(*written) {
+            reporter.report(view.label_in_profile(
+                report(view, path, subject, written, resolved),
+                listed,
+                "the API server selects this version",
+            ));
+        }
+    };
     describe(
-        &spec.field("kubernetes").field("version"),
+        &KUBERNETES.field("version"),
         "the control plane",
         written,
-        taken,
-        kubernetes(taken),
+        resolved,
+        kubernetes(resolved),
     );
-    let provider = spec.field("provider");
-    let list = provider.field("workers");
-    for (index, (written, worker)) in view
-        .written
-        .workers
-        .iter()
-        .zip(shoot.workers.iter())
-        .enumerate()
-    {
-        let path = list.index(index);
+    for (index, (written, worker)) in view.pools().enumerate() {
+        let path = WORKERS.index(index);
         let subject = format!("pool {}", messages::quoted(*worker.name));
-        if let (Some(written), Some(taken)) =
+        if let (Some(written), Some(resolved)) =
             (written.kubernetes_version(), worker.kubernetes_version())
         {
             describe(
                 &path.field("kubernetes").field("version"),
                 &subject,
                 written,
-                *taken,
-                kubernetes(*taken),
+                *resolved,
+                kubernetes(*resolved),
             );
         }
-        let version = written
-            .image
-            .and_then(|image| Some(Spanned::new((*image.version)?, image.version.span)));
+        let version = written.image.and_then(|image| read_if_set(image.version));
         if let (Some(written), Some(image)) = (version, worker.image) {
-            let taken = image.version.unwrap_or_default();
+            let resolved = image.version.unwrap_or_default();
             let listed = catalog
-                .version(*image.name, taken)
-                .map(|at| catalog.version_at(at).version.version().span);
+                .version(*image.name, resolved)
+                .map(|index| catalog.version_at(index).version.version().span);
             let subject = format!("{subject} (image {})", messages::quoted(*image.name));
             describe(
                 &path.field("machine").field("image").field("version"),
                 &subject,
                 written,
-                taken,
-                listed.unwrap_or_default(),
+                resolved,
+                listed,
             );
         }
     }
@@ -100,19 +94,19 @@ fn report(
     path: &Path<'_>,
     subject: &str,
     written: Spanned<&str>,
-    taken: &str,
+    resolved: &str,
 ) -> FindingBuilder {
     let message = format!(
         "{subject} resolves to version {} instead of {}. The requested version has more than three \
          dot-separated parts, so the API server treats it as a prefix. It selects the highest \
           eligible version in {} with the same major number",
-        messages::quoted(taken),
+        messages::quoted(resolved),
         messages::quoted(*written),
         view.profile_name(),
     );
     let help = format!(
         "use an exact version from the profile, such as {}",
-        messages::quoted(taken)
+        messages::quoted(resolved)
     );
     FindingBuilder::new(written.span, path, message)
         .value(*written)

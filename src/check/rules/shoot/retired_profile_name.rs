@@ -1,7 +1,7 @@
 use crate::base::finding::Edit;
+use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::{FindingBuilder, ShootView, messages};
 use crate::edit::{rename_key, scalar_to_reference};
-use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/retired-profile-name",
@@ -11,10 +11,7 @@ rule!(
     "A Shoot with Kubernetes 1.34 or later sets `cloudProfileName`."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let message = format!(
         "`cloudProfileName` is forbidden in Kubernetes 1.34 and later, and this Shoot uses {}",
         messages::quoted(*view.judged.shoot.kubernetes_version)
@@ -23,10 +20,10 @@ pub(in crate::check::rules) fn report(
         Some(_) => "remove it: `cloudProfile` is already set".to_owned(),
         None => format!(
             "write `cloudProfile: {{kind: CloudProfile, name: {}}}` instead",
-            fault.value
+            view.value()
         ),
     };
-    let report = ShootView::report(fault, message).help(help).also(
+    let report = view.report(message).help(help).also(
         view.written.kubernetes_version.span,
         "the Kubernetes version",
     );

@@ -1,5 +1,6 @@
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::{AllowedRange, ShootError};
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::gardener::shoot::AllowedRange;
 
 rule!(
     "shoot/setting-out-of-range",
@@ -9,28 +10,17 @@ rule!(
     "A Shoot setting is out of range, or requires a different update strategy."
 );
 
-pub(in crate::check::rules) fn needs_in_place(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    name: &str,
-) -> FindingBuilder {
-    ShootView::report(
-        fault,
-        format!(
-            "`{name}` requires in-place updates, which {} does not use",
-            view.describe_pool(fault)
-        ),
-    )
-    .help("remove it, or set `updateStrategy` to `AutoInPlaceUpdate` or `ManualInPlaceUpdate`")
+pub(crate) fn report_needs_in_place(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
+    let message = format!(
+        "`{name}` requires in-place updates, which {} does not use",
+        view.describe_pool()
+    );
+    view.report(message)
+        .help("remove it, or set `updateStrategy` to `AutoInPlaceUpdate` or `ManualInPlaceUpdate`")
 }
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    name: &str,
-    range: AllowedRange,
-) -> FindingBuilder {
-    let (why, help) = match range {
+pub(crate) fn report(view: &ErrorView<'_>, name: &str, range: AllowedRange) -> FindingBuilder {
+    let (problem, help) = match range {
         AllowedRange::NotNegative => ("is negative", "write 0 or more".to_owned()),
         AllowedRange::Priority => (
             "is below -1",
@@ -40,24 +30,15 @@ pub(in crate::check::rules) fn report(
             "is not between 0 and 1",
             "write a number such as `0.5`".to_owned(),
         ),
-        AllowedRange::AtMost {
-            most,
-            less_one: true,
-        } => (
-            "would reserve all machines, but system components need one",
-            format!("write at most {most}, or raise `maximum`"),
-        ),
-        AllowedRange::AtMost {
-            most,
-            less_one: false,
-        } => (
-            "is above the `maximum` of the pool",
+        AllowedRange::AtMost { most, less_one } => (
+            if less_one {
+                "would reserve all machines, but system components need one"
+            } else {
+                "is above the `maximum` of the pool"
+            },
             format!("write at most {most}, or raise `maximum`"),
         ),
     };
-    ShootView::report(
-        fault,
-        format!("`{name}` of {} {why}", view.describe_pool(fault)),
-    )
-    .help(help)
+    view.report(format!("`{name}` of {} {problem}", view.describe_pool()))
+        .help(help)
 }

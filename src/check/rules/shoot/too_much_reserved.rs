@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/too-much-reserved",
@@ -10,20 +10,19 @@ rule!(
     "A worker pool's kubelet settings reserve all of a machine's CPU or memory."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    what: &str,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    resource: &str,
     reserved: Option<&str>,
     machine: &str,
-    at: Span,
+    span: Span,
 ) -> Option<FindingBuilder> {
-    let worker = view.worker(fault)?;
+    let worker = view.pool()?;
     let reserved = reserved.map_or_else(|| "nothing".to_owned(), messages::quoted);
     let message = format!(
-        "{} reserves {reserved} in `kubeReserved.{what}`, but machine type {} has only {}: \
+        "{} reserves {reserved} in `kubeReserved.{resource}`, but machine type {} has only {}: \
          nothing is left for pods",
-        view.describe_pool(fault),
+        view.describe_pool(),
         messages::quoted(*worker.machine_type),
         messages::quoted(machine)
     );
@@ -31,8 +30,8 @@ pub(in crate::check::rules) fn report(
      no `kubelet` settings, the value comes from an earlier pool or from \
      `spec.kubernetes.kubelet`";
     Some(view.label_in_profile(
-        ShootView::report(fault, message).help(help),
-        at,
-        format!("the machine type's `{what}` capacity"),
+        view.report(message).help(help),
+        span,
+        format!("the machine type's `{resource}` capacity"),
     ))
 }

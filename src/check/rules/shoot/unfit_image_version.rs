@@ -1,7 +1,8 @@
 use crate::base::model::lifecycle::Classification;
+use crate::check::rules::shoot::view::ErrorView;
 use crate::check::rules::shoot::{images, versions};
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::{ImageCause, ShootError};
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::shoot::ImageCause;
 
 rule!(
     "shoot/unfit-image-version",
@@ -12,16 +13,15 @@ rule!(
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    at: usize,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    index: usize,
     causes: &[ImageCause<'_>],
 ) -> Option<FindingBuilder> {
     let catalog = view.catalog()?;
-    let version = catalog.version_at(at);
+    let version = catalog.version_at(index);
     let expirable = &version.version.expirable;
-    let pool = view.describe_pool(fault);
+    let pool = view.describe_pool();
     let mut clauses = Vec::new();
     let mut places = Vec::new();
     for cause in causes {
@@ -89,33 +89,30 @@ pub(in crate::check::rules) fn report(
             }
         }
     }
-    let written = fault.worker.and_then(|at| view.written.workers.get(at));
-    let chosen = written
-        .zip(view.worker(fault))
+    let written = view
+        .error
+        .worker
+        .and_then(|pool| view.written.workers.get(pool));
+    let is_default = written
+        .zip(view.pool())
         .is_some_and(|(written, worker)| images::is_defaulted(written, worker));
     // On update, the defaulted value may come from the stored Shoot.
-    let taken = match (chosen, view.old) {
+    let default_suffix = match (is_default, view.old) {
         (true, None) => ", which is the default",
         (true, Some(_)) => " (defaulted)",
         (false, _) => "",
     };
     let message = format!(
-        "{pool} cannot use version {} of image {}{taken}: {}",
-        messages::quoted(fault.value),
+        "{pool} cannot use version {} of image {}{default_suffix}: {}",
+        view.quoted_value(),
         messages::quoted(*version.image.name),
         clauses.join("; ")
     );
-    let compatible: Vec<String> = images::compatible_versions(view, fault, version.image_index)
-        .take(6)
-        .collect();
-    let mut help = if compatible.is_empty() {
-        "the image currently has no compatible version: choose a different image".to_owned()
-    } else {
-        format!(
-            "compatible versions: {}",
-            messages::quoted_short_list(compatible.iter().map(String::as_str), 5)
-        )
-    };
+    let mut help = images::describe_compatible_versions(
+        view,
+        version.image_index,
+        "the image currently has no compatible version: choose a different image",
+    );
     if view.old.is_none()
         && causes
             .iter()
@@ -126,9 +123,9 @@ pub(in crate::check::rules) fn report(
              the previous Shoot with `--old`",
         );
     }
-    let mut report = ShootView::report(fault, message).help(help);
-    for (at, text) in places {
-        report = view.label_in_profile(report, at, text);
+    let mut report = view.report(message).help(help);
+    for (span, text) in places {
+        report = view.label_in_profile(report, span, text);
     }
     Some(report)
 }

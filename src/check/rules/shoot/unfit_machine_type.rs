@@ -1,5 +1,6 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::{MachineTypeCause, ShootError};
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::shoot::MachineTypeCause;
 
 rule!(
     "shoot/unfit-machine-type",
@@ -11,14 +12,11 @@ rule!(
     reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    causes: &[MachineTypeCause<'_>],
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, causes: &[MachineTypeCause<'_>]) -> FindingBuilder {
     let mut clauses = Vec::new();
     let mut advice = Vec::new();
     let mut places = Vec::new();
+    let mut unavailable = Vec::new();
     for cause in causes {
         match cause {
             MachineTypeCause::Architecture {
@@ -27,21 +25,20 @@ pub(in crate::check::rules) fn report(
                 at,
             } => {
                 let pool = messages::quoted(pool);
-                clauses.push(match machine_type {
-                    Some(other) => format!(
-                        "its architecture is {}, but the pool requires {pool}",
-                        messages::quoted(other)
-                    ),
-                    None => {
-                        format!("its architecture is unknown, but the pool requires {pool}")
-                    }
-                });
-                advice.push(match machine_type {
-                    Some(other) => format!(
+                if let Some(other) = machine_type {
+                    let architecture = messages::quoted(other);
+                    clauses.push(format!(
+                        "its architecture is {architecture}, but the pool requires {pool}"
+                    ));
+                    advice.push(format!(
                         "write `architecture: {other}`, or choose a machine type for {pool}"
-                    ),
-                    None => "choose another machine type".to_owned(),
-                });
+                    ));
+                } else {
+                    clauses.push(format!(
+                        "its architecture is unknown, but the pool requires {pool}"
+                    ));
+                    advice.push("choose another machine type".to_owned());
+                }
                 places.push((*at, "the machine type's architecture".to_owned()));
             }
             MachineTypeCause::Unusable(at) => {
@@ -60,36 +57,32 @@ pub(in crate::check::rules) fn report(
                 advice.push(format!(
                     "choose another machine type, or use a new pool without {plural} {names}"
                 ));
-                places.extend(zones.iter().map(|(zone, at)| {
-                    (
-                        *at,
-                        format!(
-                            "the machine type is unavailable in {}",
-                            messages::quoted(zone)
-                        ),
-                    )
-                }));
+                for (zone, span) in zones {
+                    let zone = messages::quoted(zone);
+                    places.push((*span, format!("the machine type is unavailable in {zone}")));
+                }
+                unavailable.extend(zones.iter().map(|(zone, _)| *zone));
             }
         }
     }
     let message = format!(
         "{} cannot use machine type {}: {}",
-        view.describe_pool(fault),
-        messages::quoted(fault.value),
+        view.describe_pool(),
+        view.quoted_value(),
         clauses.join("; ")
     );
-    let mut report = ShootView::report(fault, message).help(advice.join("; "));
-    for (at, text) in places {
-        report = view.label_in_profile(report, at, text);
+    let mut report = view.report(message).help(advice.join("; "));
+    for (span, text) in places {
+        report = view.label_in_profile(report, span, text);
     }
-    if let Some(worker) = view.worker(fault).filter(|worker| worker.zones.len() > 1) {
-        for zone in worker.zones.iter().filter(|zone| lacks(causes, zone.value)) {
+    if let Some(worker) = view.pool().filter(|worker| worker.zones.len() > 1) {
+        for zone in worker
+            .zones
+            .iter()
+            .filter(|zone| unavailable.contains(&zone.value))
+        {
             report = report.also(zone.span, "the pool uses this zone");
         }
     }
     report
-}
-
-fn lacks(causes: &[MachineTypeCause<'_>], zone: &str) -> bool {
-    causes.iter().any(|cause| matches!(cause, MachineTypeCause::Zones(zones) if zones.iter().any(|(name, _)| *name == zone)))
 }

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/unfit-volume-type",
@@ -11,9 +11,8 @@ rule!(
     reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
     unusable: Option<Span>,
     zones: &[(&str, Span)],
 ) -> FindingBuilder {
@@ -30,22 +29,20 @@ pub(in crate::check::rules) fn report(
     }
     let message = format!(
         "{} cannot use volume type {}: {}",
-        view.describe_pool(fault),
-        messages::quoted(fault.value),
+        view.describe_pool(),
+        view.quoted_value(),
         clauses.join("; ")
     );
-    let mut report = ShootView::report(fault, message).help(if unusable.is_some() {
+    let mut report = view.report(message).help(if unusable.is_some() {
         "choose a different volume type; only pools that already use this type can keep it"
     } else {
         "choose another volume type, or remove the zones that lack it"
     });
-    if let Some(at) = unusable {
-        report = view.label_in_profile(report, at, "the volume type is marked unusable");
-    }
-    for (zone, at) in zones {
+    report = view.label_in_profile(report, unusable, "the volume type is marked unusable");
+    for (zone, span) in zones {
         report = view.label_in_profile(
             report,
-            *at,
+            *span,
             format!(
                 "the volume type is unavailable in {}",
                 messages::quoted(zone)

@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/unknown-access-restriction",
@@ -9,15 +9,11 @@ rule!(
     "A Shoot requests an access restriction that its region does not offer."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    names: &[&str],
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);
     let message = format!(
         "region {region} does not offer the access restriction {}",
-        messages::quoted(fault.value)
+        view.quoted_value()
     );
     let has = |near: &str| {
         view.written
@@ -29,7 +25,7 @@ pub(in crate::check::rules) fn report(
         "remove it: the region offers no access restriction".to_owned()
     } else {
         let near = messages::did_you_mean(messages::closest_unused_match(
-            fault.value,
+            view.value(),
             names.iter().copied(),
             has,
         ));
@@ -38,18 +34,11 @@ pub(in crate::check::rules) fn report(
             messages::quoted_list(names.iter().copied())
         )
     };
-    let report = ShootView::report(fault, message).help(help);
-    let report = view.suggest_closest(
-        report,
-        fault,
-        names.iter().copied().filter(|near| !has(near)),
-    );
-    let at = view
+    let report = view.report(message).help(help);
+    let report = view.suggest_closest(report, names.iter().copied().filter(|near| !has(near)));
+    let span = view
         .catalog()
         .and_then(|catalog| catalog.region(*view.written.region))
         .map(|region| region.name.span);
-    match at {
-        Some(at) => view.label_in_profile(report, at, "the region"),
-        None => report,
-    }
+    view.label_in_profile(report, span, "the region")
 }

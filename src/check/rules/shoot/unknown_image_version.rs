@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView, edit, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, edit, messages};
 
 rule!(
     "shoot/unknown-image-version",
@@ -10,41 +10,31 @@ rule!(
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
     image: &str,
-    known: bool,
+    has_image: bool,
     supported: &[&str],
 ) -> Option<FindingBuilder> {
     let catalog = view.catalog()?;
-    let names = || {
-        catalog
-            .profile()
-            .machine_images
-            .iter()
-            .map(|image| *image.name)
-    };
-    let (name, version) = (messages::quoted(image), messages::quoted(fault.value));
-    let message = if known {
-        format!(
-            "{} uses version {version} of image {name}, which is not in {}",
-            view.describe_pool(fault),
-            view.profile_name(),
-        )
+    let names = || catalog.image_names();
+    let (name, version) = (messages::quoted(image), view.quoted_value());
+    let subject = if has_image {
+        format!("version {version} of image {name}")
     } else {
-        format!(
-            "{} uses image {name}, which is not in {}",
-            view.describe_pool(fault),
-            view.profile_name(),
-        )
+        format!("image {name}")
     };
-    let intended = if known {
-        messages::unique_closest_match(fault.value, supported.iter().copied())
+    let message = format!(
+        "{} uses {subject}, which is not in {}",
+        view.describe_pool(),
+        view.profile_name()
+    );
+    let intended = if has_image {
+        messages::unique_closest_match(view.value(), supported.iter().copied())
     } else {
         None
     };
-    let help = if known {
+    let help = if has_image {
         let names: Vec<String> = supported
             .iter()
             .map(|version| format!("{image}:{version}"))
@@ -66,24 +56,17 @@ pub(in crate::check::rules) fn report(
             messages::quoted_list(names())
         )
     };
-    let report = view.suggest_value(
-        ShootView::report(fault, message).help(help),
-        fault,
-        intended,
-    );
-    let written = view.worker(fault).and_then(|worker| worker.image);
-    let report = match written.filter(|_| !known) {
+    let report = view.suggest_value(view.report(message).help(help), intended);
+    let written = view.pool().and_then(|worker| worker.image);
+    let report = match written.filter(|_| !has_image) {
         Some(written) => {
             let intended = messages::unique_closest_match(image, names());
             edit::write_instead(report, view.item.text, written.name, intended)
         }
         None => report,
     };
-    let at = catalog
+    let span = catalog
         .image(image)
-        .map(|at| catalog.profile().machine_images[at].name.span);
-    Some(match at {
-        Some(at) => view.label_in_profile(report, at, "the image"),
-        None => report,
-    })
+        .map(|index| catalog.profile().machine_images[index].name.span);
+    Some(view.label_in_profile(report, span, "the image"))
 }

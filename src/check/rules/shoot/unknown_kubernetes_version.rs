@@ -1,6 +1,6 @@
 use crate::check::rules::shoot::versions;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/unknown-kubernetes-version",
@@ -11,33 +11,26 @@ rule!(
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    supported: &[&str],
-    preview: &[&str],
-) -> FindingBuilder {
-    let owner = if fault.worker.is_some() {
-        format!(" of {}", view.describe_pool(fault))
-    } else {
-        String::new()
-    };
+pub(crate) fn report(view: &ErrorView<'_>, supported: &[&str], preview: &[&str]) -> FindingBuilder {
+    let owner = view.pool_suffix();
     let message = format!(
         "{} does not have the Kubernetes version {}{owner}",
         view.profile_name(),
-        messages::quoted(fault.value)
+        view.quoted_value()
     );
-    let intended = messages::unique_closest_match(fault.value, supported.iter().copied());
+    let intended = messages::unique_closest_match(view.value(), supported.iter().copied());
     let help = versions::describe_available(supported, preview);
-    let report = ShootView::report(fault, message)
+    let report = view
+        .report(message)
         .help(format!("{}{help}", messages::did_you_mean(intended)));
-    view.suggest_value(report, fault, intended)
+    view.suggest_value(report, intended)
 }
 
-pub(in crate::check::rules) fn unreadable(fault: &ShootError<'_>) -> FindingBuilder {
+pub(crate) fn report_malformed(view: &ErrorView<'_>) -> FindingBuilder {
     let message = format!(
         "{} is not a version, so cpcap did not check the worker pools",
-        messages::quoted(fault.value)
+        view.quoted_value()
     );
-    ShootView::report(fault, message).help("write a full version, such as `1.33.1`")
+    view.report(message)
+        .help("write a full version, such as `1.33.1`")
 }

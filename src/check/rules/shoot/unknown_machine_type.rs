@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/unknown-machine-type",
@@ -13,25 +13,21 @@ rule!(
 /// Maximum number of alternative machine types listed.
 const SHOWN: usize = 5;
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    compatible: &[&str],
-) -> Option<FindingBuilder> {
+pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<FindingBuilder> {
     let machine_types = &view.catalog()?.profile().machine_types;
-    let all = || machine_types.iter().map(|machine_type| *machine_type.name);
-    let near = messages::closest_match(fault.value, compatible.iter().copied())
-        .or_else(|| messages::closest_match(fault.value, all()));
+    let all_names = || machine_types.iter().map(|machine_type| *machine_type.name);
+    let near = messages::closest_match(view.value(), compatible.iter().copied())
+        .or_else(|| messages::closest_match(view.value(), all_names()));
     let intended = if near.is_some_and(|near| compatible.contains(&near)) {
-        messages::unique_closest_match(fault.value, compatible.iter().copied())
+        messages::unique_closest_match(view.value(), compatible.iter().copied())
     } else {
-        messages::unique_closest_match(fault.value, all())
+        messages::unique_closest_match(view.value(), all_names())
     };
     let near = messages::did_you_mean(near);
     let message = format!(
         "{} uses machine type {}, which is not in {}",
-        view.describe_pool(fault),
-        messages::quoted(fault.value),
+        view.describe_pool(),
+        view.quoted_value(),
         view.profile_name(),
     );
     let help = if compatible.is_empty() {
@@ -42,30 +38,20 @@ pub(in crate::check::rules) fn report(
             messages::quoted_short_list(compatible.iter().copied(), SHOWN)
         )
     };
-    Some(view.suggest_value(
-        ShootView::report(fault, message).help(help),
-        fault,
-        intended,
-    ))
+    Some(view.suggest_value(view.report(message).help(help), intended))
 }
 
 /// Reports an existing pool whose machine type was removed from the profile.
-pub(in crate::check::rules) fn lost(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-) -> Option<FindingBuilder> {
-    let machine_type = view.worker(fault).map_or("", |worker| *worker.machine_type);
+pub(crate) fn report_removed(view: &ErrorView<'_>) -> Option<FindingBuilder> {
+    let machine_type = view.pool().map_or("", |worker| *worker.machine_type);
     let message = format!(
         "{} still uses machine type {}, which {} no longer lists: the API server's capability \
          check fails with an internal error, so every update of this Shoot is rejected",
-        view.describe_pool(fault),
+        view.describe_pool(),
         messages::quoted(machine_type),
         view.profile_name()
     );
     let help = "add the machine type to the profile again, or change the machine type of the pool";
-    view.is_changed().then(|| {
-        ShootView::report(fault, message)
-            .value(machine_type)
-            .help(help)
-    })
+    view.is_changed()
+        .then(|| view.report(message).value(machine_type).help(help))
 }

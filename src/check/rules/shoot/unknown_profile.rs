@@ -1,7 +1,5 @@
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::source::Place;
 use crate::check::rules::shoot::view::ProfileLookup;
 use crate::check::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
 
@@ -29,42 +27,32 @@ const PARTS: &[(&str, &str)] = &[
 /// Reports the checks that were skipped because parts of the profile are unreadable.
 fn report_partly_unreadable<'a>(
     view: &ShootView<'a>,
-    usable: &EffectiveProfile<'a>,
+    profile: &EffectiveProfile<'a>,
     reporter: &mut Reporter<'_>,
 ) {
-    let unread = |part: &&(&'static str, &'static str)| usable.unread(&[part.0]).is_some();
+    let unread = |part: &&(&'static str, &'static str)| profile.unread(&[part.0]).is_some();
     let parts: Vec<&str> = PARTS.iter().filter(unread).map(|(_, name)| *name).collect();
     let (Some(reference), false) = (view.written.profile(), parts.is_empty()) else {
         return;
     };
-    let name = usable.name();
+    let name = profile.name();
     let message = format!(
         "the {} {} is partly unreadable, so cpcap skipped the checks that depend on its {}",
         name.kind.as_str(),
         messages::quoted(name.name),
-        crate::analysis::messages::join_with_and(&parts)
+        messages::join_with_and(&parts)
     );
-    let report =
-        FindingBuilder::new(reference.name.span, path(view), message).value(*reference.name);
+    let report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
+        .value(*reference.name);
     reporter.report(report.help("fix the problems reported for the profile"));
 }
 
-/// The path of the profile reference.
-fn path(view: &ShootView<'_>) -> FieldPath {
-    let spec = Path::new("spec");
-    if view.written.cloud_profile.is_none() {
-        FieldPath::from(spec.field("cloudProfileName"))
-    } else {
-        spec.field("cloudProfile").field("name").into()
-    }
-}
-
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let (reference, why) = match view.profile {
+    let (reference, problem) = match view.profile {
         ProfileLookup::Unread {
-            rest: Some((usable, _)),
+            rest: Some((profile, _)),
             ..
-        } => return report_partly_unreadable(view, usable, reporter),
+        } => return report_partly_unreadable(view, profile, reporter),
         ProfileLookup::Nothing | ProfileLookup::Unread { .. } | ProfileLookup::Known(..) => return,
         ProfileLookup::Absent(reference) => (reference, "is not in the input".to_owned()),
         ProfileLookup::NoParent(reference, no_parent) => (
@@ -78,12 +66,12 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let by_kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
     let kind = by_kind.as_str();
     let message = format!(
-        "the {kind} {} {why}, so cpcap did not check the Shoot against the profile's versions, \
-         machine types, images, zones and limits",
+        "the {kind} {} {problem}, so cpcap did not check the Shoot against the profile's \
+         versions, machine types, images, zones and limits",
         messages::quoted(*reference.name)
     );
-    let report =
-        FindingBuilder::new(reference.name.span, path(view), message).value(*reference.name);
+    let report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
+        .value(*reference.name);
     let pass =
         format!("add the {kind} to the input, or use `--with FILE`, `--stored FILE` or `--live`");
     if matches!(view.profile, ProfileLookup::NoParent(..)) {
@@ -96,18 +84,15 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         .anywhere(by_kind, *reference.name)
         .filter(|_| by_kind.namespaced())
     {
-        let place = Place {
-            file: other.file,
-            span: other.object.meta.name.span,
-        };
         let elsewhere = messages::quoted(*other.object.meta.namespace);
-        return reporter.report(report.also_in(place, format!("the {kind} with this name in \
-            namespace {elsewhere}")).help(format!(
+        let label = format!("the {kind} with this name in namespace {elsewhere}");
+        let help = format!(
             "the profile in namespace {elsewhere} cannot be used by a Shoot in {}. Move both into \
              the same namespace. If the Shoot's namespace already has a profile with this name, \
              {pass}",
             messages::quoted(namespace)
-        )));
+        );
+        return reporter.report(report.also_in(other.name_at(), label).help(help));
     }
     let names = || view.referred.names(by_kind, namespace);
     let near = messages::closest_match(*reference.name, names());
@@ -119,13 +104,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     );
     reporter.report(
         match near.and_then(|near| view.referred.named(by_kind, near, namespace)) {
-            Some(near) => report.also_in(
-                Place {
-                    file: near.file,
-                    span: near.object.meta.name.span,
-                },
-                format!("similarly named {kind}"),
-            ),
+            Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
             None => report,
         },
     );

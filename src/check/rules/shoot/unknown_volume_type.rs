@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/unknown-volume-type",
@@ -10,28 +10,26 @@ rule!(
     reads: Lookup { spec: &[], pool: &["volume"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    usable: &[&str],
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, usable_types: &[&str]) -> FindingBuilder {
     let message = format!(
         "{} uses volume type {}, which is not in {}",
-        view.describe_pool(fault),
-        messages::quoted(fault.value),
+        view.describe_pool(),
+        view.quoted_value(),
         view.profile_name(),
     );
-    let help = if usable.is_empty() {
+    let help = if usable_types.is_empty() {
         "remove the type: no volume type of the profile is usable in all zones of the pool"
             .to_owned()
     } else {
-        let near =
-            messages::did_you_mean(messages::closest_match(fault.value, usable.iter().copied()));
+        let near = messages::did_you_mean(messages::closest_match(
+            view.value(),
+            usable_types.iter().copied(),
+        ));
         format!(
             "{near}volume types usable in all zones of the pool: {}",
-            messages::quoted_list(usable.iter().copied())
+            messages::quoted_list(usable_types.iter().copied())
         )
     };
-    let report = ShootView::report(fault, message).help(help);
-    view.suggest_closest(report, fault, usable.iter().copied())
+    let report = view.report(message).help(help);
+    view.suggest_closest(report, usable_types.iter().copied())
 }

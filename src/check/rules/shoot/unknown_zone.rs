@@ -1,6 +1,6 @@
 use crate::base::model::spelling::is_place_slip;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/unknown-zone",
@@ -11,33 +11,24 @@ rule!(
     reads: Lookup { spec: &["spec.region"], pool: &["zones"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    known_region: bool,
-    zones: &[&str],
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, known_region: bool, zones: &[&str]) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);
     let has = |zone: &str| {
-        view.worker(fault).is_some_and(|worker| {
-            worker
-                .zones
-                .iter()
-                .any(|pool_value| pool_value.value == zone)
-        })
+        view.pool()
+            .is_some_and(|pool| pool.zones.iter().any(|own| own.value == zone))
     };
     let intended = messages::unique_closest_match(
-        fault.value,
+        view.value(),
         zones
             .iter()
             .copied()
-            .filter(|zone| is_place_slip(fault.value, zone) && !has(zone)),
+            .filter(|zone| is_place_slip(view.value(), zone) && !has(zone)),
     );
     let (message, help) = if !known_region {
         (
             format!(
                 "the API server cannot check zone {}: the profile has no region {region}",
-                messages::quoted(fault.value)
+                view.quoted_value()
             ),
             "use a region listed in the profile".to_owned(),
         )
@@ -45,16 +36,13 @@ pub(in crate::check::rules) fn report(
         (
             format!(
                 "region {region} has no zones, so zone {} is invalid",
-                messages::quoted(fault.value)
+                view.quoted_value()
             ),
             "remove the zones".to_owned(),
         )
     } else {
         (
-            format!(
-                "region {region} has no zone {}",
-                messages::quoted(fault.value)
-            ),
+            format!("region {region} has no zone {}", view.quoted_value()),
             format!(
                 "{}the region's zones are {}",
                 messages::did_you_mean(intended),
@@ -62,17 +50,10 @@ pub(in crate::check::rules) fn report(
             ),
         )
     };
-    let report = view.suggest_value(
-        ShootView::report(fault, message).help(help),
-        fault,
-        intended,
-    );
-    let at = view
+    let report = view.suggest_value(view.report(message).help(help), intended);
+    let span = view
         .catalog()
         .and_then(|catalog| catalog.region(*view.written.region))
         .map(|region| region.zones.span);
-    match at {
-        Some(at) => view.label_in_profile(report, at, "the zones of the region"),
-        None => report,
-    }
+    view.label_in_profile(report, span, "the zones of the region")
 }

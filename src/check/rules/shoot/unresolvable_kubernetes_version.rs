@@ -1,6 +1,6 @@
 use crate::base::model::lifecycle::Classification;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/unresolvable-kubernetes-version",
@@ -10,12 +10,8 @@ rule!(
     "A Kubernetes version prefix matches no supported version in the profile."
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    malformed: bool,
-) -> FindingBuilder {
-    let written = messages::quoted(fault.value);
+pub(crate) fn report(view: &ErrorView<'_>, malformed: bool) -> FindingBuilder {
+    let written = view.quoted_value();
     let message = if malformed {
         format!("{written} is neither a Kubernetes version nor a version prefix")
     } else {
@@ -39,5 +35,5 @@ pub(in crate::check::rules) fn report(
     } else {
         format!("use a full version, or a prefix of a supported version (supported: {supported})")
     };
-    ShootView::report(fault, message).help(help)
+    view.report(message).help(help)
 }

@@ -1,6 +1,6 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::matching::IndexedImageVersion;
-use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unsupported-cri",
@@ -11,40 +11,33 @@ rule!(
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 
-pub(in crate::check::rules) fn cri(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    version: usize,
-) -> Option<FindingBuilder> {
+pub(crate) fn report_cri(view: &ErrorView<'_>, version: usize) -> Option<FindingBuilder> {
     let version = view.catalog()?.version_at(version);
     let available = version.version.cri.iter().map(|cri| *cri.name).collect();
     Some(report(
         view,
-        fault,
         version,
         "container runtime interface",
         available,
     ))
 }
 
-pub(in crate::check::rules) fn runtime(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report_runtime(
+    view: &ErrorView<'_>,
     version: usize,
     cri: &str,
 ) -> Option<FindingBuilder> {
     let version = view.catalog()?.version_at(version);
-    let found = version
+    let entry = version
         .version
         .cri
         .iter()
         .find(|available| *available.name == cri);
-    let runtimes = found
+    let runtimes = entry
         .into_iter()
         .flat_map(|cri| cri.container_runtimes.iter().map(|runtime| runtime.value));
     Some(report(
         view,
-        fault,
         version,
         "container runtime",
         runtimes.collect(),
@@ -52,18 +45,17 @@ pub(in crate::check::rules) fn runtime(
 }
 
 fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+    view: &ErrorView<'_>,
     version: &IndexedImageVersion<'_, '_>,
-    what: &str,
+    noun: &str,
     available: Vec<&str>,
 ) -> FindingBuilder {
     let message = format!(
-        "version {} of image {} does not offer the {what} {}, which {} asks for",
+        "version {} of image {} does not offer the {noun} {}, which {} asks for",
         messages::quoted(*version.version.version()),
         messages::quoted(*version.image.name),
-        messages::quoted(fault.value),
-        view.describe_pool(fault)
+        view.quoted_value(),
+        view.describe_pool()
     );
     let help = if available.is_empty() {
         "remove the runtime from the pool, or choose an image version that offers it".to_owned()
@@ -74,7 +66,7 @@ fn report(
         )
     };
     view.label_in_profile(
-        ShootView::report(fault, message).help(help),
+        view.report(message).help(help),
         version.version.cri.span,
         "the version's entry in the profile",
     )

@@ -1,5 +1,6 @@
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::{EnumeratedField, ShootError};
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::shoot::EnumeratedField;
 
 rule!(
     "shoot/unsupported-value",
@@ -10,46 +11,35 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    what: EnumeratedField,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    field: EnumeratedField,
     supported: &[&str],
 ) -> FindingBuilder {
-    let what = match what {
+    let field = match field {
         EnumeratedField::Architecture => "an architecture",
         EnumeratedField::UpdateStrategy => "an update strategy",
         EnumeratedField::TaintEffect => "a taint effect",
         EnumeratedField::Cri => "a container runtime interface",
     };
     let message = format!(
-        "{} is not {what} that worker pools support",
-        messages::quoted(fault.value)
+        "{} is not {field} that worker pools support",
+        view.quoted_value()
     );
-    let intended = match fault.value {
+    let intended = match view.value() {
         "x86_64" | "x86-64" | "x64" => Some("amd64"),
         "aarch64" | "arm" => Some("arm64"),
         other => messages::closest_match(other, supported.iter().copied()),
     };
     let intended = intended.filter(|intended| supported.contains(intended));
     let near = messages::did_you_mean(intended);
-    let help = match supported {
-        [only] => format!(
-            "{near}the only supported value is {}",
-            messages::quoted(only)
+    let values = messages::quoted_list(supported.iter().copied());
+    let (help, only) = match supported {
+        [only] => (
+            format!("{near}the only supported value is {values}"),
+            Some(*only),
         ),
-        _ => format!(
-            "{near}supported values: {}",
-            messages::quoted_list(supported.iter().copied())
-        ),
+        _ => (format!("{near}supported values: {values}"), None),
     };
-    let only = match supported {
-        [only] => Some(*only),
-        _ => None,
-    };
-    view.suggest_value(
-        ShootView::report(fault, message).help(help),
-        fault,
-        intended.or(only),
-    )
+    view.suggest_value(view.report(message).help(help), intended.or(only))
 }

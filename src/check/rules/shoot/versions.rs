@@ -22,10 +22,10 @@ pub(in crate::check::rules) fn describe_state(
     )
 }
 
-/// Reports a version that the API server drops. `how` explains when that happens.
+/// Reports a version that the API server drops. `condition` explains when that happens.
 pub(in crate::check::rules) fn report_dropped(
     entry: &DroppedVersion<'_, '_>,
-    how: &str,
+    condition: &str,
     now: Time,
 ) -> FindingBuilder {
     let (version, name) = (entry.version, *entry.version.version);
@@ -34,7 +34,7 @@ pub(in crate::check::rules) fn report_dropped(
     });
     let current = version.classification_at(now).as_str();
     let message = format!(
-        "{} {}: {how}",
+        "{} {}: {condition}",
         owner.version(name),
         describe_state(current, Some(version), now)
     );

@@ -1,5 +1,6 @@
 //! The input of Shoot rules: the manifest, its admission result and its profile.
 
+use std::ops::Deref;
 use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
@@ -8,6 +9,7 @@ use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::base::config::Settings;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{ProfileReference, Shoot, Worker};
 use crate::base::source::{Place, Span};
 use crate::check::rules::{FindingBuilder, edit, messages};
@@ -85,10 +87,7 @@ impl<'a> ShootView<'a> {
     /// checks for no-op updates.
     pub(super) fn is_changed(&self) -> bool {
         let Some(old) = self.old else { return true };
-        let root = |item: &DecodedObject<'a>| {
-            Cursor::new(&item.document.tree, item.text, item.object.node)
-        };
-        let (new, old) = (root(self.item), root(old));
+        let (new, old) = (self.item.cursor(), old.cursor());
         let differs = |current: Cursor<'a>, other: Cursor<'a>, name: &str| {
             !current.field(name).same_as(other.field(name))
         };
@@ -100,10 +99,31 @@ impl<'a> ShootView<'a> {
                 .any(|name| differs(meta, old_meta, name))
     }
 
+    /// Each worker pool, as written and after defaulting.
+    pub(super) fn pools(&self) -> impl Iterator<Item = (&'a Worker<'a>, &'a Worker<'a>)> {
+        self.written
+            .workers
+            .iter()
+            .zip(self.judged.shoot.workers.iter())
+    }
+
+    /// The catalog, unless the mutator has rejected the Shoot and left its defaults incomplete.
+    pub(super) fn catalog_if_defaulted(&self) -> Option<&'a ProfileCatalog<'a>> {
+        self.catalog().filter(|_| self.judged.mutation.is_empty())
+    }
+
+    /// The path of the profile's name in the manifest.
+    pub(super) fn reference_path(&self) -> FieldPath {
+        match self.written.cloud_profile {
+            Some(_) => "spec.cloudProfile.name".into(),
+            None => "spec.cloudProfileName".into(),
+        }
+    }
+
     /// The defaulted pool that an error refers to.
     #[must_use]
-    pub fn worker(&self, fault: &ShootError<'_>) -> Option<&'a Worker<'a>> {
-        self.judged.shoot.workers.get(fault.worker?)
+    pub fn worker(&self, error: &ShootError<'_>) -> Option<&'a Worker<'a>> {
+        self.judged.shoot.workers.get(error.worker?)
     }
 
     /// Starts a report for an admission error.
@@ -126,40 +146,27 @@ impl<'a> ShootView<'a> {
     pub(in crate::check::rules) fn suggest_closest<'n>(
         &self,
         report: FindingBuilder,
-        fault: &ShootError<'_>,
+        error: &ShootError<'_>,
         names: impl IntoIterator<Item = &'n str>,
     ) -> FindingBuilder {
-        self.suggest_value(
-            report,
-            fault,
-            messages::unique_closest_match(fault.value, names),
-        )
+        let view = ErrorView { shoot: self, error };
+        view.suggest_closest(report, names)
     }
 
-    /// Attaches an unsafe fix that replaces the value.
-    pub(in crate::check::rules) fn suggest_value(
-        &self,
-        report: FindingBuilder,
-        fault: &ShootError<'_>,
-        value: Option<&str>,
-    ) -> FindingBuilder {
-        let old = Spanned::new(fault.value, fault.span);
-        edit::write_instead(report, self.item.text, old, value)
-    }
-
-    /// Adds a label in the profile.
+    /// Adds a label in the profile, unless the span is missing or empty.
     pub(in crate::check::rules) fn label_in_profile(
         &self,
         report: FindingBuilder,
-        span: Span,
+        span: impl Into<Option<Span>>,
         text: impl Into<String>,
     ) -> FindingBuilder {
+        let span = span.into().unwrap_or_default();
         match self.profile {
-            ProfileLookup::Known(usable, _) if !span.unmarked().is_empty() => {
+            ProfileLookup::Known(profile, _) if !span.unmarked().is_empty() => {
                 let item = if span.is_elsewhere() {
-                    usable.parent.unwrap_or(usable.item)
+                    profile.parent.unwrap_or(profile.item)
                 } else {
-                    usable.item
+                    profile.item
                 };
                 report.also_in(
                     Place {
@@ -195,8 +202,8 @@ impl<'a> ShootView<'a> {
     /// `the CloudProfile `name``
     pub(in crate::check::rules) fn profile_name(&self) -> String {
         match self.profile {
-            ProfileLookup::Known(usable, _) => {
-                let name = usable.name();
+            ProfileLookup::Known(profile, _) => {
+                let name = profile.name();
                 format!("the {} `{}`", name.kind.as_str(), name.name)
             }
             ProfileLookup::Absent(reference) | ProfileLookup::NoParent(reference, _) => {
@@ -208,11 +215,77 @@ impl<'a> ShootView<'a> {
     }
 
     /// `pool `name``
-    pub(in crate::check::rules) fn describe_pool(&self, fault: &ShootError<'_>) -> String {
-        self.worker(fault).map_or_else(
+    pub(in crate::check::rules) fn describe_pool(&self, error: &ShootError<'_>) -> String {
+        self.worker(error).map_or_else(
             || "the Shoot".to_owned(),
             |worker| format!("pool {}", messages::quoted(*worker.name)),
         )
+    }
+}
+
+/// One admission error of a Shoot. Dereferences to the view of the whole Shoot.
+pub(crate) struct ErrorView<'a> {
+    pub shoot: &'a ShootView<'a>,
+    pub error: &'a ShootError<'a>,
+}
+
+impl<'a> Deref for ErrorView<'a> {
+    type Target = ShootView<'a>;
+
+    fn deref(&self) -> &Self::Target {
+        self.shoot
+    }
+}
+
+impl<'a> ErrorView<'a> {
+    /// The rejected value.
+    pub(super) fn value(&self) -> &'a str {
+        self.error.value
+    }
+
+    pub(super) fn quoted_value(&self) -> String {
+        messages::quoted(self.error.value)
+    }
+
+    /// The defaulted pool that the error refers to.
+    pub(super) fn pool(&self) -> Option<&'a Worker<'a>> {
+        self.shoot.worker(self.error)
+    }
+
+    pub(super) fn describe_pool(&self) -> String {
+        self.shoot.describe_pool(self.error)
+    }
+
+    /// `` of pool `name` ``, or nothing for a cluster-wide field.
+    pub(super) fn pool_suffix(&self) -> String {
+        match self.error.worker {
+            Some(_) => format!(" of {}", self.describe_pool()),
+            None => String::new(),
+        }
+    }
+
+    /// Starts the report for the error.
+    pub(super) fn report(&self, message: impl Into<String>) -> FindingBuilder {
+        ShootView::report(self.error, message)
+    }
+
+    /// Attaches a fix with the most similar of `names`, if that is unambiguous.
+    pub(super) fn suggest_closest<'n>(
+        &self,
+        report: FindingBuilder,
+        names: impl IntoIterator<Item = &'n str>,
+    ) -> FindingBuilder {
+        self.suggest_value(report, messages::unique_closest_match(self.value(), names))
+    }
+
+    /// Attaches an unsafe fix that replaces the value.
+    pub(super) fn suggest_value(
+        &self,
+        report: FindingBuilder,
+        value: Option<&str>,
+    ) -> FindingBuilder {
+        let old = Spanned::new(self.error.value, self.error.span);
+        edit::write_instead(report, self.item.text, old, value)
     }
 }
 

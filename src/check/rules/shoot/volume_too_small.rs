@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ShootView, messages};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::shoot::view::ErrorView;
+use crate::check::rules::{FindingBuilder, messages};
 
 rule!(
     "shoot/volume-too-small",
@@ -11,14 +11,13 @@ rule!(
     reads: Lookup { spec: &[], pool: &["machine", "volume"] }
 );
 
-pub(in crate::check::rules) fn report(
-    view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+pub(crate) fn report(
+    view: &ErrorView<'_>,
     minimum: &str,
-    at: Span,
+    span: Span,
     by_machine_type: bool,
 ) -> Option<FindingBuilder> {
-    let worker = view.worker(fault)?;
+    let worker = view.pool()?;
     let required_by = if by_machine_type {
         format!("machine type {}", messages::quoted(*worker.machine_type))
     } else {
@@ -29,10 +28,12 @@ pub(in crate::check::rules) fn report(
     };
     let message = format!(
         "a root volume of {} is too small: {required_by} needs at least {}",
-        messages::quoted(fault.value),
+        view.quoted_value(),
         messages::quoted(minimum)
     );
-    let report = ShootView::report(fault, message).help(format!("write `size: {minimum}` or more"));
-    let report = view.suggest_value(report, fault, Some(minimum));
-    Some(view.label_in_profile(report, at, "minimum size"))
+    let report = view
+        .report(message)
+        .help(format!("write `size: {minimum}` or more"));
+    let report = view.suggest_value(report, Some(minimum));
+    Some(view.label_in_profile(report, span, "minimum size"))
 }

@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/workerless-setting",
@@ -9,9 +9,9 @@ rule!(
     "A workerless Shoot has a setting that requires worker pools."
 );
 
-pub(in crate::check::rules) fn report(fault: &ShootError<'_>, name: &str) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
     let message = format!("`{name}` is not allowed in a Shoot without worker pools");
-    ShootView::report(fault, message)
+    view.report(message)
         .needs("spec.provider.workers")
         .help("remove it, or add a worker pool under `provider.workers`")
 }

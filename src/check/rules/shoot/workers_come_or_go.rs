@@ -1,5 +1,5 @@
-use crate::check::rules::{FindingBuilder, ShootView};
-use crate::gardener::shoot::ShootError;
+use crate::check::rules::FindingBuilder;
+use crate::check::rules::shoot::view::ErrorView;
 
 rule!(
     "shoot/workers-come-or-go",
@@ -9,11 +9,7 @@ rule!(
     "An update adds worker pools to a workerless Shoot, or removes all worker pools."
 );
 
-pub(in crate::check::rules) fn report(
-    fault: &ShootError<'_>,
-    now: bool,
-    mutator: bool,
-) -> FindingBuilder {
+pub(crate) fn report(view: &ErrorView<'_>, now: bool, mutator: bool) -> FindingBuilder {
     let mut message = if now {
         "worker pools cannot be added to an existing workerless Shoot".to_owned()
     } else {
@@ -22,6 +18,6 @@ pub(in crate::check::rules) fn report(
     if mutator {
         message.push_str(" (the API server fails with an internal error)");
     }
-    ShootView::report(fault, message)
+    view.report(message)
         .help("create a new Shoot; to remove all nodes temporarily, use hibernation")
 }
