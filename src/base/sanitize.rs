@@ -36,19 +36,19 @@ pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
     }
 }
 
-fn escaped(text: &str, hides: impl Fn(char) -> bool) -> Cow<'_, str> {
-    if !text.contains(&hides) {
+fn escaped(text: &str, needs_escape: impl Fn(char) -> bool) -> Cow<'_, str> {
+    if !text.contains(&needs_escape) {
         return Cow::Borrowed(text);
     }
-    let mut shown = String::with_capacity(text.len() + 8);
+    let mut escaped_text = String::with_capacity(text.len() + 8);
     for character in text.chars() {
         match character {
-            character if !hides(character) => shown.push(character),
-            '\n' | '\t' => shown.extend(character.escape_default()),
-            character => shown.extend(character.escape_unicode()),
+            character if !needs_escape(character) => escaped_text.push(character),
+            '\n' | '\t' => escaped_text.extend(character.escape_default()),
+            character => escaped_text.extend(character.escape_unicode()),
         }
     }
-    Cow::Owned(shown)
+    Cow::Owned(escaped_text)
 }
 
 /// Finds characters other than printable ASCII and line breaks. They are rare, so the input is
@@ -62,26 +62,26 @@ fn non_printable_characters(text: &str) -> impl Iterator<Item = (usize, char)> {
             let usual = block.iter().fold(true, |all, byte| all & is_usual(*byte));
             !usual
         })
-        .flat_map(move |(at, block)| (at * BLOCK..).zip(block))
+        .flat_map(move |(offset, block)| (offset * BLOCK..).zip(block))
         .filter(move |(_, byte)| !is_usual(**byte))
-        .filter_map(|(at, _)| Some((at, text.get(at..)?.chars().next()?)))
+        .filter_map(|(offset, _)| Some((offset, text.get(offset..)?.chars().next()?)))
 }
 
 /// Replaces each unsafe character with a placeholder of the same byte length, so that spans stay
 /// valid.
 pub(crate) fn mask_unsafe_characters(text: &str) -> Cow<'_, str> {
     // Keep the CR of a CRLF, and a leading byte order mark.
-    let masks = |(at, character): (usize, char)| {
+    let needs_mask = |(offset, character): (usize, char)| {
         is_invisible_or_control(character)
-            && !text[at..].starts_with("\r\n")
-            && (at, character) != (0, '\u{feff}')
+            && !text[offset..].starts_with("\r\n")
+            && (offset, character) != (0, '\u{feff}')
     };
-    if !non_printable_characters(text).any(masks) {
+    if !non_printable_characters(text).any(needs_mask) {
         return Cow::Borrowed(text);
     }
-    let replacement = |(at, character): (usize, char)| -> &str {
+    let replacement = |(offset, character): (usize, char)| -> &str {
         match character.len_utf8() {
-            length if !masks((at, character)) => &text[at..at + length],
+            length if !needs_mask((offset, character)) => &text[offset..offset + length],
             1 if character == '\0' => " ",
             1 => "?",
             2 => "\u{bf}",

@@ -2,22 +2,23 @@
 
 /// String equality that is faster than `==` for field names and other short strings.
 #[inline]
-pub(crate) fn strings_equal(one: &str, other: &str) -> bool {
-    bytes_equal(one.as_bytes(), other.as_bytes())
+pub(crate) fn strings_equal(left: &str, right: &str) -> bool {
+    bytes_equal(left.as_bytes(), right.as_bytes())
 }
 
 /// Compares short slices as two overlapping words, which avoids a call to `memcmp`.
 #[inline]
-pub(super) fn bytes_equal(one: &[u8], other: &[u8]) -> bool {
-    fn ends_equal<const N: usize>(one: &[u8], other: &[u8]) -> bool {
-        one.last_chunk::<N>() == other.last_chunk() && one.first_chunk::<N>() == other.first_chunk()
+pub(super) fn bytes_equal(left: &[u8], right: &[u8]) -> bool {
+    fn ends_equal<const N: usize>(left: &[u8], right: &[u8]) -> bool {
+        left.last_chunk::<N>() == right.last_chunk()
+            && left.first_chunk::<N>() == right.first_chunk()
     }
-    one.len() == other.len()
-        && match one.len() {
-            2..4 => ends_equal::<2>(one, other),
-            4..8 => ends_equal::<4>(one, other),
-            8..=16 => ends_equal::<8>(one, other),
-            _ => one == other,
+    left.len() == right.len()
+        && match left.len() {
+            2..4 => ends_equal::<2>(left, right),
+            4..8 => ends_equal::<4>(left, right),
+            8..=16 => ends_equal::<8>(left, right),
+            _ => left == right,
         }
 }
 

@@ -10,26 +10,26 @@ static CORES: LazyLock<usize> =
     LazyLock::new(|| std::thread::available_parallelism().map_or(MOST, usize::from));
 
 /// Maps `items` on up to `threads` threads, which take `batch` items at a time. After each of its
-/// own batches, the calling thread reports overall progress to `watch`.
+/// own batches, the calling thread reports overall progress to `report_progress`.
 pub fn parallel_map<'i, T: Sync, R: Send>(
     items: &'i [T],
     threads: usize,
     batch: usize,
     work: impl Fn(&'i [T]) -> R + Sync,
-    watch: &mut dyn FnMut(usize, usize),
+    report_progress: &mut dyn FnMut(usize, usize),
 ) -> Vec<R> {
     let batch = batch.max(1);
     let batches: Vec<&'i [T]> = items.chunks(batch).collect();
     let next = AtomicUsize::new(0);
-    let run = |watch: &mut dyn FnMut(usize, usize)| {
-        let mut done = BTreeMap::new();
+    let run = |report_progress: &mut dyn FnMut(usize, usize)| {
+        let mut results = BTreeMap::new();
         loop {
-            let at = next.fetch_add(1, Ordering::Relaxed);
-            let Some(taken) = batches.get(at) else {
-                return done;
+            let batch_index = next.fetch_add(1, Ordering::Relaxed);
+            let Some(chunk) = batches.get(batch_index) else {
+                return results;
             };
-            done.insert(at, work(taken));
-            watch(
+            results.insert(batch_index, work(chunk));
+            report_progress(
                 (next.load(Ordering::Relaxed) * batch).min(items.len()),
                 items.len(),
             );
@@ -44,16 +44,16 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
                 std::thread::Builder::new().spawn_scoped(scope, work).ok()
             })
             .collect();
-        let mut done = run(watch);
+        let mut results = run(report_progress);
         for other in others {
             // Propagate panics, as single-threaded code would.
-            done.append(
+            results.append(
                 &mut other
                     .join()
                     .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
             );
         }
-        done.into_values().collect()
+        results.into_values().collect()
     })
 }
 

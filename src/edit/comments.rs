@@ -11,12 +11,12 @@ pub(crate) fn lost_comments(old: &str, new: &str) -> Vec<String> {
             .into_iter()
             .map(move |comment| text_of(text, comment))
     };
-    let mut kept: BTreeMap<&str, usize> = BTreeMap::new();
-    comments_in(new).for_each(|comment| *kept.entry(comment).or_default() += 1);
+    let mut remaining: BTreeMap<&str, usize> = BTreeMap::new();
+    comments_in(new).for_each(|comment| *remaining.entry(comment).or_default() += 1);
     let mut lost = Vec::new();
     for comment in comments_in(old) {
-        match kept.get_mut(comment) {
-            Some(times) if *times > 0 => *times -= 1,
+        match remaining.get_mut(comment) {
+            Some(count) if *count > 0 => *count -= 1,
             _ => lost.push(comment.to_owned()),
         }
     }

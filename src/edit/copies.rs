@@ -24,21 +24,21 @@ pub(crate) struct ItemCopy {
 }
 
 impl ObjectEditor<'_> {
-    /// Inserts copies at `position` in the list at path `at`.
+    /// Inserts copies at `position` in the list at `path`.
     pub(crate) fn insert_copies(
         &mut self,
-        at: &FieldPath,
+        path: &FieldPath,
         list: NodeId,
         position: usize,
         copies: Vec<ItemCopy>,
     ) -> Option<()> {
         self.push(self.layout.copy_items(list, position, &copies)?);
-        let all = self.expected_at(at)?.as_array_mut()?;
+        let values = self.expected_at(path)?.as_array_mut()?;
         for (offset, copy) in copies.into_iter().enumerate() {
-            if position + offset > all.len() {
+            if position + offset > values.len() {
                 return None;
             }
-            all.insert(position + offset, copy.expected);
+            values.insert(position + offset, copy.expected);
         }
         Some(())
     }
@@ -84,15 +84,15 @@ impl SourceLayout<'_> {
             text.push_str(copied.trim_end());
             text.push('\n');
         }
-        let at = match self.before_item(items, position) {
-            Some(at) => at,
+        let offset = match self.before_item(items, position) {
+            Some(offset) => offset,
             None => self.after_item(*items.last()?),
         };
-        if at > 0 && !self.text.get(..at)?.ends_with(LINE_BREAKS) {
+        if offset > 0 && !self.text.get(..offset)?.ends_with(LINE_BREAKS) {
             // The file has no final newline.
             text = format!("\n{}", text.trim_end());
         }
-        Some(self.insert(at, &text))
+        Some(self.insert(offset, &text))
     }
 
     fn flow_insertion(
@@ -111,11 +111,11 @@ impl SourceLayout<'_> {
             });
         }
         let text = parts.join(&separator);
-        let (at, text) = match items.get(position) {
+        let (offset, text) = match items.get(position) {
             Some(next) => (self.start(*next), format!("{text}{separator}")),
             None => (self.end(*items.last()?), format!("{separator}{text}")),
         };
-        Some(self.insert(at, &text))
+        Some(self.insert(offset, &text))
     }
 
     /// Copies a range of the text with the copy's edits applied.
@@ -123,9 +123,9 @@ impl SourceLayout<'_> {
         let is_inside =
             |span: Span| from <= span.start as usize && span.end as usize <= to && !span.is_empty();
         let mut edits: Vec<Edit> = copy.edits.clone();
-        let mut leave_out = |span: Span| {
-            let meets = |edit: &Edit| edit.span.start < span.end && span.start < edit.span.end;
-            if !edits.iter().any(meets) {
+        let mut omit = |span: Span| {
+            let overlaps = |edit: &Edit| edit.span.start < span.end && span.start < edit.span.end;
+            if !edits.iter().any(overlaps) {
                 edits.push(Edit::deletion(span));
             }
         };
@@ -135,10 +135,10 @@ impl SourceLayout<'_> {
                 let (start, end) = (anchor.span.start as usize, anchor.span.end as usize);
                 let after = self.text.get(end..)?;
                 if after.starts_with(is_blank) {
-                    leave_out(Span::new(start, end + 1));
+                    omit(Span::new(start, end + 1));
                 } else {
                     let before = self.text.get(..start)?.trim_end_matches(is_blank);
-                    leave_out(Span::new(before.len(), end));
+                    omit(Span::new(before.len(), end));
                 }
             }
         }
@@ -149,13 +149,13 @@ impl SourceLayout<'_> {
             }
             let (start, end) = (span.start as usize, span.end as usize);
             if comment.alone {
-                leave_out(Span::new(self.line_start(start), self.after_line(end)));
+                omit(Span::new(self.line_start(start), self.after_line(end)));
             } else {
                 let before = self.text.get(..start)?.trim_end_matches(is_blank);
-                leave_out(Span::new(before.len(), end));
+                omit(Span::new(before.len(), end));
             }
         }
-        let shift = |at: u32| (at as usize).checked_sub(from);
+        let shift = |offset: u32| (offset as usize).checked_sub(from);
         for edit in &mut edits {
             edit.span = Span::new(shift(edit.span.start)?, shift(edit.span.end)?);
         }
@@ -209,19 +209,19 @@ impl SourceLayout<'_> {
     /// Collects the entries of a map in source order, expanding merge keys.
     fn collect_entries<'p>(&'p self, node: NodeId, pairs: &mut Vec<(&'p str, NodeId)>) {
         let node = self.tree.target(node);
-        let NodeKind::Mapping(all) = &self.tree.node(node).kind else {
+        let NodeKind::Mapping(entries) = &self.tree.node(node).kind else {
             for item in self.tree.items(node) {
                 self.collect_entries(*item, pairs);
             }
             return;
         };
-        for (key, value) in *all {
+        for (key, value) in *entries {
             let name = self.tree.key(*key);
-            let known = pairs.iter().position(|(known, _)| *known == name);
-            match known {
+            let existing = pairs.iter().position(|(existing, _)| *existing == name);
+            match existing {
                 _ if name == "<<" => self.collect_entries(*value, pairs),
                 // A later entry overrides the value but keeps the position.
-                Some(at) => pairs[at].1 = *value,
+                Some(index) => pairs[index].1 = *value,
                 None => pairs.push((name, *value)),
             }
         }

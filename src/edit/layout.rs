@@ -216,15 +216,15 @@ impl<'a> SourceLayout<'a> {
 
     /// Returns the start of a node, including its anchor and tag.
     pub(crate) fn start(&self, node: NodeId) -> usize {
-        let own = self.tree.span(node).start;
+        let content_start = self.tree.span(node).start;
         let anchor = self
             .tree
             .anchor(node)
-            .map_or(own, |anchor| anchor.span.start);
+            .map_or(content_start, |anchor| anchor.span.start);
         self.tree
             .tag(node)
-            .map_or(own, |tag| tag.span.start)
-            .min(own)
+            .map_or(content_start, |tag| tag.span.start)
+            .min(content_start)
             .min(anchor) as usize
     }
 
@@ -252,8 +252,8 @@ impl<'a> SourceLayout<'a> {
     }
 
     /// Skips a trailing comment, if there is one.
-    pub(crate) fn line_end(&self, at: usize) -> usize {
-        let rest = self.text.get(at..).unwrap_or_default();
+    pub(crate) fn line_end(&self, offset: usize) -> usize {
+        let rest = self.text.get(offset..).unwrap_or_default();
         let line = rest
             .split(LINE_BREAKS)
             .next()
@@ -261,31 +261,31 @@ impl<'a> SourceLayout<'a> {
             .trim_end();
         let comment = line.trim_start();
         if comment.is_empty() || (comment.starts_with('#') && comment.len() < line.len()) {
-            at + line.len()
+            offset + line.len()
         } else {
-            at
+            offset
         }
     }
 
-    pub(crate) fn line_start(&self, at: usize) -> usize {
+    pub(crate) fn line_start(&self, offset: usize) -> usize {
         self.text
-            .get(..at)
+            .get(..offset)
             .and_then(|before| before.rfind(LINE_BREAKS))
             .map_or(0, |eol| eol + 1)
     }
 
-    pub(crate) fn column(&self, at: usize) -> usize {
-        at - self.line_start(at)
+    pub(crate) fn column(&self, offset: usize) -> usize {
+        offset - self.line_start(offset)
     }
 
     /// Returns the start of the comment lines above a node. The node must begin its line or, if
     /// `dash` is set, follow a list dash.
     pub(crate) fn comments_start(&self, node: NodeId, dash: bool) -> usize {
-        let at = self.start(node);
-        let mut from = self.line_start(at);
-        let before = self.slice(from, at).trim();
+        let offset = self.start(node);
+        let mut from = self.line_start(offset);
+        let before = self.slice(from, offset).trim();
         if !(before.is_empty() || dash && before == "-") {
-            return at;
+            return offset;
         }
         while from > 0 {
             let above = self.line_start(strip_newline(self.slice(0, from)).len());
@@ -314,8 +314,8 @@ impl<'a> SourceLayout<'a> {
     pub(super) fn reindent(&self, start: usize, end: usize, column: usize) -> String {
         let from = self.column(start);
         let mut out = String::new();
-        for (at, line) in to_lf(self.slice(start, end)).lines().enumerate() {
-            if at > 0 {
+        for (index, line) in to_lf(self.slice(start, end)).lines().enumerate() {
+            if index > 0 {
                 out.push('\n');
                 let blanks = line.len() - line.trim_start_matches(' ').len();
                 if line.trim().is_empty() {

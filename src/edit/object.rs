@@ -64,19 +64,19 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Returns the expected value at a path.
-    pub(crate) fn expected_at(&mut self, at: &FieldPath) -> Option<&mut Json> {
-        let mut steps = at.steps().iter();
+    pub(crate) fn expected_at(&mut self, path: &FieldPath) -> Option<&mut Json> {
+        let mut steps = path.steps().iter();
         steps.try_fold(&mut self.expected, |value, step| match step {
-            PathStep::Index(at) => value.get_mut(*at),
+            PathStep::Index(index) => value.get_mut(*index),
             PathStep::Name(name) => value.get_mut(&**name),
         })
     }
 
-    /// Sets an entry of the map at path `at`. A new entry follows `beside`, or replaces it if
+    /// Sets an entry of the map at `path`. A new entry follows `beside`, or replaces it if
     /// `instead` is set. Without `beside`, it is appended.
     pub(crate) fn set(
         &mut self,
-        at: &FieldPath,
+        path: &FieldPath,
         map: NodeId,
         name: &'static str,
         value: Fragment,
@@ -85,7 +85,7 @@ impl<'a> ObjectEditor<'a> {
         let layout = self.layout;
         let map = layout.tree.target(map);
         let expected = layout.value(&value);
-        let object = self.expected_at(at)?.as_object_mut()?;
+        let object = self.expected_at(path)?.as_object_mut()?;
         object.insert(name.to_owned(), expected);
         if instead {
             object.remove(beside);
@@ -97,21 +97,21 @@ impl<'a> ObjectEditor<'a> {
     /// Sets an entry. A new one precedes the first of the `before` keys and its comments.
     pub(crate) fn set_before(
         &mut self,
-        at: &FieldPath,
+        path: &FieldPath,
         map: NodeId,
         name: &'static str,
         value: Fragment,
         before: &[&str],
     ) -> Option<()> {
         let layout = self.layout;
-        let found = before
+        let first = before
             .iter()
             .filter_map(|name| self.layout.own_entry(map, name))
             .min_by_key(|(key, _)| layout.start(*key));
-        let Some((key, _)) = found.filter(|_| self.layout.own_entry(map, name).is_none()) else {
-            return self.set(at, map, name, value, ("", false));
+        let Some((key, _)) = first.filter(|_| self.layout.own_entry(map, name).is_none()) else {
+            return self.set(path, map, name, value, ("", false));
         };
-        self.expected_at(at)?
+        self.expected_at(path)?
             .as_object_mut()?
             .insert(name.to_owned(), layout.value(&value));
         let pair = FragmentEntry::New(name, value);
@@ -120,13 +120,13 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Removes a map entry. Fails if it is inherited through a merge key.
-    pub(crate) fn remove(&mut self, at: &FieldPath, map: NodeId, name: &str) -> Option<()> {
+    pub(crate) fn remove(&mut self, path: &FieldPath, map: NodeId, name: &str) -> Option<()> {
         let layout = self.layout;
         let map = layout.tree.target(map);
         if layout.tree.get(map, name).is_none() {
             return Some(());
         }
-        self.expected_at(at)?.as_object_mut()?.remove(name);
+        self.expected_at(path)?.as_object_mut()?.remove(name);
         let (key, _) = layout.own_entry(map, name)?;
         self.push(Edit::deletion(layout.entry_removal_span(map, key)?));
         Some(())
@@ -142,9 +142,17 @@ impl<'a> ObjectEditor<'a> {
             layout.block(value, layout.column(start))
         };
         // The replacement for a block map already includes its trailing comment.
-        let own =
+        let is_block_map =
             matches!(layout.tree.node(item).kind, NodeKind::Mapping(_)) && !layout.is_flow(item);
-        self.push(layout.replace(start, if own { layout.line_end(end) } else { end }, &text));
+        self.push(layout.replace(
+            start,
+            if is_block_map {
+                layout.line_end(end)
+            } else {
+                end
+            },
+            &text,
+        ));
     }
 
     /// Removes a list item and its comments. The caller updates the expected value.
@@ -174,9 +182,9 @@ impl<'a> ObjectEditor<'a> {
         let (key, old) = self.layout.own_entry(map, name)?;
         let (start, end) = (layout.end(key), layout.end(old));
         let last = layout.line_end(end);
-        let stays = |span: Span| (span.start as usize) < start || span.start as usize > last;
-        self.edits.retain(|edit| stays(edit.span));
-        self.known.retain(|(span, _)| stays(*span));
+        let is_outside = |span: Span| (span.start as usize) < start || span.start as usize > last;
+        self.edits.retain(|edit| is_outside(edit.span));
+        self.known.retain(|(span, _)| is_outside(*span));
         let text = if layout.json || layout.is_flow(map) {
             format!(": {value}")
         } else {

@@ -18,7 +18,7 @@ impl<'e> Patch<'e> {
         let mut edits: Vec<&Edit> = edits.into_iter().collect();
         edits.sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
         edits.dedup();
-        let apart = edits
+        let are_disjoint = edits
             .windows(2)
             .all(|pair| !spans_conflict(pair[0].span, pair[1].span));
         let mut shift = 0;
@@ -27,7 +27,7 @@ impl<'e> Patch<'e> {
             shift
         });
         let shifts = shifts.collect();
-        apart.then_some(Self { edits, shifts })
+        are_disjoint.then_some(Self { edits, shifts })
     }
 
     /// Applies the edits. Returns `None` if one is out of bounds or splits a character.
@@ -51,15 +51,15 @@ impl<'e> Patch<'e> {
 
     /// Maps an offset to the new text. A deleted byte maps to the next surviving one.
     #[must_use]
-    pub fn moved(&self, at: u32) -> u32 {
+    pub fn moved(&self, offset: u32) -> u32 {
         let before = self.edits.partition_point(|edit| {
-            edit.span.start < at || (edit.span.start == at && edit.span.is_empty())
+            edit.span.start < offset || (edit.span.start == offset && edit.span.is_empty())
         });
         let Some(last) = before.checked_sub(1) else {
-            return at;
+            return offset;
         };
-        let at = at.max(self.edits[last].span.end);
-        u32::try_from(i64::from(at) + self.shifts[last]).unwrap_or(0)
+        let offset = offset.max(self.edits[last].span.end);
+        u32::try_from(i64::from(offset) + self.shifts[last]).unwrap_or(0)
     }
 
     /// Maps a non-empty, unedited span to the new text.
@@ -95,10 +95,10 @@ impl<'e> Patch<'e> {
     #[must_use]
     pub fn written_for(&self, edit: Span) -> (u32, u32) {
         let end = self.moved(edit.end);
-        let at = self.edits.partition_point(|other| other.span < edit);
+        let index = self.edits.partition_point(|other| other.span < edit);
         let text = self
             .edits
-            .get(at)
+            .get(index)
             .map_or(0, |edit| Span::at(edit.text.len()).start);
         (end.saturating_sub(text), end)
     }

@@ -125,26 +125,26 @@ impl SourceLayout<'_> {
 const MAX_COMPARISONS: usize = 1000;
 
 /// Removes the innermost list item on `path` if it is identical to an earlier one. The item must
-/// contain `at`, because the path may refer to a defaulted or merged object.
+/// contain `finding_span`, because the path may refer to a defaulted or merged object.
 pub(crate) fn remove_duplicate_item(
     item: &DecodedObject<'_>,
     path: &FieldPath,
-    at: Span,
+    finding_span: Span,
 ) -> Option<Edit> {
     let tree = &item.document.tree;
     let mut node = item.object.node;
-    let mut found = None;
+    let mut innermost_item = None;
     for step in path.steps() {
         if let PathStep::Index(index) = step {
-            found = Some((node, *index));
+            innermost_item = Some((node, *index));
         }
         node = step.node(tree, node)?;
     }
-    let (list, index) = found?;
+    let (list, index) = innermost_item?;
     let items = tree.items(list);
     let entry = *items.get(index)?;
     let span = tree.span(entry);
-    let is_inside = span.start <= at.start && at.end <= span.end;
+    let is_inside = span.start <= finding_span.start && finding_span.end <= span.end;
     let mut earlier = items[..index].iter().take(MAX_COMPARISONS);
     if !is_inside || !earlier.any(|earlier| is_same(tree, *earlier, entry)) {
         return None;

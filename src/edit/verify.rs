@@ -90,9 +90,9 @@ fn leaves_are_preserved(
     new: &[YamlDocument<'_>],
     is_complete: bool,
 ) -> bool {
-    let mut at: BTreeMap<u32, (&Tree<'_>, NodeId)> = BTreeMap::new();
+    let mut new_leaves: BTreeMap<u32, (&Tree<'_>, NodeId)> = BTreeMap::new();
     for YamlDocument { tree, .. } in new {
-        at.extend(find_leaves(tree).map(|id| (tree.span(id).start, (tree, id))));
+        new_leaves.extend(find_leaves(tree).map(|id| (tree.span(id).start, (tree, id))));
     }
     for document in old {
         for id in find_leaves(&document.tree) {
@@ -110,11 +110,11 @@ fn leaves_are_preserved(
             } else {
                 Span::at(patch.moved(span.start) as usize)
             };
-            let Some((tree, found)) = at.remove(&moved.start) else {
+            let Some((tree, new_node)) = new_leaves.remove(&moved.start) else {
                 return false;
             };
-            if (!moved.is_empty() && tree.span(found) != moved)
-                || !leaves_equal((&document.tree, id), (tree, found))
+            if (!moved.is_empty() && tree.span(new_node) != moved)
+                || !leaves_equal((&document.tree, id), (tree, new_node))
             {
                 return false;
             }
@@ -125,7 +125,7 @@ fn leaves_are_preserved(
         let from = written.partition_point(|new| new.end <= span.start);
         written.get(from).is_some_and(|new| new.start < span.end)
     };
-    !is_complete || at.values().all(|(tree, id)| is_new(tree.span(*id)))
+    !is_complete || new_leaves.values().all(|(tree, id)| is_new(tree.span(*id)))
 }
 
 /// Whether an edit within a scalar only changes spaces.
@@ -152,8 +152,10 @@ fn edited_collections(
     let tree = &document.tree;
     let mut leaf_ends: Vec<u32> = find_leaves(tree).map(|leaf| tree.span(leaf).end).collect();
     leaf_ends.sort_unstable();
-    let mut all = BTreeSet::new();
-    let Some(root) = tree.root() else { return all };
+    let mut collections = BTreeSet::new();
+    let Some(root) = tree.root() else {
+        return collections;
+    };
     for edit in patch.near(document.span) {
         let raw = text.get(edit.span.range()).unwrap_or_default();
         let start = edit.span.start as usize + (raw.len() - raw.trim_start().len());
@@ -164,13 +166,13 @@ fn edited_collections(
         } else {
             Span::new(start, start + raw.trim().len())
         };
-        let mut around = root;
-        while let Some(inner) = child_around(tree, text, around, span) {
-            around = inner;
+        let mut collection = root;
+        while let Some(inner) = child_around(tree, text, collection, span) {
+            collection = inner;
         }
-        all.insert(around);
+        collections.insert(collection);
     }
-    all
+    collections
 }
 
 /// Moves an offset in front of a trailing comment, because an insertion there extends the preceding
@@ -186,22 +188,22 @@ fn before_comment(leaf_ends: &[u32], text: &str, offset: u32) -> usize {
 
 /// Returns the child collection that contains a span.
 fn child_around(tree: &Tree<'_>, text: &str, node: NodeId, span: Span) -> Option<NodeId> {
-    let around = |id: NodeId| {
-        let at = tree.span(id);
+    let if_enclosing = |id: NodeId| {
+        let bounds = tree.span(id);
         // An insertion after a bracket is not between the brackets.
-        let closed = tree.raw(id, text).starts_with(['[', '{']) && span.start == at.end;
-        (at.start <= span.start && span.end <= at.end && !closed && is_collection(tree, id))
+        let closed = tree.raw(id, text).starts_with(['[', '{']) && span.start == bounds.end;
+        (bounds.start <= span.start && span.end <= bounds.end && !closed && is_collection(tree, id))
             .then_some(id)
     };
     match tree.node(node).kind {
         NodeKind::Sequence(items) => {
-            let behind = items.partition_point(|item| tree.span(*item).start <= span.start);
-            around(*items.get(behind.checked_sub(1)?)?)
+            let next = items.partition_point(|item| tree.span(*item).start <= span.start);
+            if_enclosing(*items.get(next.checked_sub(1)?)?)
         }
         NodeKind::Mapping(pairs) => {
-            let behind = pairs.partition_point(|(key, _)| tree.span(*key).start <= span.start);
-            let (key, value) = *pairs.get(behind.checked_sub(1)?)?;
-            around(value).or_else(|| around(key))
+            let next = pairs.partition_point(|(key, _)| tree.span(*key).start <= span.start);
+            let (key, value) = *pairs.get(next.checked_sub(1)?)?;
+            if_enclosing(value).or_else(|| if_enclosing(key))
         }
         NodeKind::Scalar { .. } | NodeKind::Alias(_) => None,
     }
@@ -297,9 +299,9 @@ impl TreeComparison<'_, '_, '_, '_> {
             }
             return self.old_text.get(span.range()).is_some() && self.are_children_preserved(id);
         }
-        let found = self
+        let new_node = self
             .at
             .get(&(self.patch.moved(span.start), kind_tag(self.old, id)));
-        found.is_some_and(|found| self.same(id, *found))
+        new_node.is_some_and(|new_node| self.same(id, *new_node))
     }
 }

@@ -140,12 +140,12 @@ pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> Baselin
 
 fn entry(finding: &Finding, file: &str) -> BaselineEntry {
     let subject = &finding.subject;
-    let named = |text: &Option<String>| text.clone().unwrap_or_default();
+    let or_empty = |text: &Option<String>| text.clone().unwrap_or_default();
     BaselineEntry {
         file: file.to_owned(),
-        kind: named(&subject.kind),
-        namespace: named(&subject.namespace),
-        name: named(&subject.name),
+        kind: or_empty(&subject.kind),
+        namespace: or_empty(&subject.namespace),
+        name: or_empty(&subject.name),
         rule: finding.rule.to_owned(),
         at: finding.anchor.clone(),
     }
@@ -211,8 +211,8 @@ pub fn read(
                 format!("an entry without `file` or `rule`; {expected}"),
             ));
         }
-        let known = accepted.entry(entry).or_insert((0, tree.span(*item)));
-        known.0 += count;
+        let existing = accepted.entry(entry).or_insert((0, tree.span(*item)));
+        existing.0 += count;
     }
     Ok(accepted)
 }

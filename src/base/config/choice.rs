@@ -68,13 +68,13 @@ impl SelectionLayer {
     /// Whether the layer enables a rule, or `None` if it does not mention it. The more specific
     /// selector wins, so `--select lifecycle --ignore all` enables the lifecycle rules.
     fn decides(&self, rule: &str) -> Option<bool> {
-        let exactness = |selectors: &[String]| {
+        let specificity = |selectors: &[String]| {
             selectors
                 .iter()
                 .filter_map(|selector| selector_specificity(selector, rule))
                 .max()
         };
-        match (exactness(&self.select), exactness(&self.ignore)) {
+        match (specificity(&self.select), specificity(&self.ignore)) {
             (None, None) if self.select.is_empty() => None,
             (None, _) => Some(false),
             (Some(_), None) => Some(true),
@@ -87,7 +87,7 @@ impl SelectionLayer {
         let best = self.severities.iter().filter_map(|(selector, severity)| {
             Some((selector_specificity(selector, rule)?, *severity))
         });
-        best.max_by_key(|(exactness, _)| *exactness)
+        best.max_by_key(|(specificity, _)| *specificity)
             .map(|(_, severity)| severity)
     }
 }

@@ -125,11 +125,11 @@ pub fn value_to_json(
     shape: &Shape,
     purpose: SerializationPurpose,
 ) -> Option<Json> {
-    let found = tree.value(node);
+    let node_value = tree.value(node);
     let inner = |node: NodeId, inner: &Shape| {
         value_to_json(tree, node, inner, purpose).unwrap_or_else(|| zero_value(inner, purpose))
     };
-    Some(match (shape, found) {
+    Some(match (shape, node_value) {
         (_, NodeValue::Null | NodeValue::Invalid) => return None,
         (Shape::String, NodeValue::String(text)) => Json::from(text),
         (Shape::Bool, NodeValue::Bool(value)) => Json::from(value),

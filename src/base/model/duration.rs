@@ -81,12 +81,12 @@ impl Duration {
         let mut total: u64 = 0;
         while !rest.is_empty() {
             let at = text.len() - rest.len();
-            let part = DurationComponent::split(rest);
-            if part.integer.is_empty() && part.fraction.is_empty() {
+            let component = DurationComponent::split(rest);
+            if component.integer.is_empty() && component.fraction.is_empty() {
                 return Err(DurationError::NoNumber { at });
             }
-            let unit_at = text.len() - part.rest.len() - part.unit.len();
-            let unit = match part.unit {
+            let unit_at = text.len() - component.rest.len() - component.unit.len();
+            let unit = match component.unit {
                 "" => return Err(DurationError::NoUnit { at: unit_at }),
                 "ns" => 1,
                 // Both the micro sign and the Greek letter.
@@ -102,13 +102,13 @@ impl Duration {
                     });
                 }
             };
-            let value = part.nanoseconds(unit).ok_or(DurationError::TooLong)?;
+            let value = component.nanoseconds(unit).ok_or(DurationError::TooLong)?;
             // Two parts of the largest length add up to 0, as they do in Go.
             total = total.wrapping_add(value);
             if total > LARGEST {
                 return Err(DurationError::TooLong);
             }
-            rest = part.rest;
+            rest = component.rest;
         }
         match (negative, i64::try_from(total)) {
             (false, Ok(nanoseconds)) => Ok(Duration { nanoseconds }),

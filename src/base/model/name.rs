@@ -105,8 +105,12 @@ impl fmt::Display for NameFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             NameFault::Empty { part } => write!(f, "{part}is empty"),
-            NameFault::TooLong { part, bytes, most } => {
-                write!(f, "{part}is longer than {most} bytes ({bytes})")
+            NameFault::TooLong {
+                part,
+                bytes,
+                most: max_bytes,
+            } => {
+                write!(f, "{part}is longer than {max_bytes} bytes ({bytes})")
             }
             NameFault::BadCharacter {
                 part,
@@ -129,7 +133,7 @@ impl fmt::Display for NameFault {
                 found,
                 allowed,
             } => {
-                let (what, allowed) = match allowed {
+                let (subject, allowed) = match allowed {
                     Alphabet::Label => ("", "a lower-case letter or a digit"),
                     Alphabet::Subdomain => {
                         ("has a DNS label that ", "a lower-case letter or a digit")
@@ -138,7 +142,7 @@ impl fmt::Display for NameFault {
                 };
                 write!(
                     f,
-                    "{part}{what}begins or ends with `{found}` instead of {allowed}"
+                    "{part}{subject}begins or ends with `{found}` instead of {allowed}"
                 )
             }
             NameFault::EmptyLabel { part } => {
@@ -241,11 +245,11 @@ fn subdomain_part_faults(name: &str, part: NamePart) -> impl Iterator<Item = Nam
         .chain(form)
 }
 
-fn too_long(name: &str, part: NamePart, most: usize) -> Option<NameFault> {
-    (name.len() > most).then_some(NameFault::TooLong {
+fn too_long(name: &str, part: NamePart, max_bytes: usize) -> Option<NameFault> {
+    (name.len() > max_bytes).then_some(NameFault::TooLong {
         part,
         bytes: name.len(),
-        most,
+        most: max_bytes,
     })
 }
 

@@ -38,15 +38,15 @@ pub enum OverlapReason {
     },
 }
 
-/// Finds the overlaps at `now`. A version with more than `most` peers lists only one, since the
+/// Finds the overlaps at `now`. A version with more than `max_peers` peers lists only one, since the
 /// total would be quadratic.
 #[must_use]
 pub fn supported_overlaps(
     versions: &[&ExpirableVersion<'_>],
     now: Time,
-    most: usize,
+    max_peers: usize,
 ) -> Vec<Overlaps> {
-    supported_overlaps_in(GardenerRelease::NEWEST, versions, now, most)
+    supported_overlaps_in(GardenerRelease::NEWEST, versions, now, max_peers)
 }
 
 /// Like [`supported_overlaps`], for a given Gardener release.
@@ -54,7 +54,7 @@ pub(crate) fn supported_overlaps_in(
     release: GardenerRelease,
     versions: &[&ExpirableVersion<'_>],
     now: Time,
-    most: usize,
+    max_peers: usize,
 ) -> Vec<Overlaps> {
     let counts_expired = release.has(Behavior::PairwiseSupportedConflicts);
     let skips_lifecycles = release.has(Behavior::OverlappingLifecycles);
@@ -93,14 +93,14 @@ pub(crate) fn supported_overlaps_in(
             let other = versions.get(peer)?;
             Some((peer, overlap(version, other)?))
         };
-        let found = minor.overlapping(version);
+        let overlapping = minor.overlapping(version);
         let equal = minor.equal.get(&parsed).into_iter().flatten();
-        let count = found.len() - equal.filter(|peer| reason(**peer).is_some()).count();
+        let count = overlapping.len() - equal.filter(|peer| reason(**peer).is_some()).count();
         if count == 0 {
             continue;
         }
-        let others = found.positions(parsed);
-        let peers = if count > most {
+        let others = overlapping.positions(parsed);
+        let peers = if count > max_peers {
             others.take(1).filter_map(reason).collect()
         } else {
             let others: BTreeSet<usize> = others.collect();
@@ -225,14 +225,14 @@ fn may_be_supported(version: &ExpirableVersion<'_>) -> bool {
             .any(|stage| *stage.classification == supported)
 }
 
-fn overlap(one: &ExpirableVersion<'_>, other: &ExpirableVersion<'_>) -> Option<OverlapReason> {
-    if one.stages().is_empty() || other.stages().is_empty() {
+fn overlap(version: &ExpirableVersion<'_>, other: &ExpirableVersion<'_>) -> Option<OverlapReason> {
+    if version.stages().is_empty() || other.stages().is_empty() {
         return Some(OverlapReason::NoLifecycle);
     }
-    let (one, other) = (support(one)?, support(other)?);
-    let (endless, end) = match (one.end, other.end) {
+    let (version, other) = (support(version)?, support(other)?);
+    let (endless, end) = match (version.end, other.end) {
         (None, None) => return Some(OverlapReason::BothEndless),
-        (None, Some(end)) => (one, end),
+        (None, Some(end)) => (version, end),
         (Some(end), None) => (other, end),
         (Some(_), Some(_)) => return None,
     };

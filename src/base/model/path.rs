@@ -94,7 +94,7 @@ impl PathStep {
     #[must_use]
     pub fn node(&self, tree: &Tree<'_>, from: NodeId) -> Option<NodeId> {
         match self {
-            Self::Index(at) => tree.items(from).get(*at).copied(),
+            Self::Index(index) => tree.items(from).get(*index).copied(),
             Self::Name(name) => tree.get(from, name).map(|entry| entry.value),
         }
     }
@@ -224,9 +224,9 @@ pub fn element<'s>(steps: &'s [PathStep], list: &str) -> Option<(usize, &'s [Pat
 
 impl From<&Path<'_>> for FieldPath {
     fn from(path: &Path<'_>) -> Self {
-        let mut kept = Self::ROOT;
-        path.push_onto(&mut kept);
-        kept
+        let mut owned = Self::ROOT;
+        path.push_onto(&mut owned);
+        owned
     }
 }
 
@@ -252,8 +252,8 @@ impl From<&'static str> for FieldPath {
 
 impl fmt::Display for FieldPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (at, step) in self.0.iter().enumerate() {
-            write_step(f, step, at == 0)?;
+        for (index, step) in self.0.iter().enumerate() {
+            write_step(f, step, index == 0)?;
         }
         Ok(())
     }

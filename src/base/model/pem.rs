@@ -133,22 +133,22 @@ fn is_end_of(label: &[u8], text: &[u8]) -> bool {
         .is_some_and(|rest| line(rest, 0).0.is_empty())
 }
 
-/// The line that begins at `at`, without its line break and the blanks before that, and the
+/// The line that begins at `start`, without its line break and the blanks before that, and the
 /// beginning of the next one.
-fn line(text: &[u8], at: usize) -> (&[u8], usize) {
-    let rest = &text[at.min(text.len())..];
+fn line(text: &[u8], start: usize) -> (&[u8], usize) {
+    let rest = &text[start.min(text.len())..];
     let (mut line, next) = match memchr::memchr(b'\n', rest) {
-        Some(length) => (&rest[..length], at + length + 1),
+        Some(length) => (&rest[..length], start + length + 1),
         None => (rest, text.len()),
     };
-    if next > at + line.len() {
+    if next > start + line.len() {
         line = line.strip_suffix(b"\r").unwrap_or(line);
     }
-    let kept = line
+    let end = line
         .iter()
         .rposition(|byte| !matches!(byte, b' ' | b'\t'))
         .map_or(0, |last| last + 1);
-    (&line[..kept], next)
+    (&line[..end], next)
 }
 
 /// Padded base64 with white space anywhere.

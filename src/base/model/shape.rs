@@ -112,14 +112,14 @@ fn walk(
     path: &Path<'_>,
     preview: bool,
 ) -> Vec<ShapeProblem> {
-    let mut walker = ShapeChecker {
+    let mut checker = ShapeChecker {
         tree,
         problems: Vec::new(),
         unknown: HashSet::new(),
         preview,
     };
-    walker.value(object, None, &Shape::Object(root), path);
-    walker.problems
+    checker.value(object, None, &Shape::Object(root), path);
+    checker.problems
 }
 
 struct ShapeChecker<'a> {

@@ -70,8 +70,8 @@ const CONSTRUCTED: u8 = 0xA0;
 /// # Errors
 /// Returns the reason why Go would reject it.
 pub(super) fn validate_certificate(der: &[u8]) -> Result<(), X509Error> {
-    let mut whole = DerReader(der);
-    let mut parts = whole.list(SEQUENCE).ok_or_else(|| {
+    let mut reader = DerReader(der);
+    let mut parts = reader.list(SEQUENCE).ok_or_else(|| {
         let is_cut = header(der).is_some_and(|(_, start, length)| der.len() - start < length);
         if is_cut || der.len() < 2 {
             X509Error::Truncated
@@ -79,7 +79,7 @@ pub(super) fn validate_certificate(der: &[u8]) -> Result<(), X509Error> {
             MALFORMED
         }
     })?;
-    if !whole.0.is_empty() {
+    if !reader.0.is_empty() {
         return Err(X509Error::TrailingData);
     }
     let signed = parts.list(SEQUENCE).ok_or(MALFORMED)?;
@@ -93,11 +93,11 @@ pub(super) fn validate_certificate(der: &[u8]) -> Result<(), X509Error> {
 /// Validates the `TBSCertificate`.
 fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), X509Error> {
     let version = if signed.has(CONSTRUCTED) {
-        let only = |mut version: DerReader<'_>| {
+        let read_number = |mut version: DerReader<'_>| {
             let number = version.integer()?.to_owned();
             version.0.is_empty().then_some(number)
         };
-        match signed.list(CONSTRUCTED).and_then(only).as_deref() {
+        match signed.list(CONSTRUCTED).and_then(read_number).as_deref() {
             Some([number @ 0..=2]) => *number,
             Some(_) => return Err(X509Error::UnknownVersion),
             None => return Err(Unreadable("version")),
@@ -154,8 +154,8 @@ impl<'a> DerReader<'a> {
 
     /// The contents of the next element if it has the tag.
     fn read(&mut self, tag: u8) -> Option<&'a [u8]> {
-        let (found, contents) = self.any()?;
-        (found == tag).then_some(contents)
+        let (actual_tag, contents) = self.any()?;
+        (actual_tag == tag).then_some(contents)
     }
 
     fn list(&mut self, tag: u8) -> Option<Self> {
@@ -166,10 +166,10 @@ impl<'a> DerReader<'a> {
         self.0.first() == Some(&tag)
     }
 
-    /// Whether all remaining elements are valid. `is_fine` must consume at least one per call.
-    fn all(mut self, is_fine: impl Fn(&mut Self) -> bool) -> bool {
+    /// Whether all remaining elements are valid. `is_valid` must consume at least one per call.
+    fn all(mut self, is_valid: impl Fn(&mut Self) -> bool) -> bool {
         while !self.0.is_empty() {
-            if !is_fine(&mut self) {
+            if !is_valid(&mut self) {
                 return false;
             }
         }
@@ -200,7 +200,7 @@ impl<'a> DerReader<'a> {
         let padded = id
             .iter()
             .enumerate()
-            .any(|(at, byte)| *byte == 0x80 && (at == 0 || id[at - 1] & 0x80 == 0));
+            .any(|(index, byte)| *byte == 0x80 && (index == 0 || id[index - 1] & 0x80 == 0));
         (ends && !padded).then_some(id)
     }
 
@@ -209,12 +209,12 @@ impl<'a> DerReader<'a> {
         let id = self.long_oid()?;
         let mut number = 0_u32;
         let short = id.iter().all(|byte| {
-            let compatible = number < 1 << 24;
+            let fits = number < 1 << 24;
             number = match byte & 0x80 {
                 0 => 0,
                 _ => number << 7 | u32::from(byte & 0x7F),
             };
-            compatible
+            fits
         });
         short.then_some(id)
     }
@@ -294,7 +294,7 @@ fn is_text((tag, data): (u8, &[u8])) -> bool {
     }
 }
 
-/// Whether it is a time: `YYMMDDhhmm`, maybe with seconds, or `YYYYMMDDhhmmss`, then `Z` or an
+/// Whether an element is a valid time: `YYMMDDhhmm`, maybe with seconds, or `YYYYMMDDhhmmss`, then `Z` or an
 /// offset.
 fn is_time((tag, data): (u8, &[u8])) -> bool {
     let digits = data.iter().take_while(|byte| byte.is_ascii_digit()).count();
@@ -304,11 +304,11 @@ fn is_time((tag, data): (u8, &[u8])) -> bool {
         (GENERALIZED_TIME, 14) => 2,
         _ => return false,
     };
-    let pair = |bytes: &[u8], at: usize| match bytes.get(at..at + 2) {
+    let pair = |bytes: &[u8], index: usize| match bytes.get(index..index + 2) {
         Some([tens, ones]) => u32::from(tens - b'0') * 10 + u32::from(ones - b'0'),
         _ => 0,
     };
-    let time = |at: usize| pair(time, century + at);
+    let time = |index: usize| pair(time, century + index);
     // A two-digit year of 00 means 2000, which is a leap year.
     let year = time(0)
         + if century == 0 {
@@ -427,14 +427,14 @@ const EXTENSIONS: [(&[u8], &str, ExtensionValidator); 10] = [
     ),
 ];
 
-fn is_list(mut value: DerReader<'_>, is_fine: impl Fn(&mut DerReader<'_>) -> bool) -> bool {
-    value.list(SEQUENCE).is_some_and(|list| list.all(is_fine))
+fn is_list(mut value: DerReader<'_>, is_valid: impl Fn(&mut DerReader<'_>) -> bool) -> bool {
+    value.list(SEQUENCE).is_some_and(|list| list.all(is_valid))
 }
 
-fn is_list_of_lists(value: DerReader<'_>, is_fine: impl Fn(&mut DerReader<'_>) -> bool) -> bool {
+fn is_list_of_lists(value: DerReader<'_>, is_valid: impl Fn(&mut DerReader<'_>) -> bool) -> bool {
     is_list(value, |list| {
         list.list(SEQUENCE)
-            .is_some_and(|mut entry| is_fine(&mut entry))
+            .is_some_and(|mut entry| is_valid(&mut entry))
     })
 }
 
@@ -473,8 +473,8 @@ fn is_basic_constraints(mut value: DerReader<'_>) -> bool {
     if parts.has(BOOLEAN) && !parts.any().is_some_and(is_flag) {
         return false;
     }
-    let compatible = |number: &[u8]| !is_negative(number) && number.len() <= 8;
-    !parts.has(INTEGER) || parts.integer().is_some_and(compatible)
+    let fits = |number: &[u8]| !is_negative(number) && number.len() <= 8;
+    !parts.has(INTEGER) || parts.integer().is_some_and(fits)
 }
 
 fn is_flag((_, value): (u8, &[u8])) -> bool {
@@ -485,13 +485,13 @@ fn is_name_constraints(mut value: DerReader<'_>) -> bool {
     let Some(mut lists) = value.list(SEQUENCE).filter(|_| value.0.is_empty()) else {
         return false;
     };
-    let mut found = false;
+    let mut has_subtrees = false;
     for tag in [CONSTRUCTED, CONSTRUCTED + 1] {
         if lists.has(tag) {
             let Some(list) = lists.list(tag) else {
                 return false;
             };
-            found |= !list.0.is_empty();
+            has_subtrees |= !list.0.is_empty();
             let is_subtree = |subtrees: &mut DerReader<'_>| {
                 let name = subtrees
                     .list(SEQUENCE)
@@ -503,13 +503,13 @@ fn is_name_constraints(mut value: DerReader<'_>) -> bool {
             }
         }
     }
-    found && lists.0.is_empty()
+    has_subtrees && lists.0.is_empty()
 }
 
 fn check_extensions(mut part: DerReader<'_>) -> Result<(), X509Error> {
     const UNREADABLE: X509Error = Unreadable("extensions");
     let mut list = part.list(SEQUENCE).ok_or(UNREADABLE)?;
-    let mut found: Vec<(&[u8], &[u8])> = Vec::new();
+    let mut extensions: Vec<(&[u8], &[u8])> = Vec::new();
     while !list.0.is_empty() {
         let mut extension = list.list(SEQUENCE).ok_or(UNREADABLE)?;
         let id = extension.oid().ok_or(UNREADABLE)?;
@@ -517,14 +517,14 @@ fn check_extensions(mut part: DerReader<'_>) -> Result<(), X509Error> {
             return Err(UNREADABLE);
         }
         let value = extension.read(OCTET_STRING).ok_or(UNREADABLE)?;
-        if found.iter().any(|(known, _)| *known == id) {
+        if extensions.iter().any(|(known, _)| *known == id) {
             return Err(X509Error::DuplicateExtension);
         }
-        found.push((id, value));
+        extensions.push((id, value));
     }
-    for (id, value) in found {
-        let read = EXTENSIONS.iter().find(|(known, ..)| *known == id);
-        if let Some((_, name, is_readable)) = read
+    for (id, value) in extensions {
+        let validator = EXTENSIONS.iter().find(|(known, ..)| *known == id);
+        if let Some((_, name, is_readable)) = validator
             && !is_readable(DerReader(value))
         {
             return Err(X509Error::UnreadableExtension(name));

@@ -206,8 +206,8 @@ impl Source {
     /// `file:line:column` of a byte.
     #[must_use]
     pub fn place_of(&self, byte: u32) -> String {
-        let at = self.position(byte);
-        format!("{}:{}:{}", self.name(), at.line, at.column)
+        let position = self.position(byte);
+        format!("{}:{}:{}", self.name(), position.line, position.column)
     }
 
     /// Creates a source with a display name.
@@ -420,12 +420,12 @@ impl Source {
         self.lines.get_or_init(|| {
             let bytes = self.text.as_bytes();
             let mut starts = vec![0];
-            for at in memchr::memchr2_iter(b'\n', b'\r', bytes) {
+            for offset in memchr::memchr2_iter(b'\n', b'\r', bytes) {
                 // CR LF is one line end, counted at its LF.
-                if bytes[at] == b'\r' && bytes.get(at + 1) == Some(&b'\n') {
+                if bytes[offset] == b'\r' && bytes.get(offset + 1) == Some(&b'\n') {
                     continue;
                 }
-                starts.push(Span::at(at + 1).start);
+                starts.push(Span::at(offset + 1).start);
             }
             starts
         })
@@ -447,8 +447,8 @@ impl Source {
         let end = starts
             .get(line + 1)
             .map_or(self.text.len(), |next| *next as usize);
-        let kept = self.text[start..end].trim_end_matches(['\n', '\r']).len();
-        Span::new(start, start + kept)
+        let length = self.text[start..end].trim_end_matches(['\n', '\r']).len();
+        Span::new(start, start + length)
     }
 
     /// Line and column of a byte offset.
@@ -493,9 +493,9 @@ impl Source {
             bytes
                 .chunks(BLOCK)
                 .map(|block| {
-                    let here = before;
+                    let start = before;
                     before += count_characters(block);
-                    here
+                    start
                 })
                 .collect()
         });
@@ -621,8 +621,8 @@ impl Sources {
     /// Reuses the ID of a file that is no longer needed.
     pub fn reuse(&mut self, id: FileId, source: Source) {
         let source = self.adopt(source);
-        if let Some(place) = self.files.get_mut(id.0 as usize) {
-            *place = Arc::new(source);
+        if let Some(slot) = self.files.get_mut(id.0 as usize) {
+            *slot = Arc::new(source);
         }
     }
 

@@ -16,16 +16,16 @@ pub struct Comment {
 /// if `word` does not occur.
 #[must_use]
 pub fn comments(text: &str, documents: &[YamlDocument<'_>], word: &str) -> Vec<Comment> {
-    let hits: Vec<usize> = memchr::memmem::find_iter(text.as_bytes(), word)
-        .filter_map(|at| hash_before(text, at))
+    let hashes: Vec<usize> = memchr::memmem::find_iter(text.as_bytes(), word)
+        .filter_map(|offset| hash_before(text, offset))
         .collect();
-    filter_comments(hits, text, documents).collect()
+    filter_comments(hashes, text, documents).collect()
 }
 
 /// Finds all comments, each extending to the end of its line.
 #[must_use]
 pub fn all_comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<Comment> {
-    let hits = memchr::memchr_iter(b'#', text.as_bytes())
+    let hashes = memchr::memchr_iter(b'#', text.as_bytes())
         .filter(|hash| starts_comment(text, *hash))
         .collect();
     let mut end = 0;
@@ -34,30 +34,30 @@ pub fn all_comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<Comment> 
         end = comment.span.end.max(end);
         first
     };
-    filter_comments(hits, text, documents)
+    filter_comments(hashes, text, documents)
         .filter(is_first)
         .collect()
 }
 
 /// Keeps the candidate `#` positions that are outside scalars.
 fn filter_comments<'t>(
-    hits: Vec<usize>,
+    hashes: Vec<usize>,
     text: &'t str,
     documents: &[YamlDocument<'_>],
 ) -> impl Iterator<Item = Comment> + use<'t> {
-    let read = if hits.is_empty() { &[] } else { documents };
-    let mut texts: Vec<Span> = read
+    let searched = if hashes.is_empty() { &[] } else { documents };
+    let mut scalars: Vec<Span> = searched
         .iter()
         .flat_map(|document| scalar_spans(document, text))
         .collect();
-    texts.sort_unstable();
+    scalars.sort_unstable();
     let is_comment = move |hash: &usize| {
-        let behind = texts.partition_point(|span| span.start as usize <= *hash);
-        behind
-            .checked_sub(1)
-            .is_none_or(|index| texts[index].end as usize <= *hash)
+        let next = scalars.partition_point(|span| span.start as usize <= *hash);
+        next.checked_sub(1)
+            .is_none_or(|index| scalars[index].end as usize <= *hash)
     };
-    hits.into_iter()
+    hashes
+        .into_iter()
         .filter(is_comment)
         .map(|hash| comment_at(text, hash))
 }
@@ -81,7 +81,9 @@ fn comment_at(text: &str, hash: usize) -> Comment {
     let end = text[hash..]
         .find(['\n', '\r'])
         .map_or(text.len(), |length| hash + length);
-    let line = text[..hash].rfind(['\n', '\r']).map_or(0, |at| at + 1);
+    let line = text[..hash]
+        .rfind(['\n', '\r'])
+        .map_or(0, |offset| offset + 1);
     let before = text[line..hash].trim_start_matches('\u{feff}').trim_start();
     Comment {
         span: Span::new(hash, end),

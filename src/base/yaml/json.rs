@@ -30,7 +30,7 @@ pub(super) enum JsonStreamEnd {
 
 /// Parses a stream of JSON values.
 pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> JsonStreamEnd {
-    let mut at = 0;
+    let mut offset = 0;
     // The file may start with characters that are not JSON whitespace.
     let mut start = text.len() - skip_preamble(text).len();
     loop {
@@ -42,32 +42,32 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> 
         let bytes = documents
             .last()
             .map_or(rest, |last: &YamlDocument<'_>| last.span.len().min(rest));
-        let mut reader = JsonParser {
+        let mut parser = JsonParser {
             text,
             at: start,
             tree: Tree::with_capacity(text, bytes, true),
             problems: Vec::new(),
             pending: Vec::new(),
         };
-        let failure = reader.value(0).err();
+        let failure = parser.value(0).err();
         let incomplete = failure.is_some();
         if let Some(problem) = failure {
-            if documents.is_empty() && at == 0 {
+            if documents.is_empty() && offset == 0 {
                 return JsonStreamEnd::NotJson(problem);
             }
-            if text[at..].trim_start().starts_with("---") {
-                return JsonStreamEnd::Separator(at);
+            if text[offset..].trim_start().starts_with("---") {
+                return JsonStreamEnd::Separator(offset);
             }
-            reader.problems.push(problem);
+            parser.problems.push(problem);
         }
-        let end = if incomplete { text.len() } else { reader.at };
-        let empty = reader
+        let end = if incomplete { text.len() } else { parser.at };
+        let empty = parser
             .tree
             .root
-            .is_none_or(|root| reader.tree.raw(root, text) == "null");
+            .is_none_or(|root| parser.tree.raw(root, text) == "null");
         if incomplete || !empty {
-            reader.problems.sort_by_key(|problem| problem.span);
-            let (mut tree, problems) = (reader.tree, reader.problems);
+            parser.problems.sort_by_key(|problem| problem.span);
+            let (mut tree, problems) = (parser.tree, parser.problems);
             tree.trim();
             documents.push(YamlDocument {
                 index: documents.len(),
@@ -82,7 +82,7 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> 
         if incomplete {
             return JsonStreamEnd::Done;
         }
-        at = end;
+        offset = end;
         start = blanks(text.as_bytes(), end);
     }
 }
@@ -116,7 +116,7 @@ impl<'s> JsonParser<'s> {
     fn unexpected(&self, context: &str) -> SyntaxProblem {
         let reason = match self.text[self.at..].chars().next() {
             None => "unexpected end of JSON input".to_owned(),
-            Some(found) => format!("invalid character {found:?} {context}"),
+            Some(character) => format!("invalid character {character:?} {context}"),
         };
         SyntaxProblem::new(ProblemKind::JsonSyntax(reason), Span::at(self.at))
     }
@@ -200,42 +200,42 @@ impl<'s> JsonParser<'s> {
     }
 
     fn items(&mut self, depth: usize) -> Result<(), SyntaxProblem> {
-        self.each(b']', "after array element", |reader| {
+        self.each(b']', "after array element", |parser| {
             // The node of a broken element is kept too.
-            let next = reader.tree.next();
-            let result = reader.value(depth + 1);
-            if next < reader.tree.next() {
-                reader.pending.push(next);
+            let next = parser.tree.next();
+            let result = parser.value(depth + 1);
+            if next < parser.tree.next() {
+                parser.pending.push(next);
             }
             result.map(drop)
         })
     }
 
     fn pairs(&mut self, depth: usize) -> Result<(), SyntaxProblem> {
-        self.each(b'}', "after object key:value pair", |reader| {
-            if reader.peek() != Some(b'"') {
-                return Err(reader.unexpected("looking for beginning of object key string"));
+        self.each(b'}', "after object key:value pair", |parser| {
+            if parser.peek() != Some(b'"') {
+                return Err(parser.unexpected("looking for beginning of object key string"));
             }
-            let key = reader.value(depth + 1)?;
-            let behind_key = reader.at;
-            reader.skip();
-            let (value, result) = if reader.peek() == Some(b':') {
-                reader.at += 1;
-                let behind_colon = reader.at;
-                reader.skip();
-                let next = reader.tree.next();
-                let result = reader.value(depth + 1).map(drop);
-                let read = next < reader.tree.next();
-                (if read { Ok(next) } else { Err(behind_colon) }, result)
+            let key = parser.value(depth + 1)?;
+            let after_key = parser.at;
+            parser.skip();
+            let (value, result) = if parser.peek() == Some(b':') {
+                parser.at += 1;
+                let after_colon = parser.at;
+                parser.skip();
+                let next = parser.tree.next();
+                let result = parser.value(depth + 1).map(drop);
+                let has_node = next < parser.tree.next();
+                (if has_node { Ok(next) } else { Err(after_colon) }, result)
             } else {
-                (Err(behind_key), Err(reader.unexpected("after object key")))
+                (Err(after_key), Err(parser.unexpected("after object key")))
             };
-            let value = value.unwrap_or_else(|at| {
-                reader
+            let value = value.unwrap_or_else(|offset| {
+                parser
                     .tree
-                    .push_scalar(Cow::Borrowed(""), Style::Plain, Span::at(at))
+                    .push_scalar(Cow::Borrowed(""), Style::Plain, Span::at(offset))
             });
-            reader.pending.extend([key, value]);
+            parser.pending.extend([key, value]);
             result
         })
     }
@@ -344,13 +344,13 @@ impl<'s> JsonParser<'s> {
                 if (0xD800..0xDC00).contains(&unit)
                     && self.text.as_bytes()[self.at..].starts_with(b"\\u")
                 {
-                    let behind = self.at;
+                    let after_first_unit = self.at;
                     self.at += 2;
                     let low = self.unit()?;
                     if let Some(Ok(character)) = char::decode_utf16([unit, low]).next() {
                         return Ok(character);
                     }
-                    self.at = behind;
+                    self.at = after_first_unit;
                 }
                 return Ok(char::from_u32(u32::from(unit)).unwrap_or(char::REPLACEMENT_CHARACTER));
             }

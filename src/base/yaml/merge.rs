@@ -47,14 +47,14 @@ fn has_distinct_keys(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
         return false;
     }
     let mut seen = [""; FEW];
-    for (at, (key, _)) in pairs.iter().enumerate() {
+    for (index, (key, _)) in pairs.iter().enumerate() {
         let Some(text) = tree.sure_text(*key).or_else(|| untagged_text(tree, *key)) else {
             return false;
         };
-        if text == "<<" || seen[..at].iter().any(|other| strings_equal(other, text)) {
+        if text == "<<" || seen[..index].iter().any(|other| strings_equal(other, text)) {
             return false;
         }
-        seen[at] = text;
+        seen[index] = text;
     }
     true
 }
@@ -142,19 +142,19 @@ struct CollectedEntries {
 impl CollectedEntries {
     fn find(&self, key: &str) -> Option<usize> {
         if self.index.is_empty() {
-            self.known.iter().position(|known| known.text == key)
+            self.known.iter().position(|origin| origin.text == key)
         } else {
             self.index.get(key).copied()
         }
     }
 
-    fn add(&mut self, entry: MappingEntry, sort: KeyType, text: String, explicit: bool) {
+    fn add(&mut self, entry: MappingEntry, key_type: KeyType, text: String, explicit: bool) {
         if self.entries.len() == FEW {
             self.index = self
                 .known
                 .iter()
                 .enumerate()
-                .map(|(at, known)| (known.text.clone(), at))
+                .map(|(index, origin)| (origin.text.clone(), index))
                 .collect();
         }
         if self.entries.len() >= FEW {
@@ -162,7 +162,7 @@ impl CollectedEntries {
         }
         self.entries.push(entry);
         self.known.push(EntryOrigin {
-            sort,
+            sort: key_type,
             text,
             first: entry.key,
             explicit,
@@ -173,34 +173,36 @@ impl CollectedEntries {
     fn set(
         &mut self,
         entry: MappingEntry,
-        sort: KeyType,
+        key_type: KeyType,
         text: Cow<'_, str>,
     ) -> Option<(NodeId, bool)> {
-        let Some(at) = self.find(&text) else {
-            self.add(entry, sort, text.into_owned(), true);
+        let Some(index) = self.find(&text) else {
+            self.add(entry, key_type, text.into_owned(), true);
             return None;
         };
         self.changed = true;
-        self.entries[at] = entry;
-        let known = &mut self.known[at];
-        let repeated = known.explicit.then_some((known.first, known.sort != sort));
+        self.entries[index] = entry;
+        let origin = &mut self.known[index];
+        let repeated = origin
+            .explicit
+            .then_some((origin.first, origin.sort != key_type));
         if repeated.is_none() {
-            known.first = entry.key;
+            origin.first = entry.key;
         }
-        (known.sort, known.explicit) = (sort, true);
+        (origin.sort, origin.explicit) = (key_type, true);
         repeated
     }
 
     /// Adds an entry of a merge; returns the explicit key that overrides it.
-    fn merge(&mut self, entry: MappingEntry, sort: KeyType, text: &str) -> Option<NodeId> {
-        let Some(at) = self.find(text) else {
-            self.add(entry, sort, text.to_owned(), false);
+    fn merge(&mut self, entry: MappingEntry, key_type: KeyType, text: &str) -> Option<NodeId> {
+        let Some(index) = self.find(text) else {
+            self.add(entry, key_type, text.to_owned(), false);
             return None;
         };
-        self.entries[at] = entry;
-        let known = &mut self.known[at];
-        let overridden = known.explicit.then_some(known.first);
-        (known.sort, known.explicit) = (sort, false);
+        self.entries[index] = entry;
+        let origin = &mut self.known[index];
+        let overridden = origin.explicit.then_some(origin.first);
+        (origin.sort, origin.explicit) = (key_type, false);
         overridden
     }
 }
@@ -216,30 +218,30 @@ pub(super) fn apply_merge_keys(
         return;
     };
     let mut collected = CollectedEntries::default();
-    let mut texts = Vec::new();
+    let mut converted_keys = Vec::new();
     for &(key, value) in pairs {
         if !tree.json && is_merge_key(tree, key) {
             collected.changed = true;
             merge(tree, key, value, &mut collected, problems);
             continue;
         }
-        let (sort, text) = match stringify(tree, key) {
+        let (key_type, text) = match stringify(tree, key) {
             Ok((KeyType::None, _)) => {
                 collected.changed = true;
                 continue;
             }
-            Ok(found) => found,
+            Ok(converted) => converted,
             Err(reason) => {
                 problems.push(SyntaxProblem::new(ProblemKind::Key(reason), tree.span(key)));
                 collected.changed = true;
                 continue;
             }
         };
-        if sort != KeyType::Text {
-            texts.push((key, text.to_string()));
+        if key_type != KeyType::Text {
+            converted_keys.push((key, text.to_string()));
         }
         if let Some((first, random)) =
-            collected.set(MappingEntry { key, value }, sort, text.clone())
+            collected.set(MappingEntry { key, value }, key_type, text.clone())
         {
             let kind = ProblemKind::DuplicateKey {
                 key: text.into_owned(),
@@ -252,8 +254,8 @@ pub(super) fn apply_merge_keys(
             });
         }
     }
-    if !texts.is_empty() {
-        tree.side_tables_mut().key_texts.extend(texts);
+    if !converted_keys.is_empty() {
+        tree.side_tables_mut().key_texts.extend(converted_keys);
     }
     if collected.changed {
         tree.side_tables_mut()
@@ -291,13 +293,13 @@ fn merge(
             }
         }
         for entry in tree.entries(source) {
-            let Ok((sort, text)) = stringify(tree, entry.key) else {
+            let Ok((key_type, text)) = stringify(tree, entry.key) else {
                 continue;
             };
-            if sort == KeyType::None {
+            if key_type == KeyType::None {
                 continue;
             }
-            if let Some(explicit) = collected.merge(entry, sort, &text) {
+            if let Some(explicit) = collected.merge(entry, key_type, &text) {
                 first.get_or_insert(tree.span(explicit));
                 overridden.push(text.into_owned());
             }

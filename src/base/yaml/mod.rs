@@ -67,7 +67,7 @@ impl<'s> YamlDocument<'s> {
     /// An empty document that represents a file with an encoding error.
     #[must_use]
     pub fn undecodable(text: &'s str, fault: TextError) -> Self {
-        let at = match fault {
+        let span = match fault {
             // Lossy decoding preserves offsets up to the first invalid byte.
             TextError::Utf8 { offset } => Span::at(offset),
             TextError::Utf16 { .. } => Span::at(0),
@@ -76,7 +76,7 @@ impl<'s> YamlDocument<'s> {
             index: 0,
             span: Span::new(0, text.len()),
             tree: Tree::default(),
-            problems: vec![SyntaxProblem::new(ProblemKind::Encoding(fault), at)],
+            problems: vec![SyntaxProblem::new(ProblemKind::Encoding(fault), span)],
             json: false,
             incomplete: true,
             quick: false,
@@ -117,16 +117,16 @@ fn read_with<'s>(
     chunk_reader: impl Fn(&'s str, Span) -> YamlDocument<'s>,
 ) -> Vec<YamlDocument<'s>> {
     let mut documents = Vec::new();
-    let mut rest = 0;
+    let mut yaml_start = 0;
     let mut json_error = None;
     if looks_like_json(text) {
         match json::read(text, &mut documents) {
             json::JsonStreamEnd::Done => return documents,
-            json::JsonStreamEnd::Separator(at) => rest = at,
+            json::JsonStreamEnd::Separator(offset) => yaml_start = offset,
             json::JsonStreamEnd::NotJson(problem) => json_error = Some(problem),
         }
     }
-    for chunk in split::chunks(text, rest) {
+    for chunk in split::chunks(text, yaml_start) {
         let mut document = chunk_reader(text, chunk.span);
         document.problems.extend(chunk.separator);
         if let Some(json) = json_error.take() {

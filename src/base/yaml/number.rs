@@ -50,27 +50,31 @@ pub(super) fn is_float(text: &str) -> bool {
             .take_while(|byte| byte.is_ascii_digit())
             .count()
     };
-    let mut at = usize::from(matches!(bytes.first(), Some(b'-' | b'+')));
-    let whole = digits(at);
-    at += whole;
-    if bytes.get(at) == Some(&b'.') {
-        let fraction = digits(at + 1);
-        if whole == 0 && fraction == 0 {
+    let mut offset = usize::from(matches!(bytes.first(), Some(b'-' | b'+')));
+    let integer_digits = digits(offset);
+    offset += integer_digits;
+    if bytes.get(offset) == Some(&b'.') {
+        let fraction = digits(offset + 1);
+        if integer_digits == 0 && fraction == 0 {
             return false;
         }
-        at += 1 + fraction;
-    } else if whole == 0 {
+        offset += 1 + fraction;
+    } else if integer_digits == 0 {
         return false;
     }
-    if matches!(bytes.get(at), Some(b'e' | b'E')) {
-        at += 1 + usize::from(matches!(bytes.get(at + 1), Some(b'-' | b'+')));
-        let exponent = if at <= bytes.len() { digits(at) } else { 0 };
+    if matches!(bytes.get(offset), Some(b'e' | b'E')) {
+        offset += 1 + usize::from(matches!(bytes.get(offset + 1), Some(b'-' | b'+')));
+        let exponent = if offset <= bytes.len() {
+            digits(offset)
+        } else {
+            0
+        };
         if exponent == 0 {
             return false;
         }
-        at += exponent;
+        offset += exponent;
     }
-    at == bytes.len()
+    offset == bytes.len()
 }
 
 /// A finite float as `encoding/json` writes it: the shortest form, with an exponent below 1e-6 and

@@ -10,8 +10,8 @@ use crate::base::source::Span;
 /// The maximum number of these problems per document. One is enough for kubectl to reject it.
 const SHOWN: usize = 100;
 
-fn unportable(what: &'static str, span: Span) -> SyntaxProblem {
-    SyntaxProblem::new(ProblemKind::Unportable(what), span)
+fn unportable(construct: &'static str, span: Span) -> SyntaxProblem {
+    SyntaxProblem::new(ProblemKind::Unportable(construct), span)
 }
 
 /// Checks the source text of a scalar.
@@ -63,29 +63,29 @@ pub(super) fn leading_tab_in_block(text: &str, header: usize) -> Option<SyntaxPr
 /// Escapes that YAML 1.1 does not know.
 fn check_escapes(raw: &str, start: usize, problems: &mut Vec<SyntaxProblem>) {
     let bytes = raw.as_bytes();
-    let mut at = 0;
-    while let Some(found) = memchr::memchr(b'\\', &bytes[at..]) {
-        at += found;
-        let next = bytes.get(at + 1).copied();
+    let mut offset = 0;
+    while let Some(distance) = memchr::memchr(b'\\', &bytes[offset..]) {
+        offset += distance;
+        let next = bytes.get(offset + 1).copied();
         if next == Some(b'/') {
             problems.push(unportable(
                 "the escape `\\/`",
-                Span::new(start + at, start + at + 2),
+                Span::new(start + offset, start + offset + 2),
             ));
         } else if next == Some(b'u')
             && matches!(
-                bytes.get(at + 2..at + 4),
+                bytes.get(offset + 2..offset + 4),
                 Some([b'd' | b'D', b'8' | b'9' | b'a'..=b'f' | b'A'..=b'F'])
             )
         {
             problems.push(unportable(
                 "a character written as a pair of `\\u` escapes",
-                Span::new(start + at, start + at + 6),
+                Span::new(start + offset, start + offset + 6),
             ));
         }
         // The byte after the backslash may be half of a longer character.
-        at += 2;
-        if at >= bytes.len() {
+        offset += 2;
+        if offset >= bytes.len() {
             break;
         }
     }
@@ -96,8 +96,10 @@ pub(super) fn check_tag(bytes: &[u8], span: Span) -> Option<SyntaxProblem> {
     let end = span.end as usize;
     let blank = bytes.get(end).is_none_or(u8::is_ascii_whitespace);
     // The character that follows may have several bytes.
-    let is_inside = |at: &usize| bytes.get(*at).is_some_and(|byte| byte & 0xC0 == 0x80);
-    let after = (end + 1..).find(|at| !is_inside(at)).unwrap_or(end + 1);
+    let is_inside = |offset: &usize| bytes.get(*offset).is_some_and(|byte| byte & 0xC0 == 0x80);
+    let after = (end + 1..)
+        .find(|offset| !is_inside(offset))
+        .unwrap_or(end + 1);
     (!blank).then(|| unportable("a tag without a space after it", Span::new(end, after)))
 }
 
@@ -166,16 +168,16 @@ type LocatedChar = (Span, char);
 fn find_unusual_characters(text: &str, chunk: Span) -> (Vec<LocatedChar>, Option<LocatedChar>) {
     let bytes = &text.as_bytes()[..chunk.end as usize];
     let mut breaks: Vec<LocatedChar> = Vec::new();
-    let mut at = chunk.start as usize;
-    while let Some(found) = bytes[at..]
+    let mut offset = chunk.start as usize;
+    while let Some(distance) = bytes[offset..]
         .iter()
         .position(|byte| !matches!(byte, b' '..=b'~' | b'\n' | b'\r' | b'\t'))
     {
-        at += found;
-        let Some(character) = text[at..].chars().next() else {
+        offset += distance;
+        let Some(character) = text[offset..].chars().next() else {
             break;
         };
-        let span = Span::new(at, at + character.len_utf8());
+        let span = Span::new(offset, offset + character.len_utf8());
         match character {
             '\u{85}' | '\u{2028}' | '\u{2029}' => breaks.push((span, character)),
             '\0'..'\u{20}' | '\u{7f}'..'\u{a0}' | '\u{fffe}' | '\u{ffff}' => {
@@ -183,7 +185,7 @@ fn find_unusual_characters(text: &str, chunk: Span) -> (Vec<LocatedChar>, Option
             }
             _ => {}
         }
-        at = span.end as usize;
+        offset = span.end as usize;
         if breaks.len() >= SHOWN {
             break;
         }
@@ -199,14 +201,14 @@ fn outside_quotes(mut breaks: Vec<LocatedChar>, tree: &Tree<'_>) -> Vec<(Span, b
         if let NodeKind::Scalar { style, .. } = tree.node(id).kind {
             let span = tree.span(id);
             let quoted = matches!(style, Style::SingleQuoted | Style::DoubleQuoted);
-            while let Some((place, character)) = breaks
+            while let Some((line_break, character)) = breaks
                 .get(next)
                 .copied()
-                .filter(|(place, _)| place.start < span.end)
+                .filter(|(line_break, _)| line_break.start < span.end)
             {
-                let inside = place.start >= span.start;
+                let inside = line_break.start >= span.start;
                 if !(quoted && inside && character != '\u{85}') {
-                    outside.push((place, inside));
+                    outside.push((line_break, inside));
                 }
                 next += 1;
             }
@@ -215,7 +217,7 @@ fn outside_quotes(mut breaks: Vec<LocatedChar>, tree: &Tree<'_>) -> Vec<(Span, b
     outside.extend(
         breaks
             .drain(next.min(breaks.len())..)
-            .map(|(place, _)| (place, false)),
+            .map(|(line_break, _)| (line_break, false)),
     );
     outside
 }
@@ -294,20 +296,20 @@ pub(super) fn check_tabs(
 fn leading_tabs(bytes: &[u8], start: usize) -> Vec<LeadingTab> {
     let mut tabs = Vec::new();
     let mut from = start;
-    while let Some(found) = memchr::memchr(b'\t', &bytes[from..]) {
-        let tab = from + found;
-        let mut at = (tab - tokens::column(bytes, tab)).max(start);
+    while let Some(distance) = memchr::memchr(b'\t', &bytes[from..]) {
+        let tab = from + distance;
+        let mut offset = (tab - tokens::column(bytes, tab)).max(start);
         // A byte follows each of these, at the latest the tab.
-        while at < tab
-            && (bytes[at] == b' '
-                || (matches!(bytes[at], b'-' | b'?' | b':')
-                    && matches!(bytes[at + 1], b' ' | b'\t')))
+        while offset < tab
+            && (bytes[offset] == b' '
+                || (matches!(bytes[offset], b'-' | b'?' | b':')
+                    && matches!(bytes[offset + 1], b' ' | b'\t')))
         {
-            at += 1;
+            offset += 1;
         }
-        if at == tab {
+        if offset == tab {
             tabs.push(LeadingTab {
-                at,
+                at: offset,
                 harmless: false,
                 behind: None,
             });
@@ -325,19 +327,19 @@ fn leading_tabs(bytes: &[u8], start: usize) -> Vec<LeadingTab> {
 
 /// The columns of the collections that hold the scalars before tabs.
 fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[LeadingTab]) -> BTreeMap<NodeId, usize> {
-    let wanted: BTreeSet<NodeId> = tabs
+    let scalars: BTreeSet<NodeId> = tabs
         .iter()
         .filter(|tab| !tab.harmless)
         .filter_map(|tab| tab.behind)
         .collect();
     let mut columns = BTreeMap::new();
-    if wanted.is_empty() {
+    if scalars.is_empty() {
         return columns;
     }
     for id in tree.ids() {
         let column = || tokens::column(bytes, tree.span(id).start as usize);
         let mut note = |child: &NodeId| {
-            if wanted.contains(child) {
+            if scalars.contains(child) {
                 columns.insert(*child, column());
             }
         };

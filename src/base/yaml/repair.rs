@@ -20,16 +20,16 @@ pub(super) struct SyntaxRepair {
 }
 
 impl SyntaxRepair {
-    fn insert(at: usize, with: &'static str) -> Self {
+    fn insert(offset: usize, with: &'static str) -> Self {
         Self {
-            span: Span::at(at),
+            span: Span::at(offset),
             with,
         }
     }
 
-    fn replace(at: usize, length: usize, with: &'static str) -> Self {
+    fn replace(offset: usize, length: usize, with: &'static str) -> Self {
         Self {
-            span: Span::new(at, at + length),
+            span: Span::new(offset, offset + length),
             with,
         }
     }
@@ -60,9 +60,9 @@ impl RepairSet {
             self.edits.entry(edit.span.start).or_insert(edit);
         }
         self.spent += bytes.max(1024);
-        let found = self.edits.len() > before;
-        self.gave_up = found && self.spent > BUDGET;
-        found && !self.gave_up
+        let has_new = self.edits.len() > before;
+        self.gave_up = has_new && self.spent > BUDGET;
+        has_new && !self.gave_up
     }
 
     /// Returns `range` with the repairs applied.
@@ -75,19 +75,19 @@ impl RepairSet {
                 edits: Vec::new(),
             };
         }
-        let (mut repaired, mut at, mut edits) =
+        let (mut repaired, mut offset, mut edits) =
             (String::with_capacity(range.len() + 16), base, Vec::new());
         for edit in self
             .edits
             .values()
             .filter(|edit| edit.span.start >= range.start && edit.span.end <= range.end)
         {
-            repaired.push_str(&text[at..edit.span.start as usize]);
+            repaired.push_str(&text[offset..edit.span.start as usize]);
             edits.push((repaired.len(), edit.clone()));
             repaired.push_str(edit.with);
-            at = edit.span.end as usize;
+            offset = edit.span.end as usize;
         }
-        repaired.push_str(&text[at..range.end as usize]);
+        repaired.push_str(&text[offset..range.end as usize]);
         RepairedInput {
             text: Cow::Owned(repaired),
             base,
@@ -98,28 +98,28 @@ impl RepairSet {
 
 impl RepairedInput<'_> {
     /// Maps a parser offset back to the original file.
-    pub(super) fn original(&self, at: usize) -> usize {
+    pub(super) fn original(&self, offset: usize) -> usize {
         let Some((start, edit)) = self
             .edits
-            .partition_point(|(start, _)| *start <= at)
+            .partition_point(|(start, _)| *start <= offset)
             .checked_sub(1)
             .map(|last| &self.edits[last])
         else {
-            return self.base + at;
+            return self.base + offset;
         };
-        let behind = at - start;
-        if behind < edit.with.len() {
-            return edit.span.start as usize + behind.min(edit.span.len());
+        let distance = offset - start;
+        if distance < edit.with.len() {
+            return edit.span.start as usize + distance.min(edit.span.len());
         }
-        edit.span.end as usize + behind - edit.with.len()
+        edit.span.end as usize + distance - edit.with.len()
     }
 }
 
-/// The repairs for a parse error. `flow` is set inside a flow collection.
+/// Returns the repairs for a parse error. `flow` is set inside a flow collection.
 pub(super) fn repair_parse_error(
     text: &str,
     kind: &ErrorKind,
-    at: usize,
+    offset: usize,
     end: usize,
     flow: bool,
 ) -> Vec<SyntaxRepair> {
@@ -127,77 +127,79 @@ pub(super) fn repair_parse_error(
     match kind {
         // A comment may follow a closing quote or bracket, a comma or the header of a block scalar
         // directly.
-        ErrorKind::CommentNotSeparated if bytes.get(at) == Some(&b'#') => {
-            vec![SyntaxRepair::insert(at, " ")]
+        ErrorKind::CommentNotSeparated if bytes.get(offset) == Some(&b'#') => {
+            vec![SyntaxRepair::insert(offset, " ")]
         }
-        ErrorKind::PlainScalarStartsWithDashFlowIndicator if bytes.get(at) == Some(&b'-') => {
+        ErrorKind::PlainScalarStartsWithDashFlowIndicator if bytes.get(offset) == Some(&b'-') => {
             vec![
-                SyntaxRepair::insert(at, "'"),
-                SyntaxRepair::insert(at + 1, "'"),
+                SyntaxRepair::insert(offset, "'"),
+                SyntaxRepair::insert(offset + 1, "'"),
             ]
         }
-        ErrorKind::InvalidTagTerminator => repair_tag(bytes, at),
-        ErrorKind::UnknownQuotedScalarEscape => repair_escaped_apostrophes(bytes, at),
+        ErrorKind::InvalidTagTerminator => repair_tag(bytes, offset),
+        ErrorKind::UnknownQuotedScalarEscape => repair_escaped_apostrophes(bytes, offset),
         ErrorKind::TabInBlockIndentation if flow => {
-            let line = at.min(end) - tokens::column(bytes, at.min(end));
+            let line = offset.min(end) - tokens::column(bytes, offset.min(end));
             let indentation = bytes[line..]
                 .iter()
                 .take_while(|byte| matches!(byte, b' ' | b'\t'))
                 .count();
             (line..line + indentation)
-                .filter(|at| bytes[*at] == b'\t')
-                .map(|at| SyntaxRepair::replace(at, 1, " "))
+                .filter(|offset| bytes[*offset] == b'\t')
+                .map(|offset| SyntaxRepair::replace(offset, 1, " "))
                 .collect()
         }
         // Names of aliases end before a colon.
-        ErrorKind::SimpleKeyExpected if bytes.get(at) == Some(&b'*') => repair_alias_key(bytes, at),
+        ErrorKind::SimpleKeyExpected if bytes.get(offset) == Some(&b'*') => {
+            repair_alias_key(bytes, offset)
+        }
         _ => Vec::new(),
     }
 }
 
 /// For kubectl, a tag extends over brackets and commas. No meaningful tag contains them, so they
 /// can be replaced.
-fn repair_tag(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
-    let known =
+fn repair_tag(bytes: &[u8], offset: usize) -> Vec<SyntaxRepair> {
+    let is_tag_byte =
         |byte: &u8| byte.is_ascii_alphanumeric() || b"_-;/?:@&=+$,.!~*'()[]%".contains(byte);
-    let Some(rest) = bytes.get(at..).filter(|rest| rest.starts_with(b"!")) else {
+    let Some(rest) = bytes.get(offset..).filter(|rest| rest.starts_with(b"!")) else {
         return Vec::new();
     };
-    let length = rest.iter().take_while(|byte| known(byte)).count();
+    let length = rest.iter().take_while(|byte| is_tag_byte(byte)).count();
     if !is_blank(rest.get(length)) {
         return Vec::new();
     }
-    (at..at + length)
-        .filter(|at| matches!(bytes[*at], b'[' | b']' | b','))
-        .map(|at| SyntaxRepair::replace(at, 1, "_"))
+    (offset..offset + length)
+        .filter(|offset| matches!(bytes[*offset], b'[' | b']' | b','))
+        .map(|offset| SyntaxRepair::replace(offset, 1, "_"))
         .collect()
 }
 
-/// Repairs `\'` in the double-quoted scalar at `at`.
-fn repair_escaped_apostrophes(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
+/// Repairs `\'` in the double-quoted scalar at `offset`.
+fn repair_escaped_apostrophes(bytes: &[u8], offset: usize) -> Vec<SyntaxRepair> {
     let mut edits = Vec::new();
-    let mut next = at + 1;
-    while let Some(found) = bytes
+    let mut next = offset + 1;
+    while let Some(length) = bytes
         .get(next..)
         .and_then(|rest| memchr::memchr2(b'"', b'\\', rest))
     {
-        let place = next + found;
-        if bytes[place] == b'"' {
+        let position = next + length;
+        if bytes[position] == b'"' {
             break;
         }
-        if bytes.get(place + 1) == Some(&b'\'') {
-            edits.push(SyntaxRepair::replace(place, 1, ""));
+        if bytes.get(position + 1) == Some(&b'\'') {
+            edits.push(SyntaxRepair::replace(position, 1, ""));
         }
-        next = place + 2;
+        next = position + 2;
     }
     edits
 }
 
 /// Inserts a space before the colon of `*name: value`.
-pub(super) fn repair_alias_key(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
-    let colon = anchor_name_end(bytes, at + 1);
+pub(super) fn repair_alias_key(bytes: &[u8], offset: usize) -> Vec<SyntaxRepair> {
+    let colon = anchor_name_end(bytes, offset + 1);
     let is_key =
-        colon > at + 1 && bytes.get(colon) == Some(&b':') && is_blank(bytes.get(colon + 1));
+        colon > offset + 1 && bytes.get(colon) == Some(&b':') && is_blank(bytes.get(colon + 1));
     if is_key {
         vec![SyntaxRepair::insert(colon, " ")]
     } else {
@@ -206,9 +208,9 @@ pub(super) fn repair_alias_key(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
 }
 
 /// `&name:text`, outside of brackets: the name ends where kubectl's ends, and text follows.
-pub(super) fn repair_anchor(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
-    let end = anchor_name_end(bytes, at + 1);
-    let text_follows = end > at + 1
+pub(super) fn repair_anchor(bytes: &[u8], offset: usize) -> Vec<SyntaxRepair> {
+    let end = anchor_name_end(bytes, offset + 1);
+    let text_follows = end > offset + 1
         && matches!(bytes.get(end), Some(b':' | b'?'))
         && !is_blank(bytes.get(end + 1));
     if text_follows {
@@ -240,18 +242,18 @@ pub(super) fn repair_flow_scalar(bytes: &[u8], span: Span) -> Vec<SyntaxRepair> 
     if bytes.get(end) != Some(&b':') || is_blank(bytes.get(end + 1)) {
         return Vec::new();
     }
-    let mut behind = end;
+    let mut scalar_end = end;
     while let Some(byte) = bytes
-        .get(behind)
+        .get(scalar_end)
         .filter(|byte| !is_blank(Some(byte)) && !b",?[]{}".contains(byte))
     {
-        if *byte == b':' && is_blank(bytes.get(behind + 1)) {
+        if *byte == b':' && is_blank(bytes.get(scalar_end + 1)) {
             break;
         }
-        behind += 1;
+        scalar_end += 1;
     }
     // Between quotes it would have to be written differently.
-    let raw = &bytes[start..behind];
+    let raw = &bytes[start..scalar_end];
     let quote = match (
         raw.contains(&b'\''),
         raw.contains(&b'"') || raw.contains(&b'\\'),
@@ -262,13 +264,13 @@ pub(super) fn repair_flow_scalar(bytes: &[u8], span: Span) -> Vec<SyntaxRepair> 
     };
     vec![
         SyntaxRepair::insert(start, quote),
-        SyntaxRepair::insert(behind, quote),
+        SyntaxRepair::insert(scalar_end, quote),
     ]
 }
 
 /// Characters that end a line in YAML 1.1.
-pub(super) fn repair_line_breaks(places: impl Iterator<Item = Span>) -> Vec<SyntaxRepair> {
-    places
+pub(super) fn repair_line_breaks(spans: impl Iterator<Item = Span>) -> Vec<SyntaxRepair> {
+    spans
         .map(|span| SyntaxRepair { span, with: "\n" })
         .collect()
 }
@@ -297,7 +299,7 @@ mod tests {
         let repaired = repairs.apply(text, Span::new(0, text.len()));
         assert_eq!(repaired.text, "a: ['-', b] #c");
         let original: Vec<usize> = (0..=repaired.text.len())
-            .map(|at| repaired.original(at))
+            .map(|offset| repaired.original(offset))
             .collect();
         assert_eq!(original, [0, 1, 2, 3, 4, 4, 5, 5, 6, 7, 8, 9, 9, 10, 11]);
         assert!(!repairs.take(vec![SyntaxRepair::insert(9, " ")], text.len()));

@@ -85,13 +85,14 @@ pub(super) fn resolve_plain(text: &str) -> ResolvedScalar {
 /// `.5`, `.1_0`: underscores are allowed only between digits.
 fn underscored_fraction(text: &str) -> ResolvedScalar {
     let bytes = text.as_bytes();
-    let digit = |at: Option<usize>| {
-        at.and_then(|at| bytes.get(at))
+    let digit = |offset: Option<usize>| {
+        offset
+            .and_then(|offset| bytes.get(offset))
             .is_some_and(u8::is_ascii_digit)
     };
-    let placed =
-        memchr::memchr_iter(b'_', bytes).all(|at| digit(at.checked_sub(1)) && digit(Some(at + 1)));
-    if placed {
+    let are_between_digits = memchr::memchr_iter(b'_', bytes)
+        .all(|offset| digit(offset.checked_sub(1)) && digit(Some(offset + 1)));
+    if are_between_digits {
         parse_float(&without_underscores(text))
     } else {
         ResolvedScalar::Text
@@ -106,16 +107,16 @@ fn resolve_numeric(text: &str) -> ResolvedScalar {
     }
     match parse_float(&text) {
         ResolvedScalar::Text => {}
-        found => return found,
+        float => return float,
     }
-    let oddity = if let Some(digits) = text.strip_prefix("0b") {
+    let binary = if let Some(digits) = text.strip_prefix("0b") {
         number::parse_binary(digits)
     } else if let Some(digits) = text.strip_prefix("-0b") {
         number::parse_binary(&format!("-{digits}"))
     } else {
         None
     };
-    oddity.map_or(ResolvedScalar::Text, ResolvedScalar::Int)
+    binary.map_or(ResolvedScalar::Text, ResolvedScalar::Int)
 }
 
 fn parse_float(text: &str) -> ResolvedScalar {
@@ -142,7 +143,7 @@ pub(super) fn resolve_tagged<'t>(tag: &'t str, text: &str) -> Result<ResolvedSca
     let Some(name) = core_type(tag) else {
         return Ok(ResolvedScalar::Text);
     };
-    let meaning = match name {
+    let resolved = match name {
         "int" | "bool" | "null" | "float" => resolve_plain(text),
         "timestamp" => {
             return if is_timestamp(text) {
@@ -153,11 +154,11 @@ pub(super) fn resolve_tagged<'t>(tag: &'t str, text: &str) -> Result<ResolvedSca
         }
         _ => return Ok(ResolvedScalar::Text),
     };
-    match (name, meaning) {
+    match (name, resolved) {
         ("int", ResolvedScalar::Int(_))
         | ("bool", ResolvedScalar::Bool(_))
         | ("null", ResolvedScalar::Null)
-        | ("float", ResolvedScalar::Float(_)) => Ok(meaning),
+        | ("float", ResolvedScalar::Float(_)) => Ok(resolved),
         // go-yaml widens only integers that fit its signed type.
         #[allow(clippy::cast_precision_loss, reason = "as Go does")]
         ("float", ResolvedScalar::Int(value)) if i64::try_from(value).is_ok() => {
@@ -191,7 +192,7 @@ pub fn base64(text: impl Iterator<Item = u8>) -> Option<Vec<u8>> {
 /// The four forms that go-yaml takes for a timestamp.
 fn is_timestamp(text: &str) -> bool {
     let (date, time) = match text.find(['T', 't', ' ']) {
-        Some(at) => (&text[..at], Some(&text[at..])),
+        Some(offset) => (&text[..offset], Some(&text[offset..])),
         None => (text, None),
     };
     let mut parts = date.split('-');
@@ -225,21 +226,21 @@ fn is_timestamp(text: &str) -> bool {
     } else if let Some(clock) = clock.strip_suffix('Z') {
         clock
     } else {
-        let Some(at) = clock.rfind(['+', '-']) else {
+        let Some(offset) = clock.rfind(['+', '-']) else {
             return false;
         };
-        let zone = &clock[at + 1..];
-        let whole = zone.len() == 5
+        let zone = &clock[offset + 1..];
+        let is_valid_zone = zone.len() == 5
             && zone.split_once(':').is_some_and(|(hours, minutes)| {
                 hours.len() == 2 && field(hours, 0, 24).is_some() && field(minutes, 0, 60).is_some()
             });
-        if !whole {
+        if !is_valid_zone {
             return false;
         }
-        &clock[..at]
+        &clock[..offset]
     };
     let (clock, fraction) = match clock.find(['.', ',']) {
-        Some(at) => (&clock[..at], Some(&clock[at + 1..])),
+        Some(offset) => (&clock[..offset], Some(&clock[offset + 1..])),
         None => (clock, None),
     };
     let mut parts = clock.split(':');

@@ -19,15 +19,17 @@ pub(super) fn chunks(text: &str, from: usize) -> Vec<Chunk> {
     let mut chunks = Vec::new();
     let mut start = from;
     let mut separator = None;
-    let later_lines = memchr::memmem::find_iter(&bytes[from..], "\n---").map(|at| from + at + 1);
+    let later_lines =
+        memchr::memmem::find_iter(&bytes[from..], "\n---").map(|offset| from + offset + 1);
     for line in std::iter::once(from).chain(later_lines) {
-        let next = memchr::memchr(b'\n', &bytes[line..]).map_or(bytes.len(), |at| line + at + 1);
+        let next =
+            memchr::memchr(b'\n', &bytes[line..]).map_or(bytes.len(), |offset| line + offset + 1);
         if let Some(rest) = text[line..next].strip_prefix("---") {
             let content = rest.trim();
-            let bad = !content.is_empty() && !content.starts_with('#');
+            let has_content = !content.is_empty() && !content.starts_with('#');
             // A separator line that nothing precedes becomes part of the chunk after it.
             let closes = line > start;
-            if bad {
+            if has_content {
                 let span = Span::new(line, line + text[line..next].trim_end().len());
                 let problem = SyntaxProblem::new(ProblemKind::Separator, span);
                 if closes {

@@ -42,8 +42,12 @@ pub struct TemplateMarker {
 #[must_use]
 pub fn may_be_template(text: &str) -> bool {
     let bytes = text.as_bytes();
-    let is_opening =
-        |at: usize| matches!(bytes.get(at..at + 2), Some(b"{{" | b"{%" | b"${" | b"<%"));
+    let is_opening = |offset: usize| {
+        matches!(
+            bytes.get(offset..offset + 2),
+            Some(b"{{" | b"{%" | b"${" | b"<%")
+        )
+    };
     memchr::memchr3_iter(b'{', b'$', b'<', bytes).any(is_opening)
         || memchr::memmem::find(bytes, ENCRYPTED.as_bytes()).is_some()
         || bare_variable(text).is_some()
@@ -108,26 +112,28 @@ pub fn templates(text: &str) -> impl Iterator<Item = TemplateMarker> {
 fn comment_start(line: &str) -> usize {
     let bytes = line.as_bytes();
     let mut quote = None;
-    let mut at = 0;
-    while at < bytes.len() {
-        let before = at.checked_sub(1).map(|before| bytes[before]);
+    let mut offset = 0;
+    while offset < bytes.len() {
+        let before = offset.checked_sub(1).map(|before| bytes[before]);
         let begins =
             before.is_none_or(|byte| matches!(byte, b' ' | b'\t' | b'[' | b'{' | b',' | b'('));
-        match (quote, bytes[at]) {
-            (None, b'#') if before.is_none_or(|byte| matches!(byte, b' ' | b'\t')) => return at,
+        match (quote, bytes[offset]) {
+            (None, b'#') if before.is_none_or(|byte| matches!(byte, b' ' | b'\t')) => {
+                return offset;
+            }
             (None, byte @ (b'"' | b'\'')) if begins => quote = Some(byte),
-            (Some(b'"'), b'\\') => at += 1,
+            (Some(b'"'), b'\\') => offset += 1,
             (Some(open), byte) if open == byte => quote = None,
             _ => {}
         }
-        at += 1;
+        offset += 1;
     }
     line.len()
 }
 
 fn find_marker(line: &str) -> Option<(TemplateEngine, usize, usize)> {
-    memchr::memchr3_iter(b'{', b'$', b'<', line.as_bytes()).find_map(|at| {
-        let rest = &line[at..];
+    memchr::memchr3_iter(b'{', b'$', b'<', line.as_bytes()).find_map(|offset| {
+        let rest = &line[offset..];
         let (engine, close) = match rest.as_bytes() {
             [b'{', b'{', ..] => (TemplateEngine::Go, "}}"),
             [b'{', b'%', ..] => (TemplateEngine::Jinja, "%}"),
@@ -152,7 +158,7 @@ fn find_marker(line: &str) -> Option<(TemplateEngine, usize, usize)> {
         };
         // An action may go on in the next line.
         let length = end.map_or(rest.trim_end().len(), |end| 2 + end + close.len());
-        action.then_some((engine, at, at + length))
+        action.then_some((engine, offset, offset + length))
     })
 }
 

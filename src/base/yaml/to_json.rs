@@ -64,31 +64,31 @@ impl Tree<'_> {
         JsonSizes { whole, large }
     }
 
-    /// Calls `met` for each sequence and mapping.
+    /// Calls `on_collection` for each sequence and mapping.
     #[inline(always)]
     fn size(
         &self,
         id: NodeId,
-        known: &mut BTreeMap<NodeId, u64>,
-        met: &mut impl FnMut(NodeId, u64),
+        cache: &mut BTreeMap<NodeId, u64>,
+        on_collection: &mut impl FnMut(NodeId, u64),
     ) -> u64 {
         match self.sure_text(id) {
             Some(text) => string_size(text),
-            None => self.size_of_any(id, known, met),
+            None => self.size_of_any(id, cache, on_collection),
         }
     }
 
     fn size_of_any(
         &self,
         id: NodeId,
-        known: &mut BTreeMap<NodeId, u64>,
-        met: &mut impl FnMut(NodeId, u64),
+        cache: &mut BTreeMap<NodeId, u64>,
+        on_collection: &mut impl FnMut(NodeId, u64),
     ) -> u64 {
         let target = self.target(id);
         // Cache only nodes that can be visited again: alias targets and merged values.
-        let beside = self.side_tables();
-        let repeats = !beside.anchors.is_empty() || !beside.effective.is_empty();
-        if repeats && let Some(size) = known.get(&target) {
+        let side_tables = self.side_tables();
+        let repeats = !side_tables.anchors.is_empty() || !side_tables.effective.is_empty();
+        if repeats && let Some(size) = cache.get(&target) {
             return *size;
         }
         let size = match self.value(target) {
@@ -100,9 +100,9 @@ impl Tree<'_> {
                 let items = self.items(target);
                 let commas = (items.len() as u64).saturating_sub(1);
                 let size = items.iter().fold(2 + commas, |sum, item| {
-                    sum.saturating_add(self.size(*item, known, met))
+                    sum.saturating_add(self.size(*item, cache, on_collection))
                 });
-                met(target, size);
+                on_collection(target, size);
                 size
             }
             NodeValue::Mapping => {
@@ -110,14 +110,16 @@ impl Tree<'_> {
                 let commas = (entries.len() as u64).saturating_sub(1);
                 let size = entries.fold(2 + commas, |sum, entry| {
                     sum.saturating_add(string_size(self.key(entry.key)) + 1)
-                        .saturating_add(self.size(entry.value, known, met))
+                        .saturating_add(self.size(entry.value, cache, on_collection))
                 });
-                met(target, size);
+                on_collection(target, size);
                 size
             }
         };
-        if repeats && (beside.anchors.contains_key(&target) || !beside.effective.is_empty()) {
-            known.insert(target, size);
+        if repeats
+            && (side_tables.anchors.contains_key(&target) || !side_tables.effective.is_empty())
+        {
+            cache.insert(target, size);
         }
         size
     }
@@ -162,8 +164,8 @@ impl JsonSizes {
     #[must_use]
     pub fn of(&self, tree: &Tree<'_>, id: NodeId) -> u64 {
         let target = tree.target(id);
-        let at = self.large.binary_search_by_key(&target, |(id, _)| *id);
-        match at.ok().and_then(|at| self.large.get(at)) {
+        let position = self.large.binary_search_by_key(&target, |(id, _)| *id);
+        match position.ok().and_then(|position| self.large.get(position)) {
             Some((_, size)) => *size,
             None => tree.json_size(id),
         }
@@ -194,13 +196,13 @@ fn string_size(text: &str) -> u64 {
     {
         return size;
     }
-    for (at, byte) in text.bytes().enumerate() {
+    for (offset, byte) in text.bytes().enumerate() {
         size += match byte {
             b'"' | b'\\' | b'\n' | b'\r' | b'\t' | 0x08 | 0x0C => 1,
             0..0x20 | b'<' | b'>' | b'&' => 5,
             // U+2028 and U+2029 are three bytes of text and six as an escape.
             0xE2 if matches!(
-                text.as_bytes().get(at + 1..at + 3),
+                text.as_bytes().get(offset + 1..offset + 3),
                 Some([0x80, 0xA8 | 0xA9])
             ) =>
             {

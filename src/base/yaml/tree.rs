@@ -97,7 +97,7 @@ impl PackedContent {
     const MOST: u32 = (1 << Self::BITS) - 1;
     /// A scalar borrowed from the source: its style and length.
     const SOURCE: u32 = 0;
-    /// An owned or very long scalar: its index in [`Tree::own`].
+    /// An owned or very long scalar: its index in [`Tree::owned_scalars`].
     const OWN: u32 = 1;
     /// A sequence or a mapping: its position in [`Tree::ranges`].
     const ITEMS: u32 = 2;
@@ -114,8 +114,8 @@ impl PackedContent {
     /// The style code of any other plain scalar.
     const PLAIN: u32 = 1;
 
-    fn new(sort: u32, number: u32) -> Self {
-        Self(sort << Self::BITS | number.min(Self::MOST))
+    fn new(kind_code: u32, number: u32) -> Self {
+        Self(kind_code << Self::BITS | number.min(Self::MOST))
     }
 
     /// `length`: less than [`PackedContent::LONG`].
@@ -322,9 +322,12 @@ impl<'s> Tree<'s> {
     }
 
     #[inline]
-    fn push(&mut self, holds: PackedContent, start: u32) -> NodeId {
+    fn push(&mut self, content: PackedContent, start: u32) -> NodeId {
         let id = self.next();
-        self.nodes.push(PackedNode { start, holds });
+        self.nodes.push(PackedNode {
+            start,
+            holds: content,
+        });
         id
     }
 
@@ -337,11 +340,11 @@ impl<'s> Tree<'s> {
         let quote = style.quote();
         let (start, end) = (span.start + quote, span.end.saturating_sub(quote));
         // The pointer comparison is only a fast path for the equality test.
-        let appears = self
+        let is_verbatim = self
             .text
             .get(Span { start, end }.range())
-            .is_some_and(|found| std::ptr::eq(found, &*text) || found == text);
-        if appears {
+            .is_some_and(|source| std::ptr::eq(source, &*text) || source == text);
+        if is_verbatim {
             return self.push_written(style, span);
         }
         self.push_own(style, Some(text.into()), span)
@@ -374,7 +377,7 @@ impl<'s> Tree<'s> {
 
     /// A collection whose children come later: see [`Tree::set_children`].
     pub(super) fn push_collection(&mut self, sequence: bool, span: Span) -> NodeId {
-        let sort = if sequence {
+        let kind_code = if sequence {
             PackedContent::ITEMS
         } else {
             PackedContent::PAIRS
@@ -384,7 +387,7 @@ impl<'s> Tree<'s> {
             ..ChildRange::default()
         });
         self.push(
-            PackedContent::new(sort, next_index(&self.ranges) - 1),
+            PackedContent::new(kind_code, next_index(&self.ranges) - 1),
             span.start,
         )
     }
@@ -448,19 +451,19 @@ impl<'s> Tree<'s> {
             let kind = NodeKind::Scalar { text, style };
             return Node { kind, span };
         }
-        let holds = self.nodes[id.0 as usize].holds;
-        let range = || self.ranges.get(holds.number() as usize).copied();
-        let kind = match holds.sort() {
-            PackedContent::OWN => self.own_scalar(holds, span),
+        let content = self.nodes[id.0 as usize].holds;
+        let range = || self.ranges.get(content.number() as usize).copied();
+        let kind = match content.sort() {
+            PackedContent::OWN => self.own_scalar(content, span),
             PackedContent::ITEMS => NodeKind::Sequence(part(&self.items, range())),
             PackedContent::PAIRS => NodeKind::Mapping(part(&self.pairs, range())),
-            _ => NodeKind::Alias(self.alias(holds)),
+            _ => NodeKind::Alias(self.alias(content)),
         };
         Node { kind, span }
     }
 
-    fn own_scalar(&self, holds: PackedContent, span: Span) -> NodeKind<'_> {
-        let own = self.own.get(holds.number() as usize);
+    fn own_scalar(&self, content: PackedContent, span: Span) -> NodeKind<'_> {
+        let own = self.own.get(content.number() as usize);
         let style = own.map_or(Style::Plain, |own| own.style);
         let text = match own.and_then(|own| own.text.as_deref()) {
             Some(text) => text,
@@ -490,22 +493,25 @@ impl<'s> Tree<'s> {
     }
 
     /// The target of an alias.
-    fn alias(&self, holds: PackedContent) -> Option<NodeId> {
-        self.aliases.get(holds.number() as usize)?.target
+    fn alias(&self, content: PackedContent) -> Option<NodeId> {
+        self.aliases.get(content.number() as usize)?.target
     }
 
     /// The value and style of a scalar borrowed from the source, which is the common case.
     #[inline(always)]
     pub(super) fn borrowed_scalar(&self, id: NodeId) -> Option<(&'s str, Style)> {
-        let node @ PackedNode { start, holds } = self.nodes[id.0 as usize];
+        let node @ PackedNode {
+            start,
+            holds: content,
+        } = self.nodes[id.0 as usize];
         if let Some(range) = node.plain_range() {
             return Some((self.text.get(range).unwrap_or_default(), Style::Plain));
         }
-        if holds.sort() != PackedContent::SOURCE {
+        if content.sort() != PackedContent::SOURCE {
             return None;
         }
-        let end = start + holds.length();
-        let style = holds.style();
+        let end = start + content.length();
+        let style = content.style();
         Some((self.inside(Span { start, end }, style), style))
     }
 
@@ -527,9 +533,9 @@ impl<'s> Tree<'s> {
     #[inline]
     pub fn target(&self, id: NodeId) -> NodeId {
         // An alias cannot have an anchor, so one step is enough.
-        let holds = self.nodes[id.0 as usize].holds;
-        if holds.sort() == PackedContent::ALIAS {
-            self.alias(holds).unwrap_or(id)
+        let content = self.nodes[id.0 as usize].holds;
+        if content.sort() == PackedContent::ALIAS {
+            self.alias(content).unwrap_or(id)
         } else {
             id
         }
@@ -542,13 +548,16 @@ impl<'s> Tree<'s> {
     #[must_use]
     #[inline]
     pub fn span(&self, id: NodeId) -> Span {
-        let PackedNode { start, holds } = self.nodes[id.0 as usize];
-        let at = holds.number() as usize;
-        let end = match holds.sort() {
-            PackedContent::SOURCE => Some(start + holds.length()),
-            PackedContent::OWN => self.own.get(at).map(|own| own.end),
-            PackedContent::ALIAS => self.aliases.get(at).map(|alias| alias.end),
-            _ => self.ranges.get(at).map(|range| range.end),
+        let PackedNode {
+            start,
+            holds: content,
+        } = self.nodes[id.0 as usize];
+        let index = content.number() as usize;
+        let end = match content.sort() {
+            PackedContent::SOURCE => Some(start + content.length()),
+            PackedContent::OWN => self.own.get(index).map(|own| own.end),
+            PackedContent::ALIAS => self.aliases.get(index).map(|alias| alias.end),
+            _ => self.ranges.get(index).map(|range| range.end),
         };
         Span {
             start,
@@ -568,13 +577,13 @@ impl<'s> Tree<'s> {
     /// The entries of a map as written. Empty for any other node, including an alias.
     #[inline]
     pub(crate) fn written_pairs(&self, id: NodeId) -> &[(NodeId, NodeId)] {
-        let holds = self.nodes[id.0 as usize].holds;
-        if holds.sort() != PackedContent::PAIRS {
+        let content = self.nodes[id.0 as usize].holds;
+        if content.sort() != PackedContent::PAIRS {
             return &[];
         }
         part(
             &self.pairs,
-            self.ranges.get(holds.number() as usize).copied(),
+            self.ranges.get(content.number() as usize).copied(),
         )
     }
 

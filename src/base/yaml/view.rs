@@ -117,9 +117,9 @@ impl Tree<'_> {
     /// Resolves a scalar. Returns `None` if its tag does not match.
     pub(super) fn scalar(&self, id: NodeId, text: &str, style: Style) -> Option<ResolvedScalar> {
         if let Some(tag) = self.side_tables().tags.get(&id) {
-            let meaning = resolve::resolve_tagged(&tag.name, text).ok()?;
+            let resolved = resolve::resolve_tagged(&tag.name, text).ok()?;
             let binary = resolve::core_type(&tag.name) == Some("binary");
-            return (!binary || self.side_tables().decoded.contains_key(&id)).then_some(meaning);
+            return (!binary || self.side_tables().decoded.contains_key(&id)).then_some(resolved);
         }
         Some(match style {
             Style::Plain if self.json => resolve::json_literal(text),

@@ -50,8 +50,8 @@ fn quote_separator_lines(text: String) -> String {
         if !line.starts_with("---") {
             return format!("{line}\n");
         }
-        let whole = line.strip_suffix(':').unwrap_or(line).len();
-        let (plain, rest) = line.split_at(line.find(": ").unwrap_or(whole));
+        let length = line.strip_suffix(':').unwrap_or(line).len();
+        let (plain, rest) = line.split_at(line.find(": ").unwrap_or(length));
         format!("'{}'{rest}\n", plain.replace('\'', "''"))
     };
     text.lines().map(quoted).collect()
@@ -94,30 +94,33 @@ fn mark_invisible_characters(value: &Json) -> Json {
 #[must_use]
 pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> String {
     let value = whole(&text);
-    let mut places: Vec<(usize, &str)> = Vec::new();
+    let mut insertions: Vec<(usize, &str)> = Vec::new();
     if let Some(document) = read(&text).first()
         && let Some(root) = document.tree.root()
     {
         for (path, comment) in comments {
-            if let Some(at) = find_value_offset(&document.tree, root, path) {
-                places.push((
-                    text[at..].find('\n').map_or(text.len(), |end| at + end),
+            if let Some(offset) = find_value_offset(&document.tree, root, path) {
+                insertions.push((
+                    text[offset..]
+                        .find('\n')
+                        .map_or(text.len(), |end| offset + end),
                     comment,
                 ));
             }
         }
     }
-    places.sort_by_key(|(at, _)| *at);
-    let mut annotated = String::with_capacity(text.len() + places.len() * 16);
-    let mut done = 0;
-    for (at, comment) in places {
-        annotated.push_str(&text[done..at]);
+    insertions.sort_by_key(|(offset, _)| *offset);
+    let mut annotated = String::with_capacity(text.len() + insertions.len() * 16);
+    let mut copied = 0;
+    for (offset, comment) in insertions {
+        annotated.push_str(&text[copied..offset]);
         annotated.push_str(" # ");
-        let hides = |character: char| character.is_control() || is_invisible_or_control(character);
-        annotated.push_str(&comment.replace(hides, " "));
-        done = at;
+        let is_unsafe =
+            |character: char| character.is_control() || is_invisible_or_control(character);
+        annotated.push_str(&comment.replace(is_unsafe, " "));
+        copied = offset;
     }
-    annotated.push_str(&text[done..]);
+    annotated.push_str(&text[copied..]);
     if whole(&annotated) == value {
         annotated
     } else {
@@ -131,9 +134,9 @@ fn whole(text: &str) -> Vec<Option<Json>> {
 
 /// An offset on the line on which a value begins.
 fn find_value_offset(tree: &Tree<'_>, root: NodeId, path: &[AnnotationStep]) -> Option<usize> {
-    let (mut node, mut at) = (root, 0);
+    let (mut node, mut offset) = (root, 0);
     for step in path {
-        (node, at) = match step {
+        (node, offset) = match step {
             AnnotationStep::Key(name) => tree
                 .get(node, name)
                 .map(|entry| (entry.value, tree.span(entry.key).start))?,
@@ -143,7 +146,7 @@ fn find_value_offset(tree: &Tree<'_>, root: NodeId, path: &[AnnotationStep]) -> 
                 .map(|item| (*item, tree.span(*item).start))?,
         };
     }
-    Some(at as usize)
+    Some(offset as usize)
 }
 
 /// A value for the serializer, which does not know `serde_json`'s numbers.

@@ -48,45 +48,45 @@ impl JobScope {
 
 impl FileDependencies {
     pub(crate) fn new(sources: &Sources, job: FixJob<'_>) -> Self {
-        let texts = [job.judged, job.context, job.old].map(|inputs| parse_files(sources, inputs));
+        let files = [job.judged, job.context, job.old].map(|inputs| parse_files(sources, inputs));
         let (preview, rules) = (job.settings.preview, &job.settings.provider_rules);
-        let current = Manifests::with_preview(&texts[0], &texts[1], preview);
-        let stored = Manifests::with_preview(&texts[2], [], preview);
-        let (now, before) = (
+        let current = Manifests::with_preview(&files[0], &files[1], preview);
+        let stored = Manifests::with_preview(&files[2], [], preview);
+        let (snapshot, stored_snapshot) = (
             current.snapshot(sources, rules),
             stored.snapshot(sources, rules),
         );
-        let targets = now.input;
-        let mut links = Self {
+        let targets = snapshot.input;
+        let mut dependencies = Self {
             whole: job.judged.len() == 1 && !job.old.is_empty(),
             ..Self::default()
         };
         for item in targets
             .all()
             .iter()
-            .chain(now.objects())
-            .chain(before.objects())
+            .chain(snapshot.objects())
+            .chain(stored_snapshot.objects())
         {
-            for profile in now.candidates(item) {
-                links.add(item.file, profile.file);
+            for profile in snapshot.candidates(item) {
+                dependencies.add(item.file, profile.file);
             }
         }
-        for item in before.objects() {
-            for profile in before.candidates(item) {
-                links.add(item.file, profile.file);
+        for item in stored_snapshot.objects() {
+            for profile in stored_snapshot.candidates(item) {
+                dependencies.add(item.file, profile.file);
             }
         }
-        let pairs = StoredObjects::new(targets, before.input);
+        let pairs = StoredObjects::new(targets, stored_snapshot.input);
         for item in &targets.items {
             if let Some(stored) = pairs.of(item) {
-                links
+                dependencies
                     .replaces
                     .entry(item.file)
                     .or_default()
                     .insert(stored.file);
             }
         }
-        links
+        dependencies
     }
 
     fn add(&mut self, from: FileId, to: FileId) {
@@ -147,11 +147,11 @@ fn transitive_closure(
     from: &BTreeSet<FileId>,
     steps: &BTreeMap<FileId, BTreeSet<FileId>>,
 ) -> BTreeSet<FileId> {
-    let mut all = from.clone();
-    let mut open: Vec<FileId> = from.iter().copied().collect();
-    while let Some(file) = open.pop() {
+    let mut reached = from.clone();
+    let mut pending: Vec<FileId> = from.iter().copied().collect();
+    while let Some(file) = pending.pop() {
         let next = steps.get(&file).into_iter().flatten();
-        open.extend(next.filter(|next| all.insert(**next)).copied());
+        pending.extend(next.filter(|next| reached.insert(**next)).copied());
     }
-    all
+    reached
 }

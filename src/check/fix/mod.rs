@@ -73,24 +73,24 @@ impl FixResult {
         self.fixed.retain(|file, _| !files.contains(file));
     }
 
-    /// Lints all files together and reverts those that cause errors elsewhere. `known` is the
+    /// Lints all files together and reverts those that cause errors elsewhere. `cached_outcome` is the
     /// current lint result, if available.
     fn revert_regressions(
         &mut self,
-        links: &FileDependencies,
+        dependencies: &FileDependencies,
         before: &Sources,
         job: FixJob<'_>,
-        known: Option<LintOutcome>,
+        cached_outcome: Option<LintOutcome>,
     ) {
         let previous = count_errors(&self.outcome);
-        self.outcome = known.unwrap_or_else(|| lint_job(&self.sources, job));
+        self.outcome = cached_outcome.unwrap_or_else(|| lint_job(&self.sources, job));
         for _ in 0..MAX_ROUNDS {
-            let more = count_errors(&self.outcome)
+            let increased = count_errors(&self.outcome)
                 .into_iter()
                 .filter(|(key, count)| previous.get(key).is_none_or(|previous| count > previous));
-            let worse: BTreeSet<FileId> = more.map(|((file, _), _)| file).collect();
-            let blamed = links
-                .dependencies(&worse)
+            let regressed_files: BTreeSet<FileId> = increased.map(|((file, _), _)| file).collect();
+            let blamed = dependencies
+                .dependencies(&regressed_files)
                 .into_iter()
                 .filter(|file| self.fixed.contains_key(file))
                 .collect::<BTreeSet<_>>();
@@ -134,35 +134,38 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
             .as_ref()
             .is_some_and(|fix| fix.safe || job.with_unsafe)
     });
-    let mut open: BTreeSet<FileId> = fixable
+    let mut pending_files: BTreeSet<FileId> = fixable
         .map(|finding| finding.place.file)
         .filter(|file| changeable.contains(file))
         .collect();
-    if open.is_empty() {
+    if pending_files.is_empty() {
         return fixed;
     }
-    let links = FileDependencies::new(sources, job);
+    let dependencies = FileDependencies::new(sources, job);
     // Linting dominates the run time, so reuse the latest result.
-    let mut known: Option<(JobScope, LintOutcome)> = None;
+    let mut cached_outcome: Option<(JobScope, LintOutcome)> = None;
     for round in 0..MAX_ROUNDS {
-        let part = links.scope_for(&open, job);
-        let scoped_job = part.job(job, &open);
-        let later = (round > 0).then(|| match known.take() {
-            Some((cached, outcome)) if cached == part => outcome,
+        let scope = dependencies.scope_for(&pending_files, job);
+        let scoped_job = scope.job(job, &pending_files);
+        let later = (round > 0).then(|| match cached_outcome.take() {
+            Some((cached, outcome)) if cached == scope => outcome,
             _ => lint_job(&fixed.sources, scoped_job),
         });
         let before = later.as_ref().unwrap_or(&fixed.outcome);
-        let (done, after) = FixRound {
+        let (fixed_files, after) = FixRound {
             sources: &fixed.sources,
             before,
             job: scoped_job,
         }
-        .fixes(&links);
+        .fixes(&dependencies);
         // Without fixes, the previous result still applies.
-        let after = if done.is_empty() { later } else { after };
-        known = after.map(|outcome| (part, outcome));
-        let changed: BTreeSet<FileId> = done.iter().map(|done| done.file).collect();
-        for result in done {
+        let after = if fixed_files.is_empty() { later } else { after };
+        cached_outcome = after.map(|outcome| (scope, outcome));
+        let changed: BTreeSet<FileId> = fixed_files
+            .iter()
+            .map(|fixed_files| fixed_files.file)
+            .collect();
+        for result in fixed_files {
             fixed.sources.replace(result.file, result.text);
             fixed
                 .fixed
@@ -171,18 +174,23 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
                 .extend(result.findings);
         }
         // Retry rejected fixes only in files that this round affected.
-        open = links
+        pending_files = dependencies
             .dependents(&changed)
             .intersection(&changeable)
             .copied()
             .collect();
-        if open.is_empty() {
+        if pending_files.is_empty() {
             break;
         }
     }
     if !fixed.fixed.is_empty() {
-        let whole = known.filter(|(part, _)| part.is_whole(job));
-        fixed.revert_regressions(&links, sources, job, whole.map(|(_, outcome)| outcome));
+        let complete = cached_outcome.filter(|(scope, _)| scope.is_whole(job));
+        fixed.revert_regressions(
+            &dependencies,
+            sources,
+            job,
+            complete.map(|(_, outcome)| outcome),
+        );
     }
     fixed
 }
@@ -274,7 +282,7 @@ impl<'a> FixRound<'a> {
         candidates: Vec<FixCandidate<'a>>,
         rejected: &mut BTreeSet<FindingKey>,
     ) -> Vec<FixCandidate<'a>> {
-        let mut all = Vec::new();
+        let mut accepted = Vec::new();
         for (file, candidates) in by_file(candidates) {
             let text = self.sources.get(file).text();
             let documents = yaml::read(text);
@@ -283,27 +291,30 @@ impl<'a> FixRound<'a> {
                 _ => Err(Vec::new()),
             };
             let reject = |candidate: &FixCandidate<'_>| self.reject(candidate, rejected);
-            all.extend(find_passing_subset(candidates, MAX_PARSES, verify, reject));
+            accepted.extend(find_passing_subset(candidates, MAX_PARSES, verify, reject));
         }
-        all
+        accepted
     }
 
     /// Tries all fixes at once, and falls back to one file at a time. Also returns the lint result
     /// if it covers all of them.
-    fn fixes(self, links: &FileDependencies) -> (Vec<FixedFile>, Option<LintOutcome>) {
+    fn fixes(self, dependencies: &FileDependencies) -> (Vec<FixedFile>, Option<LintOutcome>) {
         let mut rejected = BTreeSet::new();
         let selected = self.select_candidates(&rejected);
-        let texts: BTreeSet<FileId> = selected.iter().map(|candidate| candidate.file).collect();
-        if let (Some(only), 1) = (texts.first(), texts.len()) {
+        let files_to_fix: BTreeSet<FileId> =
+            selected.iter().map(|candidate| candidate.file).collect();
+        if let (Some(only_file), 1) = (files_to_fix.first(), files_to_fix.len()) {
             return FixRound {
                 job: FixJob {
-                    files: &texts,
+                    files: &files_to_fix,
                     ..self.job
                 },
                 ..self
             }
-            .search(*only)
-            .map_or_else(Default::default, |(done, after)| (vec![done], Some(after)));
+            .search(*only_file)
+            .map_or_else(Default::default, |(fixed_files, after)| {
+                (vec![fixed_files], Some(after))
+            });
         }
         let mut together = self.without_side_effects(selected, &mut rejected);
         let mut alone: BTreeSet<FileId> = rejected.iter().map(|(file, ..)| *file).collect();
@@ -312,34 +323,42 @@ impl<'a> FixRound<'a> {
         if !together.is_empty() {
             match self.attempt(&together, 0) {
                 Ok(outcome) => after = Some(outcome),
-                Err(FailedAttempt { texts: worse, .. }) => {
-                    let causes = links.dependencies(&worse);
+                Err(FailedAttempt {
+                    texts: regressed_files,
+                    ..
+                }) => {
+                    let causes = dependencies.dependencies(&regressed_files);
                     let files = together.iter().map(|candidate| candidate.file);
-                    let rest: BTreeSet<FileId> = files.collect();
-                    let blamed: BTreeSet<FileId> = rest.intersection(&causes).copied().collect();
-                    alone.append(&mut if blamed.is_empty() { rest } else { blamed });
+                    let tried_files: BTreeSet<FileId> = files.collect();
+                    let blamed: BTreeSet<FileId> =
+                        tried_files.intersection(&causes).copied().collect();
+                    alone.append(&mut if blamed.is_empty() {
+                        tried_files
+                    } else {
+                        blamed
+                    });
                     together.retain(|candidate| !alone.contains(&candidate.file));
                 }
             }
         }
         let after = after.filter(|_| alone.is_empty());
-        let mut done: Vec<FixedFile> = by_file(together)
+        let mut fixed_files: Vec<FixedFile> = by_file(together)
             .into_iter()
             .filter_map(|(file, candidates)| self.done(file, &candidates))
             .collect();
         for file in alone {
             let files = BTreeSet::from([file]);
-            let part = links.scope_for(&files, self.job);
-            let job = part.job(self.job, &files);
-            let found = FixRound {
+            let scope = dependencies.scope_for(&files, self.job);
+            let job = scope.job(self.job, &files);
+            let result = FixRound {
                 before: &lint_job(self.sources, job),
                 job,
                 sources: self.sources,
             }
             .search(file);
-            done.extend(found.map(|(done, _)| done));
+            fixed_files.extend(result.map(|(fixed_files, _)| fixed_files));
         }
-        (done, after)
+        (fixed_files, after)
     }
 
     /// Fixes one file and returns it with its lint result.
@@ -463,7 +482,7 @@ impl<'a> FixRound<'a> {
             *counts.entry(finding_key(finding)).or_default() += 1;
         }
 
-        let rest: Vec<&Finding> = after
+        let unmatched: Vec<&Finding> = after
             .findings
             .iter()
             .filter(|finding| !take_one(&mut counts, &finding_key(finding)))
@@ -490,7 +509,7 @@ impl<'a> FixRound<'a> {
                 && (finding.severity == Severity::Error
                     || removed.contains(&(finding.place.file, finding.rule)))
         };
-        rest.into_iter().filter(is_new).collect()
+        unmatched.into_iter().filter(is_new).collect()
     }
 }
 
@@ -510,16 +529,16 @@ fn find_passing_subset<'f>(
 ) -> Vec<FixCandidate<'f>> {
     let mut kept: Vec<FixCandidate<'f>> = Vec::new();
     let mut work = vec![candidates];
-    let mut left = tries;
+    let mut remaining_tries = tries;
     while let Some(mut group) = work.pop() {
         if group.is_empty() {
             continue;
         }
-        if left == 0 {
+        if remaining_tries == 0 {
             group.iter().for_each(&mut reject);
             continue;
         }
-        left -= 1;
+        remaining_tries -= 1;
         let new = kept.len();
         kept.append(&mut group);
         let Err(blamed) = try_all(&kept, new) else {

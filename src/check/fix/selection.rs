@@ -58,8 +58,8 @@ pub(super) fn select_fixes<'f>(
                 continue;
             }
             let edits = (file, edit_signature(&fix.edits));
-            if let Some(at) = by_edits.get(&edits) {
-                chosen[*at].findings.push(index);
+            if let Some(position) = by_edits.get(&edits) {
+                chosen[*position].findings.push(index);
                 continue;
             }
             let taken = taken.entry(file).or_default();
@@ -125,7 +125,7 @@ fn shared_values(text: &str) -> Vec<Vec<AliasedValue>> {
     if !text.contains('&') {
         return Vec::new();
     }
-    let mut all = Vec::new();
+    let mut documents = Vec::new();
     for document in yaml::read(text) {
         let tree = &document.tree;
         let mut aliases: BTreeMap<_, Vec<Span>> = BTreeMap::new();
@@ -134,7 +134,7 @@ fn shared_values(text: &str) -> Vec<Vec<AliasedValue>> {
                 aliases.entry(target).or_default().push(tree.span(id));
             }
         }
-        all.push(
+        documents.push(
             aliases
                 .into_iter()
                 .map(|(target, aliases)| AliasedValue {
@@ -144,7 +144,7 @@ fn shared_values(text: &str) -> Vec<Vec<AliasedValue>> {
                 .collect(),
         );
     }
-    all
+    documents
 }
 
 /// The findings by rule, file and document.
@@ -168,7 +168,7 @@ fn all_aliases_need_fix(
     shared: &[AliasedValue],
     by_rule: &FindingsByRule<'_>,
 ) -> bool {
-    let around: Vec<&AliasedValue> = shared
+    let edited_values: Vec<&AliasedValue> = shared
         .iter()
         .filter(|shared| {
             edits
@@ -176,20 +176,20 @@ fn all_aliases_need_fix(
                 .any(|edit| edit.span.start <= shared.at.end && shared.at.start <= edit.span.end)
         })
         .collect();
-    let [only] = around[..] else {
-        return around.is_empty();
+    let [value] = edited_values[..] else {
+        return edited_values.is_empty();
     };
     let same = |other: &&&Finding| {
         let edits_too = other
             .fix
             .as_ref()
             .is_some_and(|fix| edit_signature(&fix.edits) == edit_signature(edits));
-        edits_too || only.aliases.contains(&other.place.span)
+        edits_too || value.aliases.contains(&other.place.span)
     };
     let same_rule = by_rule
         .get(&(finding.rule, finding.place.file, finding.subject.document))
         .map_or(&[][..], Vec::as_slice);
     let others = same_rule.iter().filter(same);
     let fields: BTreeSet<&FieldPath> = others.map(|other| &other.field).collect();
-    fields.len() > only.aliases.len()
+    fields.len() > value.aliases.len()
 }

@@ -33,7 +33,7 @@ fn anchor(file: &ParsedFile<'_>, span: Span) -> String {
     let mut out = document.map_or_else(String::new, |document| {
         key_path(&document.tree, file.text, span.start)
     });
-    let here = file
+    let excerpt = file
         .text
         .get(span.range())
         .unwrap_or_default()
@@ -41,20 +41,20 @@ fn anchor(file: &ParsedFile<'_>, span: Span) -> String {
         .next()
         .unwrap_or_default()
         .trim();
-    if !here.is_empty() {
+    if !excerpt.is_empty() {
         if !out.is_empty() {
             out.push_str(": ");
         }
-        out.extend(here.chars().take(MAX_CHARS));
+        out.extend(excerpt.chars().take(MAX_CHARS));
     }
     out
 }
 
 /// The key path to a byte offset.
-fn key_path(tree: &Tree<'_>, text: &str, at: u32) -> String {
+fn key_path(tree: &Tree<'_>, text: &str, offset: u32) -> String {
     let mut out = String::new();
-    for turn in tree.way_to(at) {
-        match turn {
+    for step in tree.way_to(offset) {
+        match step {
             TreeStep::Key(key) => {
                 if !out.is_empty() {
                     out.push('.');

@@ -118,21 +118,21 @@ fn split_word(text: &str) -> (&str, &str) {
 
 /// Splits a comma-separated list that is at offset `start`.
 pub(super) fn parse_selectors(list: &str, start: usize) -> Vec<SuppressionSelector> {
-    let mut at = start;
-    let mut found = Vec::new();
+    let mut offset = start;
+    let mut selectors = Vec::new();
     for part in list.split(',') {
         let text = part.trim();
         if !text.is_empty() {
-            let from = at + part.len() - part.trim_start().len();
-            found.push(SuppressionSelector {
+            let from = offset + part.len() - part.trim_start().len();
+            selectors.push(SuppressionSelector {
                 text: text.to_owned(),
                 span: Span::new(from, from + text.len()),
                 state: SelectorState::default(),
             });
         }
-        at += part.len() + 1;
+        offset += part.len() + 1;
     }
-    found
+    selectors
 }
 
 #[cfg(test)]

@@ -61,22 +61,22 @@ impl SuppressionIndex {
         items: impl Iterator<Item = &'f DecodedObject<'t>>,
         sources: &Sources,
     ) -> Self {
-        let mut silences = Self::default();
+        let mut index = Self::default();
         for file in files {
-            for silence in comments(file, sources.get(file.file)) {
-                silences.add(silence);
+            for suppression in comments(file, sources.get(file.file)) {
+                index.add(suppression);
             }
         }
-        for silence in items.filter_map(annotation) {
-            silences.add(silence);
+        for suppression in items.filter_map(annotation) {
+            index.add(suppression);
         }
-        silences
+        index
     }
 
-    fn add(&mut self, silence: Suppression) {
-        let (index, file) = (self.all.len(), silence.place.file);
-        match &silence.reach {
-            _ if silence.fault.is_some() => {}
+    fn add(&mut self, suppression: Suppression) {
+        let (index, file) = (self.all.len(), suppression.place.file);
+        match &suppression.reach {
+            _ if suppression.fault.is_some() => {}
             SuppressionScope::Line(line) => {
                 self.by_line.entry((file, *line)).or_default().push(index);
             }
@@ -86,7 +86,7 @@ impl SuppressionIndex {
                 self.by_byte.insert((file, span.start), index);
             }
         }
-        self.all.push(silence);
+        self.all.push(suppression);
     }
 
     /// Removes suppressed findings, marks the matching selectors as used, and returns the number
@@ -102,7 +102,7 @@ impl SuppressionIndex {
     fn suppresses(&mut self, finding: &Finding, sources: &Sources) -> bool {
         let Place { file, span } = finding.place;
         let line = sources.get(file).line_index(span.start);
-        let around = self
+        let preceding = self
             .by_byte
             .range(..=(file, span.start))
             .next_back()
@@ -120,9 +120,12 @@ impl SuppressionIndex {
             .flatten()
             .copied();
         let object = self.by_object.get(&finding.subject_id()).copied();
-        let found: Vec<usize> = listed.chain(object).chain(around.filter(inside)).collect();
+        let candidates: Vec<usize> = listed
+            .chain(object)
+            .chain(preceding.filter(inside))
+            .collect();
         let mut suppressed = false;
-        for index in found {
+        for index in candidates {
             for selector in &mut self.all[index].selectors {
                 if selector_specificity(&selector.text, finding.rule).is_some() {
                     selector.state = SelectorState::Used;
@@ -139,10 +142,10 @@ fn comments(file: &ParsedFile<'_>, source: &Source) -> Vec<Suppression> {
     if comments.is_empty() {
         return Vec::new();
     }
-    let below = lines_below(source);
+    let next_code_lines = lines_below(source);
     comments
         .iter()
-        .filter_map(|comment| read(comment, file, source, &below))
+        .filter_map(|comment| read(comment, file, source, &next_code_lines))
         .collect()
 }
 
@@ -150,7 +153,7 @@ fn read(
     comment: &Comment,
     file: &ParsedFile<'_>,
     source: &Source,
-    below: &[usize],
+    next_code_lines: &[usize],
 ) -> Option<Suppression> {
     let text = source.slice(comment.span);
     let name = text.find(NAME)? + NAME.len();
@@ -176,7 +179,7 @@ fn read(
         reach: match directive.whole_file {
             true => SuppressionScope::File,
             false => SuppressionScope::Line(if comment.alone {
-                below.get(line).copied().unwrap_or(line)
+                next_code_lines.get(line).copied().unwrap_or(line)
             } else {
                 line
             }),
@@ -191,22 +194,26 @@ fn read(
 /// For each line, the next line that is not a comment.
 fn lines_below(source: &Source) -> Vec<usize> {
     let lines = source.line_starts().len();
-    let mut below = vec![lines; lines];
+    let mut next_code_lines = vec![lines; lines];
     for line in (0..lines.saturating_sub(1)).rev() {
         let comment = source
             .slice(source.line_span(line + 1))
             .trim_start()
             .starts_with('#');
-        below[line] = if comment { below[line + 1] } else { line + 1 };
+        next_code_lines[line] = if comment {
+            next_code_lines[line + 1]
+        } else {
+            line + 1
+        };
     }
-    below
+    next_code_lines
 }
 
 fn annotation(item: &DecodedObject<'_>) -> Option<Suppression> {
     let tree = &item.document.tree;
-    let below = |node, key| tree.get(node, key).map(|entry| entry.value);
-    let value = below(
-        below(below(item.object.node, "metadata")?, "annotations")?,
+    let get_value = |node, key| tree.get(node, key).map(|entry| entry.value);
+    let value = get_value(
+        get_value(get_value(item.object.node, "metadata")?, "annotations")?,
         ANNOTATION,
     )?;
     let NodeValue::String(text) = tree.value(value) else {

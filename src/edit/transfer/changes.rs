@@ -148,7 +148,7 @@ impl<'t> Comparison<'t, '_> {
     /// Records the changes within a node. Returns `false` if it has to be replaced as a whole.
     fn compare(&mut self, step: Step<'t>, old: NodeId, new: NodeId) -> bool {
         let (current, intended) = (self.current, self.intended.tree);
-        let known = self.changes.len();
+        let change_count = self.changes.len();
         self.ancestors.push((step, old));
         let is_comparable = match (current.value(old), intended.value(new)) {
             (NodeValue::Mapping, NodeValue::Mapping) => {
@@ -164,7 +164,7 @@ impl<'t> Comparison<'t, '_> {
         };
         self.ancestors.pop();
         if !is_comparable {
-            self.changes.truncate(known);
+            self.changes.truncate(change_count);
         }
         is_comparable
     }

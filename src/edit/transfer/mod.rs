@@ -90,7 +90,7 @@ impl Transfer<'_> {
             let remaining = result
                 .as_ref()
                 .map(|text| changed_paths(text, self.intended));
-            failed.retain(|path| remaining.as_ref().is_none_or(|all| all.contains(path)));
+            failed.retain(|path| remaining.as_ref().is_none_or(|paths| paths.contains(path)));
             // An edit without an effect must not stay in the file, so the others are repeated.
             match result {
                 Some(result) if failed.is_empty() => (*texts, rendered) = (trial, result),
@@ -167,12 +167,14 @@ impl Transfer<'_> {
             let candidate = candidates.nth(rank).filter(|_| rank < MAX_ATTEMPTS);
             let (origin, file, edit) =
                 candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
-            let known = edits.entry(file).or_default();
+            let file_edits = edits.entry(file).or_default();
             // A change that overlaps another, or shares its origin, waits for the next round.
-            if !known.iter().any(|other| overlap(other.span, edit.span))
+            if !file_edits
+                .iter()
+                .any(|other| overlap(other.span, edit.span))
                 && targets.insert((origin.document, origin.node, change.member.as_str()))
             {
-                known.push(edit);
+                file_edits.push(edit);
                 paths.insert(change.path.clone());
             }
         }

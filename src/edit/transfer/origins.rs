@@ -220,9 +220,9 @@ impl<'t> OriginIndex<'t> {
             return ranked.clone();
         }
         let mut inherited: BTreeMap<(usize, NodeId), f64> = BTreeMap::new();
-        for (document, found) in self.search(tree, step, node) {
-            let found = self.documents[document].tree().target(found);
-            inherited.insert((document, found), 0.0);
+        for (document, occurrence) in self.search(tree, step, node) {
+            let occurrence = self.documents[document].tree().target(occurrence);
+            inherited.insert((document, occurrence), 0.0);
         }
         for parent in self.rank(tree, parents).into_iter().rev() {
             let source = self.documents[parent.document].tree();
@@ -234,11 +234,11 @@ impl<'t> OriginIndex<'t> {
         let labels = labels(tree, ancestors);
         let score = |((document, candidate), inherited): ((usize, NodeId), f64)| {
             let source = self.documents[document].tree();
-            let own = similarity((tree, node), (source, candidate));
+            let own_score = similarity((tree, node), (source, candidate));
             Origin {
                 document,
                 node: candidate,
-                score: own + inherited + label_score(source, candidate, &labels),
+                score: own_score + inherited + label_score(source, candidate, &labels),
             }
         };
         let mut origins: Vec<Origin> = inherited.into_iter().map(score).collect();
@@ -257,8 +257,8 @@ impl<'t> OriginIndex<'t> {
                 (&self.containers, names.collect())
             }
         };
-        let found = names.into_iter().filter_map(|name| index.get(name));
-        found.flatten().copied().collect()
+        let occurrences = names.into_iter().filter_map(|name| index.get(name));
+        occurrences.flatten().copied().collect()
     }
 }
 

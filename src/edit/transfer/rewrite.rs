@@ -217,7 +217,7 @@ fn insert_item(
     });
     let (.., (template_index, template)) =
         scored.max_by(|left, right| left.0.total_cmp(&right.0).then(right.1.cmp(&left.1)))?;
-    let source_index = |(name, _): &(Identity<'_>, usize)| source.get(name).map(|found| found.0);
+    let source_index = |(name, _): &(Identity<'_>, usize)| source.get(name).map(|member| member.0);
     let before: Vec<usize> = new_names[..index].iter().filter_map(source_index).collect();
     let after: Vec<usize> = new_names[index + 1..]
         .iter()

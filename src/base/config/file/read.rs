@@ -48,9 +48,9 @@ pub struct ValueParsers {
 pub fn read(
     documents: &[YamlDocument<'_>],
     text: &str,
-    words: ValueParsers,
+    parsers: ValueParsers,
 ) -> (ConfigFile, Vec<ConfigProblem>) {
-    let (configuration, problems) = read_configuration(documents, text, words);
+    let (configuration, problems) = read_configuration(documents, text, parsers);
     (configuration.general, problems)
 }
 
@@ -59,7 +59,7 @@ pub fn read(
 pub fn read_configuration(
     documents: &[YamlDocument<'_>],
     text: &str,
-    words: ValueParsers,
+    parsers: ValueParsers,
 ) -> (Configuration, Vec<ConfigProblem>) {
     let mut file = Configuration::default();
     let Some((document, root)) = documents
@@ -68,10 +68,10 @@ pub fn read_configuration(
     else {
         return (file, Vec::new());
     };
-    let mut reader = ConfigParser {
+    let mut parser = ConfigParser {
         tree: &document.tree,
         text,
-        words,
+        words: parsers,
         problems: Vec::new(),
     };
     if let Some(second) = documents.get(1) {
@@ -79,14 +79,14 @@ pub fn read_configuration(
             .tree
             .root()
             .map_or(second.span, |root| second.tree.span(root));
-        reader.problem(
+        parser.problem(
             Span::at(start.start as usize),
             "",
             "a configuration file must contain a single YAML document",
         );
     }
-    reader.top(root, &mut file);
-    (file, reader.problems)
+    parser.top(root, &mut file);
+    (file, parser.problems)
 }
 
 /// An entry of a map.
@@ -169,17 +169,17 @@ impl<'t> ConfigParser<'t, '_> {
         }
     }
 
-    /// Returns the entries whose keys are in `known`. An empty `known` allows any key.
+    /// Returns the entries whose keys are in `valid_keys`. An empty `valid_keys` allows any key.
     pub(super) fn entries(
         &mut self,
         node: NodeId,
         field: &str,
-        known: &[&'static str],
+        valid_keys: &[&'static str],
     ) -> Vec<ConfigEntry<'t>> {
-        let mut found = Vec::new();
+        let mut entries = Vec::new();
         match self.tree.value(node) {
             NodeValue::Mapping => {}
-            NodeValue::Null => return found,
+            NodeValue::Null => return entries,
             _ => {
                 let subject = match field {
                     "" => "a configuration file".to_owned(),
@@ -188,23 +188,28 @@ impl<'t> ConfigParser<'t, '_> {
                 let actual = self.raw(node);
                 let message = format!("{subject} must be a map of keys and values, not {actual}");
                 self.problem(self.tree.span(node), field, message);
-                return found;
+                return entries;
             }
         }
         for entry in self.tree.entries(node) {
             let (key, span) = (self.tree.key(entry.key), self.tree.span(entry.key));
-            if known.is_empty() || known.contains(&key) {
-                found.push(ConfigEntry {
+            if valid_keys.is_empty() || valid_keys.contains(&key) {
+                entries.push(ConfigEntry {
                     key,
                     span,
                     node: entry.value,
                 });
                 continue;
             }
-            let list = || format!("valid keys are {}", known.join(", "));
+            let list = || format!("valid keys are {}", valid_keys.join(", "));
             let hyphenated = key.replace('_', "-");
-            let help = near(&hyphenated, known.iter().copied())
-                .or_else(|| known.iter().copied().find(|known| *known == hyphenated))
+            let help = near(&hyphenated, valid_keys.iter().copied())
+                .or_else(|| {
+                    valid_keys
+                        .iter()
+                        .copied()
+                        .find(|valid_keys| *valid_keys == hyphenated)
+                })
                 .map_or_else(list, |name| format!("did you mean `{name}`?"));
             let path = match field {
                 "" => key.to_owned(),
@@ -212,7 +217,7 @@ impl<'t> ConfigParser<'t, '_> {
             };
             self.report(span, &path, format!("unknown setting `{key}`"), Some(&help));
         }
-        found
+        entries
     }
 
     /// Returns a scalar's source text, since `off` and `1.140` are meant as strings.
@@ -321,14 +326,14 @@ impl<'t> ConfigParser<'t, '_> {
         expected: &str,
         check: fn(&str) -> Result<String, String>,
     ) -> Vec<Spanned<String>> {
-        let mut good = Vec::new();
+        let mut values = Vec::new();
         for text in self.scalars(node, field, expected) {
             match check(text.value) {
-                Ok(word) => good.push(Spanned::new(word, text.span)),
+                Ok(value) => values.push(Spanned::new(value, text.span)),
                 Err(reason) => self.reasoned(text.span, field, &reason),
             }
         }
-        good
+        values
     }
 
     /// Reports a problem of the form `message; help`.
@@ -340,43 +345,43 @@ impl<'t> ConfigParser<'t, '_> {
     }
 
     fn severities(&mut self, map: NodeId, field: &str) -> Vec<Spanned<(String, Severity)>> {
-        let mut good = Vec::new();
+        let mut severities = Vec::new();
         for ConfigEntry { key, span, node } in self.entries(map, field, &[]) {
             let path = format!("{field}.{key}");
             let level = self.level(node, &path);
             match ((self.words.selector)(key), level) {
-                (Ok(rule), Some(level)) => good.push(Spanned::new((rule, level.value), span)),
+                (Ok(rule), Some(level)) => severities.push(Spanned::new((rule, level.value), span)),
                 (Err(reason), _) => self.reasoned(span, &path, &reason),
                 (Ok(_), None) => {}
             }
         }
-        good
+        severities
     }
 
     fn level(&mut self, node: NodeId, field: &str) -> Option<Spanned<Severity>> {
-        let word = self.scalar(node, field, "error, warning or note")?;
+        let scalar = self.scalar(node, field, "error, warning or note")?;
         let level = Severity::ALL
             .into_iter()
-            .find(|severity| severity.as_str() == word.value);
+            .find(|severity| severity.as_str() == scalar.value);
         if level.is_none() {
-            let words = Severity::ALL.map(Severity::as_str);
-            let intended = near(word.value, words).or_else(|| {
-                words
+            let names = Severity::ALL.map(Severity::as_str);
+            let intended = near(scalar.value, names).or_else(|| {
+                names
                     .into_iter()
-                    .find(|known| known.starts_with(word.value))
+                    .find(|name| name.starts_with(scalar.value))
             });
             let message = format!(
                 "unknown severity `{}` (available: error, warning, note)",
-                word.value
+                scalar.value
             );
             let help = match intended {
                 Some(intended) => Some(format!("did you mean `{intended}`?")),
                 None if matches!(field, "deny" | "level") => None,
                 None => Some("to disable a rule, list it under `ignore`".to_owned()),
             };
-            self.report(word.span, field, message, help.as_deref());
+            self.report(scalar.span, field, message, help.as_deref());
         }
-        level.map(|level| Spanned::new(level, word.span))
+        level.map(|level| Spanned::new(level, scalar.span))
     }
 
     pub(super) fn version(
@@ -384,42 +389,42 @@ impl<'t> ConfigParser<'t, '_> {
         node: NodeId,
         field: &str,
     ) -> Option<Spanned<GardenerRelease>> {
-        let word = self.scalar(node, field, "a Gardener version such as \"1.145\"")?;
-        match word.value.parse::<GardenerRelease>() {
-            Ok(release) => Some(Spanned::new(release, word.span)),
+        let scalar = self.scalar(node, field, "a Gardener version such as \"1.145\"")?;
+        match scalar.value.parse::<GardenerRelease>() {
+            Ok(release) => Some(Spanned::new(release, scalar.span)),
             Err(error) => {
-                self.reasoned(word.span, field, &error.to_string());
+                self.reasoned(scalar.span, field, &error.to_string());
                 None
             }
         }
     }
 
     fn provider(&mut self, node: NodeId, field: &str) -> Option<Spanned<ProviderRules>> {
-        let word = self.scalar(node, field, "own, off or a type such as aws")?;
-        let rules = match word.value {
+        let scalar = self.scalar(node, field, "own, off or a type such as aws")?;
+        let rules = match scalar.value {
             "own" => Ok(ProviderRules::ByType),
             // YAML reads `off` as a boolean.
             "off" | "false" => Ok(ProviderRules::Off),
             name => (self.words.provider)(name),
         };
         rules
-            .map_err(|reason| self.reasoned(word.span, field, &reason))
+            .map_err(|reason| self.reasoned(scalar.span, field, &reason))
             .ok()
-            .map(|rules| Spanned::new(rules, word.span))
+            .map(|rules| Spanned::new(rules, scalar.span))
     }
 
     pub(super) fn gates(&mut self, map: NodeId, field: &str) -> Vec<Spanned<(String, bool)>> {
-        let mut good = Vec::new();
+        let mut gates = Vec::new();
         for ConfigEntry { key, span, node } in self.entries(map, field, &[]) {
             let path = format!("{field}.{key}");
             if let NodeValue::Bool(on) = self.tree.value(node) {
-                good.push(Spanned::new((key.to_owned(), on), span));
+                gates.push(Spanned::new((key.to_owned(), on), span));
             } else {
                 let message = format!("expected true or false, found {}", self.raw(node));
                 self.problem(self.tree.span(node), &path, message);
             }
         }
-        good
+        gates
     }
 
     fn overrides(&mut self, node: NodeId, field: &str) -> Vec<PathOverride> {
@@ -437,7 +442,7 @@ impl<'t> ConfigParser<'t, '_> {
     fn one_override(&mut self, item: NodeId, field: &str) -> PathOverride {
         let mut paths = Vec::new();
         let mut rules = RuleChoice::default();
-        let mut pathless = true;
+        let mut lacks_paths = true;
         for ConfigEntry { key, node, .. } in self.entries(item, field, &OVERRIDE_KEYS) {
             let path = format!("{field}.{key}");
             match key {
@@ -445,13 +450,13 @@ impl<'t> ConfigParser<'t, '_> {
                 "ignore" => rules.ignore = self.selectors(node, &path),
                 "severity" => rules.severity = self.severities(node, &path),
                 _ => {
-                    pathless = self.tree.items(node).is_empty()
+                    lacks_paths = self.tree.items(node).is_empty()
                         && !matches!(self.tree.value(node), NodeValue::String(_));
                     paths = self.patterns(node, &path);
                 }
             }
         }
-        if pathless {
+        if lacks_paths {
             let first_key = self.tree.entries(item).next().map(|entry| entry.key);
             let span = self.tree.span(first_key.unwrap_or(item));
             let message = "this override has no `paths`, so it never applies".to_owned();
@@ -461,7 +466,7 @@ impl<'t> ConfigParser<'t, '_> {
         PathOverride { paths, rules }
     }
 
-    /// The text of a node, on one line and not too long.
+    /// Describes a node in a message. A scalar is quoted and truncated.
     fn raw(&self, node: NodeId) -> String {
         match self.tree.value(node) {
             NodeValue::Mapping => "a map".to_owned(),

@@ -296,18 +296,18 @@ struct ConstraintText<'a> {
 }
 
 impl<'a> ConstraintText<'a> {
-    fn with_ranges_replaced(given: &'a str) -> ConstraintText<'a> {
-        let bytes = given.as_bytes();
+    fn with_ranges_replaced(original: &'a str) -> ConstraintText<'a> {
+        let bytes = original.as_bytes();
         let mut source = ConstraintText {
-            given,
-            text: Cow::Borrowed(given),
+            given: original,
+            text: Cow::Borrowed(original),
             origins: Vec::new(),
         };
         let mut text = String::new();
-        let (mut copied, mut at) = (0, 0);
-        while at < bytes.len() {
-            let Some(range) = find_range(bytes, at) else {
-                at += 1;
+        let (mut copied, mut offset) = (0, 0);
+        while offset < bytes.len() {
+            let Some(range) = find_range(bytes, offset) else {
+                offset += 1;
                 continue;
             };
             let mut push = |piece: &str, origin: usize, moves: bool| {
@@ -316,27 +316,30 @@ impl<'a> ConstraintText<'a> {
                     .origins
                     .extend((0..piece.len()).map(|i| if moves { origin + i } else { origin }));
             };
-            push(&given[copied..at], copied, true);
+            push(&original[copied..offset], copied, true);
             push(">= ", range.low.start, false);
-            push(&given[range.low.clone()], range.low.start, true);
+            push(&original[range.low.clone()], range.low.start, true);
             push(", <= ", range.high.start, false);
-            push(&given[range.high.clone()], range.high.start, true);
+            push(&original[range.high.clone()], range.high.start, true);
             push(" ", range.high.end, false);
-            (copied, at) = (range.end, range.end);
+            (copied, offset) = (range.end, range.end);
         }
         if copied > 0 {
-            text.push_str(&given[copied..]);
-            source.origins.extend(copied..given.len());
+            text.push_str(&original[copied..]);
+            source.origins.extend(copied..original.len());
             source.text = Cow::Owned(text);
         }
         source
     }
 
-    fn origin(&self, at: usize) -> usize {
+    fn origin(&self, offset: usize) -> usize {
         if self.origins.is_empty() {
-            at
+            offset
         } else {
-            self.origins.get(at).copied().unwrap_or(self.given.len())
+            self.origins
+                .get(offset)
+                .copied()
+                .unwrap_or(self.given.len())
         }
     }
 }
@@ -348,9 +351,9 @@ struct VersionRange {
     end: usize,
 }
 
-/// The range that begins exactly at `at`, with its leading white space.
-fn find_range(bytes: &[u8], at: usize) -> Option<VersionRange> {
-    let low = scan_version(bytes, skip_blanks(bytes, at))?;
+/// The range that begins exactly at `offset`, with its leading white space.
+fn find_range(bytes: &[u8], offset: usize) -> Option<VersionRange> {
+    let low = scan_version(bytes, skip_blanks(bytes, offset))?;
     let hyphen = skip_blanks(bytes, low.end);
     if hyphen == low.end || bytes.get(hyphen) != Some(&b'-') {
         return None;
@@ -374,25 +377,25 @@ fn parse_alternative(
     // Everything after the alternative is cut off, so that nothing in it can reach into the next
     // one.
     let bytes = &source.text.as_bytes()[..range.end];
-    let mut at = skip_blanks(bytes, range.start);
-    if at == range.end {
+    let mut offset = skip_blanks(bytes, range.start);
+    if offset == range.end {
         return Err(ConstraintError::EmptyAlternative {
             at: source.origin(range.start),
         });
     }
     let mut comparisons = Vec::new();
     loop {
-        let begin = at;
+        let begin = offset;
         let (operator, length) = [2, 1]
             .into_iter()
-            .find_map(|length| Some((operator(bytes.get(at..at + length)?)?, length)))
+            .find_map(|length| Some((operator(bytes.get(offset..offset + length)?)?, length)))
             .unwrap_or((Operator::Exact, 0));
-        at = skip_blanks(bytes, at + length);
-        let Some(version) = scan_version(bytes, at) else {
+        offset = skip_blanks(bytes, offset + length);
+        let Some(version) = scan_version(bytes, offset) else {
             // Point at the unexpected text, or at the whole comparison if its version is missing.
             return Err(unexpected(
                 source,
-                if at == range.end { at } else { begin },
+                if offset == range.end { offset } else { begin },
                 range.end,
             ));
         };
@@ -406,7 +409,7 @@ fn parse_alternative(
         if blank == range.end {
             return Ok(comparisons);
         }
-        at = if bytes[blank] == b',' {
+        offset = if bytes[blank] == b',' {
             skip_blanks(bytes, blank + 1)
         } else if blank > version.end {
             blank
@@ -416,8 +419,8 @@ fn parse_alternative(
     }
 }
 
-fn unexpected(source: &ConstraintText<'_>, at: usize, end: usize) -> ConstraintError {
-    let rest = &source.text[at..end];
+fn unexpected(source: &ConstraintText<'_>, offset: usize, end: usize) -> ConstraintError {
+    let rest = &source.text[offset..end];
     let stop = match rest.find(|c| is_blank_char(c) || c == ',') {
         // A lone comma is itself what was not expected; a blank can only follow an operator without
         // a version.
@@ -426,7 +429,7 @@ fn unexpected(source: &ConstraintText<'_>, at: usize, end: usize) -> ConstraintE
         None => rest.len(),
     };
     ConstraintError::Unexpected {
-        at: source.origin(at),
+        at: source.origin(offset),
         found: rest[..stop].to_owned(),
     }
 }
@@ -455,15 +458,16 @@ struct ScannedVersion {
 
 /// The longest version at `start`, if there is one.
 fn scan_version(bytes: &[u8], start: usize) -> Option<ScannedVersion> {
-    let run = |at: usize, allowed: fn(u8) -> bool| {
-        at + bytes[at.min(bytes.len())..]
-            .iter()
-            .take_while(|byte| allowed(**byte))
-            .count()
+    let run = |offset: usize, allowed: fn(u8) -> bool| {
+        offset
+            + bytes[offset.min(bytes.len())..]
+                .iter()
+                .take_while(|byte| allowed(**byte))
+                .count()
     };
-    let identifiers = |at: usize| {
-        let mut end = run(at, is_identifier_byte);
-        while end > at
+    let identifiers = |offset: usize| {
+        let mut end = run(offset, is_identifier_byte);
+        while end > offset
             && bytes.get(end) == Some(&b'.')
             && run(end + 1, is_identifier_byte) > end + 1
         {
@@ -508,7 +512,7 @@ fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
         return None;
     }
     let mut values = [0; 3];
-    let mut given = VersionPrecision::Nothing;
+    let mut precision = VersionPrecision::Nothing;
     for ((value, range), reached) in values.iter_mut().zip(&version.numbers).zip([
         VersionPrecision::Major,
         VersionPrecision::Minor,
@@ -520,7 +524,7 @@ fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
             break;
         }
         *value = number(digits)?;
-        given = reached;
+        precision = reached;
     }
     // The bound itself must not be longer than a version may be. An incomplete one is completed
     // with zeros first, and loses its `v`, its build metadata and what does not count.
@@ -532,7 +536,7 @@ fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
             .sum::<usize>()
     };
     let pre_bytes = if pre.is_empty() { 0 } else { 1 + pre.len() };
-    let bytes = match given {
+    let bytes = match precision {
         VersionPrecision::Nothing => "0.0.0".len() + pre_bytes,
         VersionPrecision::Major => counted(1) + ".0.0".len() + pre_bytes,
         VersionPrecision::Minor => counted(2) + "..0".len() + pre_bytes,
@@ -544,7 +548,7 @@ fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
     let [major, minor, patch] = values;
     Some(ConstraintTerm {
         operator,
-        given,
+        given: precision,
         major,
         minor,
         patch,
@@ -564,11 +568,12 @@ fn is_blank_char(c: char) -> bool {
     matches!(c, ' ' | '\t' | '\n' | '\x0c' | '\r')
 }
 
-fn skip_blanks(bytes: &[u8], at: usize) -> usize {
-    at + bytes[at.min(bytes.len())..]
-        .iter()
-        .take_while(|byte| is_blank_char(char::from(**byte)))
-        .count()
+fn skip_blanks(bytes: &[u8], offset: usize) -> usize {
+    offset
+        + bytes[offset.min(bytes.len())..]
+            .iter()
+            .take_while(|byte| is_blank_char(char::from(**byte)))
+            .count()
 }
 
 #[cfg(test)]

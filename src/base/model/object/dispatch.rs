@@ -23,16 +23,18 @@ pub(super) fn dispatch<'t>(
     text: &'t str,
     node: NodeId,
     prefix: FieldPath,
-    within: EnclosingList,
-    units: &mut Vec<DocumentContent<'t>>,
+    enclosing_list: EnclosingList,
+    contents: &mut Vec<DocumentContent<'t>>,
 ) {
     let cursor = Cursor::new(tree, text, node);
     let api_version = cursor.field("apiVersion").optional_string();
     let kind = cursor.field("kind").optional_string();
     // Items of a typed list may omit `apiVersion` and `kind`.
-    if let (EnclosingList::List(Some(listed)), None, None) = (within, *api_version, *kind) {
-        units.push(DocumentContent::Object(object(
-            cursor, node, listed, prefix,
+    if let (EnclosingList::List(Some(item_kind)), None, None) =
+        (enclosing_list, *api_version, *kind)
+    {
+        contents.push(DocumentContent::Object(object(
+            cursor, node, item_kind, prefix,
         )));
         return;
     }
@@ -44,17 +46,17 @@ pub(super) fn dispatch<'t>(
             ..skipped(prefix)
         })
     };
-    if matches!(within, EnclosingList::List(_))
+    if matches!(enclosing_list, EnclosingList::List(_))
         && !is_map(tree, node)
         && tree.value(node) != NodeValue::Null
     {
-        units.push(DocumentContent::Foreign(ForeignObject {
+        contents.push(DocumentContent::Foreign(ForeignObject {
             list: Some((ListFault::NoObject, tree.span(node))),
             ..skipped(prefix)
         }));
         return;
     }
-    let list_of = match (*api_version, *kind) {
+    let list_kind = match (*api_version, *kind) {
         (Some("v1"), Some("List")) => Some(None),
         (Some(API_VERSION), Some(name)) => name
             .strip_suffix("List")
@@ -62,7 +64,7 @@ pub(super) fn dispatch<'t>(
             .map(Some),
         _ => None,
     };
-    if let Some(listed) = list_of {
+    if let Some(item_kind) = list_kind {
         let entry = tree.get(node, "items");
         let items = entry.map_or(&[][..], |entry| tree.items(entry.value));
         let other = other_items(tree, node);
@@ -81,30 +83,30 @@ pub(super) fn dispatch<'t>(
             let span = other
                 .or(entry)
                 .map_or(cursor.at(), |entry| tree.span(entry.key));
-            units.push(faulty_list(prefix, fault, span));
+            contents.push(faulty_list(prefix, fault, span));
             return;
         }
         if !prefix.is_root() {
-            units.push(DocumentContent::Foreign(skipped(prefix)));
+            contents.push(DocumentContent::Foreign(skipped(prefix)));
             return;
         }
-        let has_ours = listed.is_some() || items.iter().any(|item| is_ours(tree, text, *item));
-        let within = if has_ours || !items.iter().any(|item| is_map(tree, *item)) {
-            EnclosingList::List(listed)
+        let has_ours = item_kind.is_some() || items.iter().any(|item| is_ours(tree, text, *item));
+        let enclosing_list = if has_ours || !items.iter().any(|item| is_map(tree, *item)) {
+            EnclosingList::List(item_kind)
         } else {
             EnclosingList::None
         };
         for (index, item) in items.iter().enumerate() {
             let path = FieldPath::ROOT.field("items").index(index);
-            dispatch(tree, text, *item, path, within, units);
+            dispatch(tree, text, *item, path, enclosing_list, contents);
         }
         return;
     }
     if is_malformed_list(cursor, text, node, *kind) {
-        units.push(faulty_list(prefix, ListFault::NoList, cursor.at()));
+        contents.push(faulty_list(prefix, ListFault::NoList, cursor.at()));
         return;
     }
-    units.push(match (*api_version, *kind) {
+    contents.push(match (*api_version, *kind) {
         (Some(API_VERSION), Some(name)) => match ObjectKind::from_name(name) {
             Some(kind) => DocumentContent::Object(object(cursor, node, kind, prefix)),
             None if OTHER_KINDS
@@ -138,8 +140,9 @@ fn is_malformed_list(cursor: Cursor<'_>, text: &str, node: NodeId, kind: Option<
     };
     // Skip the typo check for known kinds, which occur tens of thousands of times.
     let may_be_list = |kind: &str| {
-        let is_one = ObjectKind::from_name(kind).is_some();
-        !is_one && (spelling::differs_by_one_typo(kind, "List") || yaml::template(kind).is_some())
+        let is_object_kind = ObjectKind::from_name(kind).is_some();
+        !is_object_kind
+            && (spelling::differs_by_one_typo(kind, "List") || yaml::template(kind).is_some())
     };
     // A non-string value is reported separately.
     let is_text = |name| {
@@ -162,11 +165,11 @@ fn is_malformed_list(cursor: Cursor<'_>, text: &str, node: NodeId, kind: Option<
 
 /// Finds a misspelt `items` key.
 fn other_items(tree: &Tree<'_>, node: NodeId) -> Option<MappingEntry> {
-    let is_it = |entry: &MappingEntry| {
+    let is_misspelt = |entry: &MappingEntry| {
         let key = tree.key(entry.key);
         key != "items" && spelling::differs_by_one_typo(key, "items")
     };
-    let mut entries = tree.entries(node).filter(is_it);
+    let mut entries = tree.entries(node).filter(is_misspelt);
     entries.find(|entry| tree.value(entry.value) == NodeValue::Sequence)
 }
 
@@ -208,7 +211,7 @@ fn foreign<'t>(
     prefix: FieldPath,
 ) -> ForeignObject<'t> {
     let spec = cursor.field("spec");
-    let ours = [
+    let gardener_fields = [
         "machineImages",
         "machineTypes",
         "machineCapabilities",
@@ -216,17 +219,19 @@ fn foreign<'t>(
         "cloudProfileName",
         "parent",
     ];
-    let named = kind.is_some_and(ObjectKind::is_meant_by);
-    let looks_like_ours = api_version.is_none() && named
+    let has_known_kind = kind.is_some_and(ObjectKind::is_meant_by);
+    let looks_like_ours = api_version.is_none() && has_known_kind
         || (api_version.is_none() || kind.is_none())
-            && ours.iter().any(|field| spec.field(field).is_set());
+            && gardener_fields
+                .iter()
+                .any(|field| spec.field(field).is_set());
     let no_text = ["apiVersion", "kind"].into_iter().find_map(|name| {
         let field = cursor.field(name);
         let node = field
             .node()
             .filter(|_| field.is_set() && field.optional_string().is_none())?;
-        let read = cursor.tree().value(node) != NodeValue::Invalid;
-        Some((name, read.then(|| field.span())))
+        let is_readable = cursor.tree().value(node) != NodeValue::Invalid;
+        Some((name, is_readable.then(|| field.span())))
     });
     ForeignObject {
         api_version,

@@ -369,21 +369,21 @@ impl<'t> MoreMeta<'t> {
 /// Returns the document's object, or the items of its List, in order.
 #[must_use]
 pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentContent<'t>> {
-    let mut units = Vec::new();
+    let mut contents = Vec::new();
     let Some(root) = tree.root() else {
-        return units;
+        return contents;
     };
     if tree.value(root) == NodeValue::Sequence {
         for (index, item) in tree.items(root).iter().enumerate() {
             let path = FieldPath::ROOT.index(index);
-            dispatch(tree, text, *item, path, EnclosingList::None, &mut units);
+            dispatch(tree, text, *item, path, EnclosingList::None, &mut contents);
         }
-        if units.iter().any(DocumentContent::is_ours) {
-            units.insert(0, DocumentContent::List(tree.span(root)));
-            return units;
+        if contents.iter().any(DocumentContent::is_ours) {
+            contents.insert(0, DocumentContent::List(tree.span(root)));
+            return contents;
         }
         // Any other sequence counts as one skipped document.
-        units.clear();
+        contents.clear();
     }
     dispatch(
         tree,
@@ -391,9 +391,9 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
         root,
         FieldPath::ROOT,
         EnclosingList::None,
-        &mut units,
+        &mut contents,
     );
-    units
+    contents
 }
 
 /// The `items[N]` prefix of a path, or the root if the object is not in a List.

@@ -96,8 +96,8 @@ impl<'t> ProfileReference<'t> {
     #[must_use]
     pub fn for_shoot(object: Cursor<'t>) -> Option<Self> {
         let spec = object.field("spec");
-        let whole = spec.field("cloudProfile").object(Self::read);
-        whole.or_else(|| Self::named(spec.field("cloudProfileName").optional_string()))
+        let reference = spec.field("cloudProfile").object(Self::read);
+        reference.or_else(|| Self::named(spec.field("cloudProfileName").optional_string()))
     }
 
     fn read(profile: Cursor<'t>) -> Self {

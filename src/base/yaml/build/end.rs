@@ -60,10 +60,10 @@ impl<'s> TreeBuilder<'s> {
             return;
         };
         let raw = &text[span.range()];
-        let reaches = text
+        let reaches_error = text
             .get(span.end as usize..offset)
             .is_some_and(|between| between.trim().is_empty());
-        if let Some((first, _)) = raw.split_once(['\n', '\r']).filter(|_| reaches) {
+        if let Some((first, _)) = raw.split_once(['\n', '\r']).filter(|_| reaches_error) {
             let (start, length) = (span.start as usize, first.trim_end().len());
             self.tree.cut_last(Span::new(start, start + length));
         }
@@ -74,10 +74,10 @@ impl<'s> TreeBuilder<'s> {
         while let Some(frame) = self.frames.last() {
             self.tree.side_tables_mut().open.push(frame.id);
             if self.at_key_before_last() {
-                let at = self.missing(self.last_end).max(self.last_end);
-                let missing = self.push_scalar(Cow::Borrowed(""), Style::Plain, Span::at(at));
+                let offset = self.missing(self.last_end).max(self.last_end);
+                let missing = self.push_scalar(Cow::Borrowed(""), Style::Plain, Span::at(offset));
                 self.tree.side_tables_mut().open.push(missing);
-                self.last_end = at;
+                self.last_end = offset;
             }
             self.close(None);
         }
@@ -102,11 +102,11 @@ impl<'s> TreeBuilder<'s> {
     /// kubectl still looks at the next token; returns whether kubectl can read that one.
     fn ignored(&mut self, from: usize, unmarked: bool) -> bool {
         let (bytes, end) = (self.bytes(), self.chunk.end as usize);
-        let at = tokens::next_token(bytes, from, end);
-        if unmarked && !can_scan_token(&self.text[..end], at) {
+        let offset = tokens::next_token(bytes, from, end);
+        if unmarked && !can_scan_token(&self.text[..end], offset) {
             return false;
         }
-        if let Some(dropped) = tokens::trailing_content(self.text, at, end) {
+        if let Some(dropped) = tokens::trailing_content(self.text, offset, end) {
             self.problem(ProblemKind::IgnoredContent, dropped);
         }
         true
@@ -115,11 +115,11 @@ impl<'s> TreeBuilder<'s> {
     /// go-yaml ends a document only where one began.
     fn check_lone_end(&mut self) {
         let end = self.chunk.end as usize;
-        let at = tokens::next_token(self.bytes(), self.last_end, end);
-        if self.text[at..end].starts_with("...") {
+        let offset = tokens::next_token(self.bytes(), self.last_end, end);
+        if self.text[offset..end].starts_with("...") {
             self.problem(
                 ProblemKind::Unportable("`...` before any content"),
-                Span::new(at, at + 3),
+                Span::new(offset, offset + 3),
             );
         }
     }
@@ -140,8 +140,8 @@ impl<'s> TreeBuilder<'s> {
                 .retain(|problem| !matches!(problem.kind, ProblemKind::Key(_)));
             let rest = self.tree.span(dropped).end as usize;
             self.tree.root = Some(dropped);
-            let kept = self.text[rest..self.chunk.end as usize].trim_end().len();
-            self.problem(ProblemKind::IgnoredContent, Span::new(rest, rest + kept));
+            let length = self.text[rest..self.chunk.end as usize].trim_end().len();
+            self.problem(ProblemKind::IgnoredContent, Span::new(rest, rest + length));
         }
         portable::check_characters(self.text, self.chunk, &self.tree, &mut self.problems);
         portable::check_tabs(self.text, self.chunk, &self.tree, &mut self.problems);
@@ -158,11 +158,11 @@ impl<'s> TreeBuilder<'s> {
     }
 }
 
-/// Whether kubectl can scan the token at `at` without an error.
-fn can_scan_token(text: &str, at: usize) -> bool {
-    let rest = &text[at..];
+/// Whether kubectl can scan the token at `offset` without an error.
+fn can_scan_token(text: &str, offset: usize) -> bool {
+    let rest = &text[offset..];
     let bytes = text.as_bytes();
-    let before = &bytes[at - tokens::column(bytes, at)..at];
+    let before = &bytes[offset - tokens::column(bytes, offset)..offset];
     match rest.as_bytes().first() {
         Some(b'@' | b'`' | b'%') => false,
         // Block indicators need a line of their own here.

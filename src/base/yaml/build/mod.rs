@@ -53,16 +53,16 @@ pub(super) fn build(text: &str, chunk: Span) -> YamlDocument<'_> {
     loop {
         let mut builder = TreeBuilder::new(text, chunk);
         let mut result = builder.run(chunk, &repairs);
-        let mut wanted = std::mem::take(&mut builder.wanted);
+        let mut new_repairs = std::mem::take(&mut builder.wanted);
         let mut repairable = false;
         if let Err(failure) = &mut result {
             repairable = !failure.wanted.is_empty();
-            wanted.append(&mut failure.wanted);
+            new_repairs.append(&mut failure.wanted);
         }
-        wanted.extend(repair::repair_line_breaks(
+        new_repairs.extend(repair::repair_line_breaks(
             portable::line_ends(text, chunk, &builder.tree).into_iter(),
         ));
-        if !repairs.take(wanted, chunk.len()) {
+        if !repairs.take(new_repairs, chunk.len()) {
             if let Err(failure) = &mut result
                 && repairable
                 && repairs.gave_up
@@ -120,30 +120,50 @@ impl<'s> TreeBuilder<'s> {
         for event in Parser::new_from_str_with_options(&repaired.text, options) {
             let (event, span) = event.map_err(|error| self.failure(&error, repaired))?;
             let tag_span = || span.tag_span().map(|tag| original_span(&tag, repaired));
-            let place = original_span(&span, repaired);
+            let event_span = original_span(&span, repaired);
             match event {
                 Event::Scalar(value, style, anchor, tag) => {
-                    self.scalar(value, style, anchor, tag.as_deref().zip(tag_span()), place);
+                    self.scalar(
+                        value,
+                        style,
+                        anchor,
+                        tag.as_deref().zip(tag_span()),
+                        event_span,
+                    );
                 }
                 Event::SequenceStart(style, anchor, tag) => {
-                    self.open(true, style, anchor, tag.as_deref().zip(tag_span()), place)?;
+                    self.open(
+                        true,
+                        style,
+                        anchor,
+                        tag.as_deref().zip(tag_span()),
+                        event_span,
+                    )?;
                 }
                 Event::MappingStart(style, anchor, tag) => {
-                    self.open(false, style, anchor, tag.as_deref().zip(tag_span()), place)?;
+                    self.open(
+                        false,
+                        style,
+                        anchor,
+                        tag.as_deref().zip(tag_span()),
+                        event_span,
+                    )?;
                 }
-                Event::SequenceEnd | Event::MappingEnd => self.close(Some(place)),
+                Event::SequenceEnd | Event::MappingEnd => self.close(Some(event_span)),
                 Event::Alias(anchor) => {
                     let target = self.anchors.get(anchor).copied().flatten();
-                    self.alias(target, place);
+                    self.alias(target, event_span);
                 }
                 Event::UnresolvedAlias(name) => {
-                    self.wanted
-                        .extend(repair::repair_alias_key(self.bytes(), place.start as usize));
-                    self.problem(ProblemKind::UnknownAnchor(name.into_owned()), place);
-                    self.alias(None, place);
+                    self.wanted.extend(repair::repair_alias_key(
+                        self.bytes(),
+                        event_span.start as usize,
+                    ));
+                    self.problem(ProblemKind::UnknownAnchor(name.into_owned()), event_span);
+                    self.alias(None, event_span);
                 }
-                Event::Anchor(_, name) => self.anchor(name.into_owned(), place),
-                Event::DocumentEnd => return Ok(place.start as usize),
+                Event::Anchor(_, name) => self.anchor(name.into_owned(), event_span),
+                Event::DocumentEnd => return Ok(event_span.start as usize),
                 _ => {}
             }
         }
@@ -155,7 +175,7 @@ impl<'s> TreeBuilder<'s> {
         let offset = repaired
             .original(error.marker().byte_offset().unwrap_or(0))
             .min(end);
-        let wanted =
+        let new_repairs =
             repair::repair_parse_error(self.text, error.kind(), offset, end, self.is_in_flow());
         let (kind, readable) = match error.kind() {
             ErrorKind::DirectiveDisallowed => (ProblemKind::Directive, false),
@@ -175,7 +195,7 @@ impl<'s> TreeBuilder<'s> {
             problem: SyntaxProblem::new(kind, span),
             offset,
             readable,
-            wanted,
+            wanted: new_repairs,
         }
     }
 
@@ -264,36 +284,36 @@ impl<'s> TreeBuilder<'s> {
         style: ScalarStyle,
         anchor: usize,
         tag: Option<(&EventTag, Span)>,
-        place: Span,
+        event_span: Span,
     ) {
         let key = self.at_key();
         let flow = self.is_in_flow();
-        let (start, end) = (place.start as usize, place.end as usize);
+        let (start, end) = (event_span.start as usize, event_span.end as usize);
         let missing = style == ScalarStyle::Plain && start == end;
         let (text, span, style) = if missing {
-            let at = if anchor != 0 || tag.is_some() {
+            let offset = if anchor != 0 || tag.is_some() {
                 start
             } else {
                 self.missing(start)
             };
             (
                 Cow::Borrowed(""),
-                Span::at(at.max(self.last_end)),
+                Span::at(offset.max(self.last_end)),
                 Style::Plain,
             )
         } else {
             let (span, style) = match style {
-                ScalarStyle::Plain => (place, Style::Plain),
+                ScalarStyle::Plain => (event_span, Style::Plain),
                 // These quotes were inserted by a repair.
                 ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted
                     if !matches!(self.bytes()[start], b'\'' | b'"') =>
                 {
-                    (place, Style::Plain)
+                    (event_span, Style::Plain)
                 }
-                ScalarStyle::SingleQuoted => (place, Style::SingleQuoted),
-                ScalarStyle::DoubleQuoted => (place, Style::DoubleQuoted),
-                ScalarStyle::Literal => (self.block_scalar(place), Style::Literal),
-                ScalarStyle::Folded => (self.block_scalar(place), Style::Folded),
+                ScalarStyle::SingleQuoted => (event_span, Style::SingleQuoted),
+                ScalarStyle::DoubleQuoted => (event_span, Style::DoubleQuoted),
+                ScalarStyle::Literal => (self.block_scalar(event_span), Style::Literal),
+                ScalarStyle::Folded => (self.block_scalar(event_span), Style::Folded),
             };
             (value, span, style)
         };
@@ -335,26 +355,29 @@ impl<'s> TreeBuilder<'s> {
     }
 
     /// The offset of an empty value: after its colon or dash.
-    fn missing(&self, at: usize) -> usize {
+    fn missing(&self, offset: usize) -> usize {
         match self.frames.last() {
-            Some(frame) if frame.sequence => tokens::after_dash(self.bytes(), self.last_end, at),
+            Some(frame) if frame.sequence => {
+                tokens::after_dash(self.bytes(), self.last_end, offset)
+            }
             Some(_) if !self.at_key() => {
                 tokens::after_colon(self.bytes(), self.last_end, self.chunk.end as usize)
             }
-            _ => at,
+            _ => offset,
         }
     }
 
     /// From the header to the last character of the content.
-    fn block_scalar(&self, place: Span) -> Span {
-        let (bytes, end) = (self.bytes(), place.end as usize);
+    fn block_scalar(&self, event_span: Span) -> Span {
+        let (bytes, end) = (self.bytes(), event_span.end as usize);
         // A repaired line break or `...` may precede the header.
-        let before = &bytes[self.last_end.min(place.start as usize)..place.start as usize];
+        let before =
+            &bytes[self.last_end.min(event_span.start as usize)..event_span.start as usize];
         let Some(start) = tokens::block_header(bytes, self.last_end, end).or_else(|| {
             let back = memchr::memrchr2(b'|', b'>', before)?;
-            Some(place.start as usize - before.len() + back)
+            Some(event_span.start as usize - before.len() + back)
         }) else {
-            return place;
+            return event_span;
         };
         Span::new(
             start,
@@ -383,8 +406,8 @@ impl<'s> TreeBuilder<'s> {
             }
         }
         if matches!(text.as_bytes().first(), Some(b'.' | b'+' | b'-')) && !key {
-            let meaning = self.tree.scalar(id, text, style);
-            if matches!(meaning, Some(resolve::ResolvedScalar::Float(value)) if !value.is_finite())
+            let resolved = self.tree.scalar(id, text, style);
+            if matches!(resolved, Some(resolve::ResolvedScalar::Float(value)) if !value.is_finite())
             {
                 self.problem(ProblemKind::NotFinite, span);
             }
@@ -400,7 +423,7 @@ impl<'s> TreeBuilder<'s> {
             let before = bytes[..key.start as usize]
                 .iter()
                 .rposition(|byte| !byte.is_ascii_whitespace());
-            if before.is_none_or(|at| bytes[at] != b'?') {
+            if before.is_none_or(|index| bytes[index] != b'?') {
                 self.problem(
                     ProblemKind::Unportable("a key that is not on the same line as its colon"),
                     key,
@@ -434,10 +457,10 @@ impl<'s> TreeBuilder<'s> {
         style: StructureStyle,
         anchor: usize,
         tag: Option<(&EventTag, Span)>,
-        place: Span,
+        event_span: Span,
     ) -> Result<(), ParseFailure> {
         if self.frames.len() >= MAX_DEPTH {
-            let offset = place.start as usize;
+            let offset = event_span.start as usize;
             return Err(ParseFailure {
                 problem: SyntaxProblem::new(ProblemKind::Depth, Span::at(offset)),
                 offset,
@@ -446,7 +469,7 @@ impl<'s> TreeBuilder<'s> {
             });
         }
         let flow = style == StructureStyle::Flow;
-        let mut start = place.start as usize;
+        let mut start = event_span.start as usize;
         let under_key = self
             .frames
             .last()
@@ -455,11 +478,11 @@ impl<'s> TreeBuilder<'s> {
             // The parser puts an unindented list where its first item is.
             start = tokens::first_dash(self.bytes(), self.last_end, start).unwrap_or(start);
         }
-        let span = Span::new(start, place.end as usize).to(Span::at(start));
+        let span = Span::new(start, event_span.end as usize).to(Span::at(start));
         let id = self.tree.push_collection(sequence, span);
         self.push(id);
         if flow {
-            self.last_end = self.last_end.max(place.end as usize);
+            self.last_end = self.last_end.max(event_span.end as usize);
         }
         self.frames.push(OpenCollection {
             id,
@@ -471,8 +494,8 @@ impl<'s> TreeBuilder<'s> {
         Ok(())
     }
 
-    /// Closes the innermost collection. `place` is `None` if the input is truncated.
-    fn close(&mut self, place: Option<Span>) {
+    /// Closes the innermost collection. `event_span` is `None` if the input is truncated.
+    fn close(&mut self, event_span: Option<Span>) {
         let Some(frame) = self.frames.pop() else {
             return;
         };
@@ -482,16 +505,18 @@ impl<'s> TreeBuilder<'s> {
             span = span.to(self.tree.span(*child));
         }
         // A flow collection ends at its bracket. A single pair in a flow sequence has none.
-        if let Some(place) = place.filter(|place| frame.flow && !place.is_empty()) {
-            span = span.to(place);
+        if let Some(event_span) =
+            event_span.filter(|event_span| frame.flow && !event_span.is_empty())
+        {
+            span = span.to(event_span);
         }
         self.last_end = self.last_end.max(span.end as usize);
         self.tree.set_children(frame.id, &children, span);
         if !frame.sequence && !merge::check_keys(&mut self.tree, frame.id, &mut self.problems) {
             self.merging.push(frame.id);
         }
-        self.done |= self.frames.is_empty() && place.is_some();
-        if self.at_key_before_last() && self.is_in_flow() && place.is_some() {
+        self.done |= self.frames.is_empty() && event_span.is_some();
+        if self.at_key_before_last() && self.is_in_flow() && event_span.is_some() {
             self.check_flow_key(span);
         }
     }

@@ -20,7 +20,7 @@ impl<'s> FastParser<'s> {
             self.line(column)?;
         }
         if marked && self.tree.is_empty() {
-            return Err("nothing behind `---`");
+            return Err("nothing after `---`");
         }
         self.end_blocks()
     }
@@ -56,18 +56,18 @@ impl<'s> FastParser<'s> {
         Ok(marked)
     }
 
-    pub(super) fn rest(&self, at: usize) -> &'s [u8] {
-        self.bytes.get(at..).unwrap_or_default()
+    pub(super) fn rest(&self, offset: usize) -> &'s [u8] {
+        self.bytes.get(offset..).unwrap_or_default()
     }
 
     /// Skips spaces. A carriage return can only precede a line feed here, so it counts as a space.
     #[inline]
     pub(super) fn skip_spaces(&self, from: usize) -> usize {
-        let mut at = from;
-        while matches!(self.bytes.get(at), Some(b' ' | b'\r')) {
-            at += 1;
+        let mut offset = from;
+        while matches!(self.bytes.get(offset), Some(b' ' | b'\r')) {
+            offset += 1;
         }
-        at
+        offset
     }
 
     /// Like [`Self::skip_spaces`], but counts the first 16 spaces at once.
@@ -81,19 +81,19 @@ impl<'s> FastParser<'s> {
 
     /// The offset of the line end at or after an offset, or that of the chunk's end.
     pub(super) fn line_end(&self, from: usize) -> usize {
-        memchr::memchr(b'\n', self.rest(from)).map_or(self.bytes.len(), |at| from + at)
+        memchr::memchr(b'\n', self.rest(from)).map_or(self.bytes.len(), |offset| from + offset)
     }
 
     /// Skips blank and comment lines, and returns the start of the next line.
     fn next_line(&mut self) -> Option<usize> {
         loop {
-            let at = self.skip_indentation(self.at);
-            match self.bytes.get(at)? {
-                b'\n' => self.at = at + 1,
-                b'#' => self.at = (self.line_end(at) + 1).min(self.bytes.len()),
+            let offset = self.skip_indentation(self.at);
+            match self.bytes.get(offset)? {
+                b'\n' => self.at = offset + 1,
+                b'#' => self.at = (self.line_end(offset) + 1).min(self.bytes.len()),
                 _ => {
-                    let column = at - self.at;
-                    self.at = at;
+                    let column = offset - self.at;
+                    self.at = offset;
                     return Some(column);
                 }
             }
@@ -101,10 +101,14 @@ impl<'s> FastParser<'s> {
     }
 
     /// Whether a line has nothing but a comment from an offset on.
-    pub(super) fn is_end(&self, at: usize) -> bool {
-        match self.bytes.get(at) {
+    pub(super) fn is_end(&self, offset: usize) -> bool {
+        match self.bytes.get(offset) {
             None | Some(b'\n') => true,
-            Some(b'#') => is_blank(at.checked_sub(1).and_then(|at| self.bytes.get(at))),
+            Some(b'#') => is_blank(
+                offset
+                    .checked_sub(1)
+                    .and_then(|offset| self.bytes.get(offset)),
+            ),
             Some(_) => false,
         }
     }
@@ -112,21 +116,21 @@ impl<'s> FastParser<'s> {
     /// Moves to the next line. Only a comment may remain on this one.
     #[inline]
     pub(super) fn end_line(&mut self, from: usize) -> Result<(), FallbackReason> {
-        let at = self.skip_spaces(from);
-        if !self.is_end(at) {
-            return Err("something behind a value");
+        let offset = self.skip_spaces(from);
+        if !self.is_end(offset) {
+            return Err("text after a value");
         }
-        let end = if self.bytes.get(at) == Some(&b'\n') {
-            at
+        let end = if self.bytes.get(offset) == Some(&b'\n') {
+            offset
         } else {
-            self.line_end(at)
+            self.line_end(offset)
         };
         self.at = (end + 1).min(self.bytes.len());
         Ok(())
     }
 
-    fn is_dash(&self, at: usize) -> bool {
-        self.bytes.get(at) == Some(&b'-') && is_blank(self.bytes.get(at + 1))
+    fn is_dash(&self, offset: usize) -> bool {
+        self.bytes.get(offset) == Some(&b'-') && is_blank(self.bytes.get(offset + 1))
     }
 
     /// Completes a pending value that turned out to be empty.
@@ -135,8 +139,8 @@ impl<'s> FastParser<'s> {
             ExpectedNode::Nothing => Ok(()),
             ExpectedNode::Item => Err("a dash without anything"),
             ExpectedNode::Value(_) if self.anchor.is_some() => Err("an anchor without a value"),
-            ExpectedNode::Value(at) => {
-                self.push_scalar(Cow::Borrowed(""), Style::Plain, at, at);
+            ExpectedNode::Value(offset) => {
+                self.push_scalar(Cow::Borrowed(""), Style::Plain, offset, offset);
                 Ok(())
             }
         }
@@ -144,14 +148,14 @@ impl<'s> FastParser<'s> {
 
     /// Parses a line: a new entry, or the pending value of the previous line.
     fn line(&mut self, column: usize) -> Result<(), FallbackReason> {
-        let at = self.at;
-        let dash = self.is_dash(at);
+        let offset = self.at;
+        let dash = self.is_dash(offset);
         loop {
             let Some(frame) = self.frames.last() else {
                 if !self.tree.is_empty() {
-                    return Err("something behind the document");
+                    return Err("text after the document");
                 }
-                self.open(dash, at, column)?;
+                self.open(dash, offset, column)?;
                 break;
             };
             let sequence = frame.sequence;
@@ -161,9 +165,9 @@ impl<'s> FastParser<'s> {
                 }
                 self.owed = ExpectedNode::Nothing;
                 if !dash {
-                    return self.item(at, column);
+                    return self.item(offset, column);
                 }
-                self.open(true, at, column)?;
+                self.open(true, offset, column)?;
                 break;
             }
             if column == frame.column && sequence == dash {
@@ -176,55 +180,55 @@ impl<'s> FastParser<'s> {
                     return Err("a list among keys");
                 }
                 self.owed = ExpectedNode::Nothing;
-                self.open(true, at, column)?;
+                self.open(true, offset, column)?;
                 break;
             }
             self.settle()?;
             self.close(None);
         }
         if dash {
-            return self.dashes(at, column);
+            return self.dashes(offset, column);
         }
-        let (text, style, end, colon) = self.scalar(at)?;
+        let (text, style, end, colon) = self.scalar(offset)?;
         let colon = colon.ok_or("a line without a key")?;
-        self.pair(text, style, at, end, colon)
+        self.pair(text, style, offset, end, colon)
     }
 
     /// Parses one or more dashes and the item that follows.
     fn dashes(&mut self, dash: usize, column: usize) -> Result<(), FallbackReason> {
-        let (line, mut at) = (dash - column, dash);
+        let (line, mut offset) = (dash - column, dash);
         loop {
-            at = self.skip_spaces(at + 1);
-            if self.is_end(at) {
+            offset = self.skip_spaces(offset + 1);
+            if self.is_end(offset) {
                 self.owed = ExpectedNode::Item;
-                return self.end_line(at);
+                return self.end_line(offset);
             }
-            if !self.is_dash(at) {
-                return self.item(at, at - line);
+            if !self.is_dash(offset) {
+                return self.item(offset, offset - line);
             }
-            self.open(true, at, at - line)?;
+            self.open(true, offset, offset - line)?;
         }
     }
 
     /// Reads the node after a dash, or on a line of its own after a key or a dash.
-    fn item(&mut self, at: usize, column: usize) -> Result<(), FallbackReason> {
-        match self.bytes.get(at) {
+    fn item(&mut self, offset: usize, column: usize) -> Result<(), FallbackReason> {
+        match self.bytes.get(offset) {
             Some(b'&') => {
-                let at = self.named(at)?;
-                if self.is_end(at) {
+                let offset = self.named(offset)?;
+                if self.is_end(offset) {
                     self.owed = ExpectedNode::Item;
-                    return self.end_line(at);
+                    return self.end_line(offset);
                 }
-                self.node(at)
+                self.node(offset)
             }
-            Some(b'[' | b'{' | b'|' | b'>' | b'*') => self.node(at),
+            Some(b'[' | b'{' | b'|' | b'>' | b'*') => self.node(offset),
             _ => {
-                let (text, style, end, colon) = self.scalar(at)?;
+                let (text, style, end, colon) = self.scalar(offset)?;
                 if let Some(colon) = colon {
-                    self.open(false, at, column)?;
-                    self.pair(text, style, at, end, colon)
+                    self.open(false, offset, column)?;
+                    self.pair(text, style, offset, end, colon)
                 } else {
-                    self.last_scalar(text, style, at, end)
+                    self.last_scalar(text, style, offset, end)
                 }
             }
         }
@@ -244,53 +248,53 @@ impl<'s> FastParser<'s> {
             return Err("a long key");
         }
         self.push_scalar(key, style, start, end);
-        let mut at = self.skip_spaces(colon + 1);
-        if self.bytes.get(at) == Some(&b'&') {
-            at = self.named(at)?;
+        let mut offset = self.skip_spaces(colon + 1);
+        if self.bytes.get(offset) == Some(&b'&') {
+            offset = self.named(offset)?;
         }
-        if self.is_end(at) {
+        if self.is_end(offset) {
             self.owed = ExpectedNode::Value(colon + 1);
-            return self.end_line(at);
+            return self.end_line(offset);
         }
-        self.node(at)
+        self.node(offset)
     }
 
     /// Reads an anchor; returns the beginning of its node.
-    fn named(&mut self, at: usize) -> Result<usize, FallbackReason> {
-        let (name, end) = self.name(at)?;
+    fn named(&mut self, offset: usize) -> Result<usize, FallbackReason> {
+        let (name, end) = self.name(offset)?;
         if self.anchor.is_some() {
             return Err("two anchors");
         }
         self.anchor = Some(Anchor {
             name: name.to_owned(),
-            span: Span::new(at, end),
+            span: Span::new(offset, end),
         });
         Ok(self.skip_spaces(end))
     }
 
     /// The name of an anchor or an alias.
-    fn name(&self, at: usize) -> Result<(&'s str, usize), FallbackReason> {
-        let rest = self.rest(at + 1);
-        let known = |byte: &&u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
-        let length = rest.iter().take_while(known).count();
+    fn name(&self, offset: usize) -> Result<(&'s str, usize), FallbackReason> {
+        let rest = self.rest(offset + 1);
+        let is_name_byte = |byte: &&u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+        let length = rest.iter().take_while(is_name_byte).count();
         if length == 0 || !is_blank(rest.get(length)) {
             return Err("an unusual anchor");
         }
-        let end = at + 1 + length;
-        Ok((self.text.get(at + 1..end).unwrap_or_default(), end))
+        let end = offset + 1 + length;
+        Ok((self.text.get(offset + 1..end).unwrap_or_default(), end))
     }
 
     /// A value that begins on the line of its key or dash, and is not a block collection.
-    fn node(&mut self, at: usize) -> Result<(), FallbackReason> {
+    fn node(&mut self, offset: usize) -> Result<(), FallbackReason> {
         let column = self.frames.last().map_or(0, |frame| frame.column);
-        match self.bytes.get(at) {
+        match self.bytes.get(offset) {
             Some(b'[' | b'{') => {
-                let end = self.flow(at, column)?;
+                let end = self.flow(offset, column)?;
                 self.end_line(end)
             }
-            Some(b'|' | b'>') => self.block_scalar(at, column),
+            Some(b'|' | b'>') => self.block_scalar(offset, column),
             Some(b'*') => {
-                let (name, end) = self.name(at)?;
+                let (name, end) = self.name(offset)?;
                 if self.anchor.is_some() {
                     return Err("an anchor before an alias");
                 }
@@ -299,16 +303,16 @@ impl<'s> FastParser<'s> {
                     return Err("an alias inside its anchor");
                 }
                 self.aliases = true;
-                let id = self.tree.push_alias(Some(target), Span::new(at, end));
+                let id = self.tree.push_alias(Some(target), Span::new(offset, end));
                 self.push(id);
                 self.end_line(end)
             }
             _ => {
-                let (text, style, end, colon) = self.scalar(at)?;
+                let (text, style, end, colon) = self.scalar(offset)?;
                 if colon.is_some() {
-                    return Err("a key behind a key");
+                    return Err("a key after a key");
                 }
-                self.last_scalar(text, style, at, end)
+                self.last_scalar(text, style, offset, end)
             }
         }
     }

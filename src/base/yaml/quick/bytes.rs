@@ -21,10 +21,10 @@ const fn is_usual(byte: u8) -> bool {
     (byte >= b' ' && byte < 0x7f) || byte == b'\n'
 }
 
-/// Checks the first `first` bytes individually. A character may extend beyond them.
-fn check_individually(bytes: &[u8], first: usize) -> Result<(), FallbackReason> {
-    for (at, byte) in bytes.iter().enumerate().take(first) {
-        let next = bytes.get(at + 1..).unwrap_or_default();
+/// Checks the first `count` bytes individually. A character may extend beyond them.
+fn check_individually(bytes: &[u8], count: usize) -> Result<(), FallbackReason> {
+    for (offset, byte) in bytes.iter().enumerate().take(count) {
+        let next = bytes.get(offset + 1..).unwrap_or_default();
         match (byte, next) {
             (b'\t', _) => return Err("a tab"),
             (b'\r', [b'\n', ..]) => {}

@@ -11,39 +11,39 @@ impl<'s> FastParser<'s> {
     /// `column`.
     pub(super) fn flow(&mut self, start: usize, column: usize) -> Result<usize, FallbackReason> {
         let outside = self.frames.len();
-        let mut at = self.open_bracket(start, column)?;
+        let mut offset = self.open_bracket(start, column)?;
         loop {
             // An entry, or the end of the collection.
-            at = self.to_token(at, column)?;
-            match self.bytes.get(at) {
-                Some(b']' | b'}') => at = self.close_bracket(at)?,
+            offset = self.to_token(offset, column)?;
+            match self.bytes.get(offset) {
+                Some(b']' | b'}') => offset = self.close_bracket(offset)?,
                 Some(b'[' | b'{') if self.in_sequence() => {
-                    at = self.open_bracket(at, column)?;
+                    offset = self.open_bracket(offset, column)?;
                     continue;
                 }
-                _ if self.in_sequence() => at = self.flow_value(at)?,
+                _ if self.in_sequence() => offset = self.flow_value(offset)?,
                 _ => {
-                    at = self.flow_key(at)?;
-                    if matches!(self.bytes.get(at), Some(b'[' | b'{')) {
-                        at = self.open_bracket(at, column)?;
+                    offset = self.flow_key(offset)?;
+                    if matches!(self.bytes.get(offset), Some(b'[' | b'{')) {
+                        offset = self.open_bracket(offset, column)?;
                         continue;
                     }
-                    at = self.flow_value(at)?;
+                    offset = self.flow_value(offset)?;
                 }
             }
             // The end of an entry.
             loop {
                 if self.frames.len() == outside {
-                    return Ok(at);
+                    return Ok(offset);
                 }
-                at = self.to_token(at, column)?;
-                match self.bytes.get(at) {
+                offset = self.to_token(offset, column)?;
+                match self.bytes.get(offset) {
                     Some(b',') => break,
-                    Some(b']' | b'}') => at = self.close_bracket(at)?,
-                    _ => return Err("something behind an entry in brackets"),
+                    Some(b']' | b'}') => offset = self.close_bracket(offset)?,
+                    _ => return Err("text after an entry in brackets"),
                 }
             }
-            at += 1;
+            offset += 1;
         }
     }
 
@@ -51,79 +51,85 @@ impl<'s> FastParser<'s> {
         self.frames.last().is_some_and(|frame| frame.sequence)
     }
 
-    fn open_bracket(&mut self, at: usize, column: usize) -> Result<usize, FallbackReason> {
-        self.open(self.bytes.get(at) == Some(&b'['), at, column)?;
-        Ok(at + 1)
+    fn open_bracket(&mut self, offset: usize, column: usize) -> Result<usize, FallbackReason> {
+        self.open(self.bytes.get(offset) == Some(&b'['), offset, column)?;
+        Ok(offset + 1)
     }
 
-    fn close_bracket(&mut self, at: usize) -> Result<usize, FallbackReason> {
-        if self.in_sequence() != (self.bytes.get(at) == Some(&b']')) {
-            return Err("brackets that do not fit");
+    fn close_bracket(&mut self, offset: usize) -> Result<usize, FallbackReason> {
+        if self.in_sequence() != (self.bytes.get(offset) == Some(&b']')) {
+            return Err("mismatched brackets");
         }
-        self.close(Some(at + 1));
-        Ok(at + 1)
+        self.close(Some(offset + 1));
+        Ok(offset + 1)
     }
 
     /// The next token, maybe on another line.
     fn to_token(&self, from: usize, column: usize) -> Result<usize, FallbackReason> {
-        let mut at = self.skip_spaces(from);
+        let mut offset = self.skip_spaces(from);
         loop {
-            match self.bytes.get(at) {
+            match self.bytes.get(offset) {
                 None => return Err("open brackets"),
-                Some(b'#') if !is_blank(at.checked_sub(1).and_then(|at| self.bytes.get(at))) => {
+                Some(b'#')
+                    if !is_blank(
+                        offset
+                            .checked_sub(1)
+                            .and_then(|offset| self.bytes.get(offset)),
+                    ) =>
+                {
                     return Err("a comment without a blank");
                 }
                 Some(b'#') => {
-                    at += memchr::memchr(b'\n', self.rest(at)).ok_or("open brackets")?;
+                    offset += memchr::memchr(b'\n', self.rest(offset)).ok_or("open brackets")?;
                 }
                 Some(b'\n') => {
-                    let line = at + 1;
-                    at = self.skip_spaces(line);
-                    let empty = matches!(self.bytes.get(at), Some(b'\n' | b'#'));
-                    if !empty && at - line <= column {
+                    let line = offset + 1;
+                    offset = self.skip_spaces(line);
+                    let empty = matches!(self.bytes.get(offset), Some(b'\n' | b'#'));
+                    if !empty && offset - line <= column {
                         return Err("brackets over lines without indentation");
                     }
                 }
-                Some(_) => return Ok(at),
+                Some(_) => return Ok(offset),
             }
         }
     }
 
     /// Reads a key; returns the beginning of its value.
-    fn flow_key(&mut self, at: usize) -> Result<usize, FallbackReason> {
-        let (text, style, end, colon) = self.flow_scalar(at)?;
+    fn flow_key(&mut self, offset: usize) -> Result<usize, FallbackReason> {
+        let (text, style, end, colon) = self.flow_scalar(offset)?;
         let colon = colon.ok_or("a key without a value in brackets")?;
-        if end - at > LONGEST_KEY {
+        if end - offset > LONGEST_KEY {
             return Err("a long key");
         }
-        self.push_scalar(text, style, at, end);
+        self.push_scalar(text, style, offset, end);
         Ok(self.skip_spaces(colon + 1))
     }
 
-    fn flow_value(&mut self, at: usize) -> Result<usize, FallbackReason> {
-        let (text, style, end, colon) = self.flow_scalar(at)?;
+    fn flow_value(&mut self, offset: usize) -> Result<usize, FallbackReason> {
+        let (text, style, end, colon) = self.flow_scalar(offset)?;
         if colon.is_some() {
             return Err("a pair in a list");
         }
-        self.value_scalar(text, style, at, end)?;
+        self.value_scalar(text, style, offset, end)?;
         Ok(end)
     }
 
-    fn flow_scalar(&self, at: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
-        if let Some(scalar) = self.quoted(at)? {
+    fn flow_scalar(&self, offset: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
+        if let Some(scalar) = self.quoted(offset)? {
             return Ok(scalar);
         }
-        let usual = |byte: &u8| {
+        let can_start = |byte: &u8| {
             byte.is_ascii_alphanumeric() || *byte >= 0x80 || matches!(byte, b'.' | b'_' | b'/')
         };
-        let first = match self.bytes.get(at) {
-            Some(b'-' | b'+') => self.bytes.get(at + 1),
+        let first = match self.bytes.get(offset) {
+            Some(b'-' | b'+') => self.bytes.get(offset + 1),
             first => first,
         };
-        if !first.is_some_and(usual) {
+        if !first.is_some_and(can_start) {
             return Err("an indicator in brackets");
         }
-        let mut stop = at + 1;
+        let mut stop = offset + 1;
         let mut colon = None;
         while let Some(byte) = self.bytes.get(stop) {
             match byte {
@@ -143,7 +149,7 @@ impl<'s> FastParser<'s> {
                 _ => stop += 1,
             }
         }
-        let (text, end) = self.trimmed(at, stop);
+        let (text, end) = self.trimmed(offset, stop);
         Ok((Cow::Borrowed(text), Style::Plain, end, colon))
     }
 }

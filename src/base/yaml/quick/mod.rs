@@ -65,7 +65,7 @@ struct FastParser<'s> {
 /// Parses one chunk, or returns the reason for falling back.
 pub(super) fn read(text: &str, chunk: Span) -> Result<YamlDocument<'_>, FallbackReason> {
     bytes::check_characters(&text.as_bytes()[chunk.range()])?;
-    let mut reader = FastParser {
+    let mut parser = FastParser {
         text,
         bytes: &text.as_bytes()[..chunk.end as usize],
         at: chunk.start as usize,
@@ -79,8 +79,8 @@ pub(super) fn read(text: &str, chunk: Span) -> Result<YamlDocument<'_>, Fallback
         merging: Vec::new(),
         aliases: false,
     };
-    reader.blocks()?;
-    Ok(reader.finish(chunk))
+    parser.blocks()?;
+    Ok(parser.finish(chunk))
 }
 
 impl<'s> FastParser<'s> {

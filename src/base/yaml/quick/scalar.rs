@@ -22,39 +22,43 @@ impl<'s> FastParser<'s> {
 
     /// Parses a scalar in block context.
     #[inline(always)]
-    pub(super) fn scalar(&self, at: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
-        if !self.bytes.get(at).is_some_and(u8::is_ascii_alphanumeric) {
-            if let Some(scalar) = self.quoted(at)? {
+    pub(super) fn scalar(&self, offset: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
+        if !self
+            .bytes
+            .get(offset)
+            .is_some_and(u8::is_ascii_alphanumeric)
+        {
+            if let Some(scalar) = self.quoted(offset)? {
                 return Ok(scalar);
             }
-            self.check_start(at)?;
+            self.check_start(offset)?;
         }
-        let (text, end, colon) = self.plain(at);
+        let (text, end, colon) = self.plain(offset);
         Ok((Cow::Borrowed(text), Style::Plain, end, colon))
     }
 
     /// Parses one line of a plain scalar.
     #[inline(always)]
-    fn plain(&self, at: usize) -> (&'s str, usize, Option<usize>) {
-        let mut stop = at;
+    fn plain(&self, offset: usize) -> (&'s str, usize, Option<usize>) {
+        let mut stop = offset;
         let mut colon = None;
         loop {
-            let Some(found) = find_any(*b"\n:#", self.rest(stop)) else {
+            let Some(length) = find_any(*b"\n:#", self.rest(stop)) else {
                 stop = self.bytes.len().max(stop);
                 break;
             };
-            stop += found;
+            stop += length;
             match self.bytes.get(stop) {
                 Some(b':') if is_blank(self.bytes.get(stop + 1)) => {
                     colon = Some(stop);
                     break;
                 }
-                Some(b'#') if stop > at && self.bytes.get(stop - 1) == Some(&b' ') => break,
+                Some(b'#') if stop > offset && self.bytes.get(stop - 1) == Some(&b' ') => break,
                 Some(b':' | b'#') => stop += 1,
                 _ => break,
             }
         }
-        let (text, end) = self.trimmed(at, stop);
+        let (text, end) = self.trimmed(offset, stop);
         (text, end, colon)
     }
 
@@ -70,7 +74,7 @@ impl<'s> FastParser<'s> {
     ) -> Result<(), FallbackReason> {
         let column = self.frames.last().map_or(0, |frame| frame.column);
         while let Some((next, blank_lines)) = self.more(style, end, column) {
-            let (more, stop, colon) = self.plain(next);
+            let (continuation, stop, colon) = self.plain(next);
             if colon.is_some() {
                 return Err("a key over several lines");
             }
@@ -79,7 +83,7 @@ impl<'s> FastParser<'s> {
                 text.push(' ');
             }
             text.extend(std::iter::repeat_n('\n', blank_lines));
-            text.push_str(more);
+            text.push_str(continuation);
             end = stop;
         }
         self.value_scalar(text, style, start, end)?;
@@ -99,22 +103,22 @@ impl<'s> FastParser<'s> {
             line = next + 1;
             next = self.skip_spaces(line);
         }
-        let goes_on = next - line > column && !matches!(self.bytes.get(next), None | Some(b'#'));
-        goes_on.then_some((next, blank_lines))
+        let continues = next - line > column && !matches!(self.bytes.get(next), None | Some(b'#'));
+        continues.then_some((next, blank_lines))
     }
 
     /// A plain scalar without trailing spaces.
-    pub(super) fn trimmed(&self, at: usize, mut end: usize) -> (&'s str, usize) {
-        while end > at && matches!(self.bytes.get(end - 1), Some(b' ' | b'\r')) {
+    pub(super) fn trimmed(&self, offset: usize, mut end: usize) -> (&'s str, usize) {
+        while end > offset && matches!(self.bytes.get(end - 1), Some(b' ' | b'\r')) {
             end -= 1;
         }
-        (self.slice(at, end), end)
+        (self.slice(offset, end), end)
     }
 
     /// Checks that a plain scalar can start here.
-    fn check_start(&self, at: usize) -> Result<(), FallbackReason> {
-        match self.bytes.get(at) {
-            Some(b'-') if !is_blank(self.bytes.get(at + 1)) => Ok(()),
+    fn check_start(&self, offset: usize) -> Result<(), FallbackReason> {
+        match self.bytes.get(offset) {
+            Some(b'-') if !is_blank(self.bytes.get(offset + 1)) => Ok(()),
             None
             | Some(
                 b'-' | b'?' | b':' | b',' | b'[' | b']' | b'{' | b'}' | b'#' | b'&' | b'*' | b'!'
@@ -144,10 +148,13 @@ impl<'s> FastParser<'s> {
     }
 
     /// Parses a single-line quoted scalar, if one starts here.
-    pub(super) fn quoted(&self, at: usize) -> Result<Option<ScannedScalar<'s>>, FallbackReason> {
-        let ((text, end), style) = match self.bytes.get(at) {
-            Some(b'"') => (self.double(at + 1)?, Style::DoubleQuoted),
-            Some(b'\'') => (self.single(at + 1)?, Style::SingleQuoted),
+    pub(super) fn quoted(
+        &self,
+        offset: usize,
+    ) -> Result<Option<ScannedScalar<'s>>, FallbackReason> {
+        let ((text, end), style) = match self.bytes.get(offset) {
+            Some(b'"') => (self.double(offset + 1)?, Style::DoubleQuoted),
+            Some(b'\'') => (self.single(offset + 1)?, Style::SingleQuoted),
             _ => return Ok(None),
         };
         let is_key = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
@@ -157,9 +164,9 @@ impl<'s> FastParser<'s> {
     fn double(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
         let (mut text, mut from) = (Cow::Borrowed(""), start);
         loop {
-            let found =
+            let length =
                 memchr::memchr3(b'"', b'\\', b'\n', self.rest(from)).ok_or("open quotes")?;
-            let stop = from + found;
+            let stop = from + length;
             append(&mut text, self.slice(from, stop));
             match self.bytes.get(stop) {
                 Some(b'"') => return Ok((text, stop + 1)),
@@ -183,8 +190,8 @@ impl<'s> FastParser<'s> {
     fn single(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
         let (mut text, mut from) = (Cow::Borrowed(""), start);
         loop {
-            let found = memchr::memchr2(b'\'', b'\n', self.rest(from)).ok_or("open quotes")?;
-            let stop = from + found;
+            let length = memchr::memchr2(b'\'', b'\n', self.rest(from)).ok_or("open quotes")?;
+            let stop = from + length;
             append(&mut text, self.slice(from, stop));
             match (self.bytes.get(stop), self.bytes.get(stop + 1)) {
                 (Some(b'\''), Some(b'\'')) => {
