@@ -24,6 +24,10 @@ pub fn is_rejection(finding: &Finding) -> bool {
         )
 }
 
+pub(super) fn find_rejection(findings: &[Finding]) -> Option<&Finding> {
+    findings.iter().find(|finding| is_rejection(finding))
+}
+
 /// Whether a finding describes the change, or says what could not be checked.
 fn describes_change(finding: &Finding, operation: Operation) -> bool {
     match rules::role(finding.rule) {
@@ -51,13 +55,13 @@ pub(super) fn admit(
         .iter()
         .zip(requests)
         .filter(|(_, request)| request.previous.is_some());
-    let mut known = KnownPairing::default();
-    known.stored.extend(
+    let mut pairing = KnownPairing::default();
+    pairing.stored.extend(
         updated
             .zip(&stored.items)
             .map(|((new, _), old)| (new.object_id(), old.object_id())),
     );
-    let pairs = StoredObjects::known(&input, &stored, &known);
+    let pairs = StoredObjects::known(&input, &stored, &pairing);
     let snapshot = Snapshot::new(&input, context, sources, &settings.provider_rules)
         .with_preview(settings.preview);
 

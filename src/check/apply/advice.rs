@@ -1,6 +1,6 @@
 //! Works out how a change can be made to apply, by trying alternatives on copies of the store.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
@@ -10,7 +10,9 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::check::apply::admission::is_rejection;
-use crate::check::apply::object::{ApplyRequest, MergedRequest, StoredObject, object_name};
+use crate::check::apply::object::{
+    ApplyRequest, MergedRequest, ObjectName, StoredObject, object_name,
+};
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::request::merge_request;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
@@ -43,12 +45,9 @@ fn set_help(findings: &mut [Finding], help: &str) {
 /// Finds objects that are rejected only because their profile is, and profiles that in turn are
 /// rejected only because of those objects.
 pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
-    let kinds = ObjectKind::ALL.map(|kind| {
-        results
-            .iter()
-            .any(|result| result.is_rejected() && result.request.kind() == kind)
-    });
-    if kinds.iter().filter(|is_rejected| **is_rejected).count() < 2 {
+    let rejected = results.iter().filter(|result| result.is_rejected());
+    let kinds: BTreeSet<_> = rejected.map(|result| result.request.kind()).collect();
+    if kinds.len() < 2 {
         return;
     }
     let (mut with_profiles, mut with_dependents) = (store.clone(), store.clone());
@@ -107,22 +106,18 @@ pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], bef
                 .rev()
                 .map(|old| ((old.rule, &old.field, &old.message), old.place))
                 .collect();
-            for finding in result
-                .findings
-                .iter_mut()
-                .filter(|finding| is_rejection(finding))
-            {
+            for finding in &mut result.findings {
                 let key = (finding.rule, &finding.field, &finding.message);
-                let old_place = old_places.get(&key).copied();
-                finding.related.extend(old_place.map(|place| {
-                    Label {
+                if is_rejection(finding)
+                    && let Some(&place) = old_places.get(&key)
+                {
+                    let text = "the previous revision already has this error. It blocks every \
+                                update of the object, even if the rule is ignored";
+                    finding.related.push(Label {
                         place,
-                        text:
-                            "the previous revision already has this error. It blocks every update \
-                           of the object, even if the rule is ignored"
-                                .to_owned(),
-                    }
-                }));
+                        text: text.to_owned(),
+                    });
+                }
             }
         }
     }
@@ -156,7 +151,7 @@ pub(super) fn explain_profile_restrictions<'a>(
 fn created_profiles<'a>(
     results: &[AppliedObject<'a>],
     before: &Store<'a>,
-) -> HashSet<(&'static str, &'a str, &'a str)> {
+) -> HashSet<ObjectName<'a>> {
     let requests = results.iter().map(|result| result.request);
     requests
         .filter(|request| request.kind() != ObjectKind::Shoot && before.get(request.id).is_none())
@@ -298,11 +293,7 @@ pub(super) fn report_order<'a>(
     steps.retain(|step| !step.is_empty());
     let created = created_profiles(results, before);
     let depends_on_earlier_step = |batch: &[ApplyRequest<'a>]| {
-        let needs_creation = |request: &&ApplyRequest<'a>| {
-            request
-                .referenced_profile()
-                .is_some_and(|name| created.contains(&name))
-        };
+        let needs_creation = |request: &&ApplyRequest<'a>| request.refers_to_any(&created);
         batch.iter().find(needs_creation).copied().or_else(|| {
             let mut responses = batch.iter().zip(before.dry_run(batch));
             responses

@@ -48,7 +48,7 @@ pub(super) fn assume_stored_shoots<'a>(
             let provider_type = *field_at(new.cursor(), "spec.provider.type").string();
             let provider = store.settings.provider_rules.of(provider_type);
             let mut overlay = stored.overlay_copy();
-            let mut found = Vec::new();
+            let mut new_findings = Vec::new();
             for (dependency, span) in
                 assume_stored_values(&mut overlay, [old.cursor(), new.cursor()], provider)
             {
@@ -58,22 +58,27 @@ pub(super) fn assume_stored_shoots<'a>(
                             && field.is_default(new.cursor(), field.value_in(new.cursor())) =>
                     {
                         let range = field.value_in(new.cursor()).string();
-                        assumed_default::report(new, field, *range, &mut found);
+                        assumed_default::report(new, field, *range, &mut new_findings);
                     }
                     StoredDependency::AdoptedValue(field)
                         if field.contradicts_default([old.cursor(), new.cursor()]) =>
                     {
-                        populated_field::report_replacement(new, field, &mut found);
+                        populated_field::report_replacement(new, field, &mut new_findings);
                     }
-                    _ => unknown_stored_state::report_dependency(new, dependency, span, &mut found),
+                    _ => unknown_stored_state::report_dependency(
+                        new,
+                        dependency,
+                        span,
+                        &mut new_findings,
+                    ),
                 }
             }
-            populated_field::report_failure_tolerance(old, new, &mut found);
+            populated_field::report_failure_tolerance(old, new, &mut new_findings);
             if stored.overlay.as_deref() != Some(&overlay) {
                 stored.overlay = Some(Arc::new(overlay));
             }
-            if !found.is_empty() {
-                findings.insert(request.id, found);
+            if !new_findings.is_empty() {
+                findings.insert(request.id, new_findings);
             }
         }
         store.set(request.id, Some(stored));
@@ -87,11 +92,11 @@ pub(super) fn add_findings(
     mut findings: HashMap<usize, Vec<Finding>>,
 ) {
     for result in results {
-        let found = findings.remove(&result.request.id).unwrap_or_default();
-        if found.iter().any(is_rejection) {
+        let new_findings = findings.remove(&result.request.id).unwrap_or_default();
+        if new_findings.iter().any(is_rejection) {
             result.status = ApplyStatus::Rejected;
         }
-        result.findings.extend(found);
+        result.findings.extend(new_findings);
     }
 }
 
@@ -118,9 +123,8 @@ pub(super) fn apply_without_guessing<'a>(
         }
     };
     let assumed = apply(before);
-    let is_rejected_profile = |result: &AppliedObject<'a>| {
-        result.is_rejected() && result.request.kind() != ObjectKind::Shoot
-    };
+    let is_rejected_profile =
+        |result: &AppliedObject<'a>| result.is_rejected() && !result.is_shoot();
     if !assumed.results.iter().any(is_rejected_profile)
         || before
             .iter()

@@ -9,67 +9,74 @@ use crate::analysis::resolution::effective_profile::{
     SHOOT_RELEVANT_FIELDS, first_unreadable_field,
 };
 use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::uses::in_use::has_full_versions;
 use crate::base::config::Settings;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
-use crate::base::source::Sources;
-use crate::check::apply::object::{MergedRequest, StoredObject};
+use crate::check::apply::object::{MaterializedObjects, MergedRequest, StoredObject};
+use crate::check::apply::store::Store;
+use crate::check::lint;
 use crate::gardener::apply::{
     FieldOverlay, add_profile_defaults, add_shoot_defaults, remove_dropped_versions,
 };
 use crate::gardener::merge::{DroppedVersions, PreviousState};
 use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog, ShootRequest};
 
-/// Defaults each request. Objects that `already_exist` keep their expired versions.
-pub(super) fn default_objects<'a>(
-    requests: &[MergedRequest<'a>],
-    profiles: &Landscape<'_>,
-    already_exist: bool,
-    sources: &Sources,
-    settings: &Settings,
-) -> Vec<StoredObject<'a>> {
-    let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
-    let snapshot = Snapshot::new(&input, profiles, sources, &settings.provider_rules);
-    let matchers = snapshot.referred().matchers(settings.preview);
-    let catalogs = crate::check::lint::offers(&matchers, settings.now);
-    let mut overlays: HashSet<Arc<FieldOverlay>> = HashSet::new();
-    let mut defaulted = Vec::with_capacity(requests.len());
-    for (request, item) in requests.iter().zip(&input.items) {
-        let mut overlay = request.object.overlay_copy();
-        if item.body.profile().is_some() {
-            let previous = request.previous.as_ref().map(|content| content.item());
-            default_profile(
-                &mut overlay,
-                item,
-                previous.as_ref(),
-                already_exist,
-                settings,
-            );
-        } else if let Some(catalog) =
-            readable_profile(&snapshot, item).and_then(|index| catalogs.get(&index))
-        {
-            let (sent, profile) = (
-                Shoot::read(item.cursor()),
-                ProfileAvailability::Offer(catalog),
-            );
-            let stored = match &request.previous {
-                Some(previous) if needs_previous(&sent) => {
-                    default_update(&sent, &Shoot::read(previous.cursor()), catalog, settings)
-                }
-                _ => shoot::default_shoot(&sent, profile).shoot,
-            };
-            add_shoot_defaults(&mut overlay, &sent, &stored, catalog);
+impl<'a> Store<'a> {
+    /// Defaults each request. Objects that `already_exist` keep their expired versions.
+    pub(super) fn with_defaults(
+        &self,
+        requests: &[MergedRequest<'a>],
+        already_exist: bool,
+    ) -> Vec<StoredObject<'a>> {
+        let is_shoot = |request: &MergedRequest<'a>| request.object.kind() == ObjectKind::Shoot;
+        let profiles = if requests.iter().any(is_shoot) {
+            self.profiles()
+        } else {
+            MaterializedObjects::default()
+        };
+        let (profiles, settings) = (profiles.landscape(), self.settings);
+        let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
+        let snapshot = Snapshot::new(&input, &profiles, self.sources, &settings.provider_rules);
+        let matchers = snapshot.referred().matchers(settings.preview);
+        let catalogs = lint::offers(&matchers, settings.now);
+        let mut overlays: HashSet<Arc<FieldOverlay>> = HashSet::new();
+        let mut defaulted = Vec::with_capacity(requests.len());
+        for (request, item) in requests.iter().zip(&input.items) {
+            let mut overlay = request.object.overlay_copy();
+            if item.body.profile().is_some() {
+                let previous = request.previous.as_ref().map(|content| content.item());
+                default_profile(
+                    &mut overlay,
+                    item,
+                    previous.as_ref(),
+                    already_exist,
+                    settings,
+                );
+            } else if let Some(catalog) =
+                readable_profile(&snapshot, item).and_then(|index| catalogs.get(&index))
+            {
+                let sent = Shoot::read(item.cursor());
+                let stored = match &request.previous {
+                    Some(previous) if needs_previous(&sent) => {
+                        default_update(&sent, &Shoot::read(previous.cursor()), catalog, settings)
+                    }
+                    _ => shoot::default_shoot(&sent, ProfileAvailability::Offer(catalog)).shoot,
+                };
+                add_shoot_defaults(&mut overlay, &sent, &stored, catalog);
+            }
+            let overlay = overlays.get(&overlay).cloned().unwrap_or_else(|| {
+                let overlay = Arc::new(overlay);
+                overlays.insert(Arc::clone(&overlay));
+                overlay
+            });
+            defaulted.push(StoredObject {
+                overlay: Some(overlay),
+                ..request.object.clone()
+            });
         }
-        let overlay = overlays.get(&overlay).cloned().unwrap_or_else(|| {
-            let overlay = Arc::new(overlay);
-            overlays.insert(Arc::clone(&overlay));
-            overlay
-        });
-        defaulted.push(StoredObject {
-            overlay: Some(overlay),
-            ..request.object.clone()
-        });
+        defaulted
     }
-    defaulted
 }
 
 /// The index of a Shoot's profile, provided that it is unambiguous and both can be read.
@@ -90,7 +97,7 @@ pub(super) fn readable_profile<'a>(
 
 /// Whether an update is defaulted differently from a create, which is much cheaper to compute.
 fn needs_previous(shoot: &Shoot<'_>) -> bool {
-    shoot.cloud_profile_name.is_some() || !crate::analysis::uses::in_use::has_full_versions(shoot)
+    shoot.cloud_profile_name.is_some() || !has_full_versions(shoot)
 }
 
 fn default_update<'a>(

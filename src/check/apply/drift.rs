@@ -6,7 +6,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
-use crate::check::apply::admission::is_rejection;
+use crate::check::apply::admission::find_rejection;
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::store::{ApplyStatus, Store};
 use crate::check::rules::change::{implicit_update, rejected_on_reapply, version_drift};
@@ -23,10 +23,7 @@ pub(super) fn report_version_changes<'a>(
     before: &Store<'a>,
     after: &Store<'a>,
 ) {
-    for result in results
-        .iter_mut()
-        .filter(|result| result.request.kind() == ObjectKind::Shoot)
-    {
+    for result in results.iter_mut().filter(|result| result.is_shoot()) {
         let (id, manifest) = (result.request.id, result.request.manifest);
         let export = before.export(id);
         let Some((old, new)) = before.get(id).zip(after.get(id)) else {
@@ -95,10 +92,7 @@ pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before:
             stored.base.object.meta.uid().is_none() && stored.base.is_decoded()
         }) && result.request.manifest.is_decoded()
             && before.export(id).is_none();
-        if result.request.kind() == ObjectKind::Shoot
-            && result.status == ApplyStatus::Stored
-            && is_assumed
-        {
+        if result.is_shoot() && result.status == ApplyStatus::Stored && is_assumed {
             ids.push(id);
             shoots.insert(id, result);
         }
@@ -140,7 +134,7 @@ pub(super) fn reapply_shoots<'a>(
         .any(|result| result.pass > 1 && !result.is_rejected());
     let shoots: Vec<_> = results
         .iter_mut()
-        .filter(|result| result.request.kind() == ObjectKind::Shoot && !result.is_rejected())
+        .filter(|result| result.is_shoot() && !result.is_rejected())
         .filter(|result| {
             let shoot = result.request.manifest.cursor();
             result.status == ApplyStatus::Stored
@@ -151,11 +145,7 @@ pub(super) fn reapply_shoots<'a>(
     let requests: Vec<_> = shoots.iter().map(|result| result.request).collect();
     let mut next = store.clone();
     for (result, response) in shoots.into_iter().zip(next.apply(&requests)) {
-        if let Some(rejection) = response
-            .findings
-            .iter()
-            .find(|finding| is_rejection(finding))
-        {
+        if let Some(rejection) = find_rejection(&response.findings) {
             rejected_on_reapply::report(result.request.manifest, rejection, &mut result.findings);
         }
     }
@@ -167,7 +157,7 @@ pub(super) fn reapply_shoots<'a>(
 pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
     let profiles = results
         .iter_mut()
-        .filter(|result| result.is_rejected() && result.request.kind() != ObjectKind::Shoot);
+        .filter(|result| result.is_rejected() && !result.is_shoot());
     let mut labels: HashMap<Place, Vec<&mut String>> = HashMap::new();
     for label in profiles
         .flat_map(|result| &mut result.findings)

@@ -6,7 +6,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
-use crate::check::apply::admission::is_rejection;
+use crate::check::apply::admission::{find_rejection, is_rejection};
 use crate::check::apply::object::{ApplyRequest, object_name};
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
@@ -27,16 +27,9 @@ pub(super) fn require_dry_run<'a>(results: &mut [AppliedObject<'a>], before: &St
     let help = dry_run_order::describe_split(&split_change(before.clone(), requests));
     for (result, response) in changed.into_iter().zip(responses) {
         if is_failure(&response) {
-            let rejection = response
-                .findings
-                .iter()
-                .find(|finding| is_rejection(finding));
-            dry_run_order::report(
-                result.request.manifest,
-                rejection,
-                &help,
-                &mut result.findings,
-            );
+            let (manifest, rejection) =
+                (result.request.manifest, find_rejection(&response.findings));
+            dry_run_order::report(manifest, rejection, &help, &mut result.findings);
             result.status = ApplyStatus::Rejected;
         }
     }
@@ -59,15 +52,13 @@ fn dry_run_all<'a>(store: &Store<'a>, requests: &[ApplyRequest<'a>]) -> Vec<Appl
         .flat_map(|kind| kind.chunks(BATCH_SIZE));
     let responses = batches.flat_map(|batch| store.dry_run(batch)).zip(requests);
     responses
-        .map(
-            |((response, _), request)| match request.referenced_profile() {
-                Some(profile) if uncreated.contains(&profile) => ApplyResponse {
-                    status: ApplyStatus::Rejected,
-                    findings: Vec::new(),
-                },
-                _ => response,
-            },
-        )
+        .map(|((mut response, _), request)| {
+            if request.refers_to_any(&uncreated) {
+                response.status = ApplyStatus::Rejected;
+                response.findings.clear();
+            }
+            response
+        })
         .collect()
 }
 

@@ -1,5 +1,6 @@
 //! The representation of a stored object: a manifest plus the fields that the API server changed.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
@@ -47,6 +48,11 @@ impl<'a> ApplyRequest<'a> {
             ""
         };
         Some((kind.as_str(), namespace, name))
+    }
+
+    pub(super) fn refers_to_any(&self, profiles: &HashSet<ObjectName<'a>>) -> bool {
+        self.referenced_profile()
+            .is_some_and(|name| profiles.contains(&name))
     }
 }
 

@@ -29,6 +29,10 @@ impl AppliedObject<'_> {
     pub fn is_rejected(&self) -> bool {
         self.status == ApplyStatus::Rejected
     }
+
+    pub(super) fn is_shoot(&self) -> bool {
+        self.request.kind() == ObjectKind::Shoot
+    }
 }
 
 impl<'a> Store<'a> {
@@ -75,12 +79,7 @@ impl<'a> Store<'a> {
         let pending: Vec<_> = results
             .iter_mut()
             .filter(|result| result.is_rejected() && result.request.kind() == kind)
-            .filter(|result| {
-                result
-                    .request
-                    .referenced_profile()
-                    .is_none_or(|name| !uncreated.contains(&name))
-            })
+            .filter(|result| !result.request.refers_to_any(&uncreated))
             .collect();
         let requests: Vec<_> = pending.iter().map(|result| result.request).collect();
         let mut has_stored = false;

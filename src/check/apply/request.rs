@@ -13,7 +13,7 @@ use crate::check::rules::change::unknown_stored_state::report_dependency;
 use crate::check::rules::change::{assumed_default, field_conflict, populated_field};
 use crate::gardener::apply::{
     FieldOverlay, LAST_APPLIED, POPULATED_FIELDS, Populator, ShootVersions, StoredDependency,
-    field_at, is_exported, retained_fields,
+    VersionField, field_at, is_exported, retained_fields,
 };
 
 /// Merges a manifest into the stored object. Also returns the field ownership conflicts.
@@ -38,15 +38,10 @@ pub(super) fn merge_request<'a>(
         let documents = yaml::read(annotation);
         let annotated = documents
             .first()
-            .filter(|document| mode == ApplyMode::Client && document.readable());
+            .filter(|document| mode == ApplyMode::Client && document.readable())
+            .map(|document| &document.tree);
         let last_applied = annotated
-            .and_then(|document| {
-                Some(Cursor::new(
-                    &document.tree,
-                    annotation,
-                    document.tree.root()?,
-                ))
-            })
+            .and_then(|tree| Some(Cursor::new(tree, annotation, tree.root()?)))
             .or_else(|| stored.last_applied.map(DecodedObject::cursor));
         let mut overlay = retained_fields(previous.cursor(), last_applied, manifest.cursor(), mode);
         if mode.is_server_side() && !stored.foreign_fields.is_empty() {
@@ -157,7 +152,5 @@ pub(super) fn foreign_fields<'a>(
                     applied.is_complete() && *applied.version != *field.version
                 })
     });
-    foreign
-        .map(crate::gardener::apply::VersionField::managed_path)
-        .collect()
+    foreign.map(VersionField::managed_path).collect()
 }

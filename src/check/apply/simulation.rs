@@ -66,23 +66,14 @@ impl<'a> Simulation<'a> {
 
     /// The given objects as they were stored before the change.
     pub(crate) fn stored(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
-        let stored = requests
-            .iter()
-            .filter_map(|request| self.before.get(request.id));
-        MaterializedObjects(
-            stored
-                .map(|object| {
-                    let origin = object
-                        .last_applied
-                        .map_or(object.home, |manifest| manifest.home);
-                    StoredObject {
-                        home: origin,
-                        ..object.clone()
-                    }
-                    .base_content()
-                })
-                .collect(),
-        )
+        let load = |request: &ApplyRequest<'a>| {
+            let mut object = self.before.get(request.id)?.clone();
+            if let Some(manifest) = object.last_applied {
+                object.home = manifest.home;
+            }
+            Some(object.base_content())
+        };
+        MaterializedObjects(requests.iter().filter_map(load).collect())
     }
 
     /// The given manifests, merged into their stored objects.

@@ -13,7 +13,6 @@ use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::check::apply::admission::{admit, is_rejection};
-use crate::check::apply::defaulting::default_objects;
 use crate::check::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
 use crate::check::apply::request::merge_request;
 use crate::check::rules::change::{exported_metadata, repeated_merge_key};
@@ -179,28 +178,6 @@ impl<'a> Store<'a> {
         MaterializedObjects(profiles.map(|(_, object)| object.content()).collect())
     }
 
-    pub(super) fn with_defaults(
-        &self,
-        requests: &[MergedRequest<'a>],
-        already_exist: bool,
-    ) -> Vec<StoredObject<'a>> {
-        let has_shoots = requests
-            .iter()
-            .any(|request| request.object.kind() == ObjectKind::Shoot);
-        let profiles = if has_shoots {
-            self.profiles()
-        } else {
-            MaterializedObjects::default()
-        };
-        default_objects(
-            requests,
-            &profiles.landscape(),
-            already_exist,
-            self.sources,
-            self.settings,
-        )
-    }
-
     /// Validates each request against all other stored objects.
     pub(super) fn validate(&self, requests: &[&MergedRequest<'a>]) -> Vec<Vec<Finding>> {
         let mut findings = vec![Vec::new(); requests.len()];
@@ -221,14 +198,14 @@ impl<'a> Store<'a> {
                 operation,
                 ..self.settings.clone()
             };
-            for (position, found) in positions.into_iter().zip(admit(
+            for (position, new_findings) in positions.into_iter().zip(admit(
                 &group,
                 &context,
                 &self.projects,
                 self.sources,
                 &settings,
             )) {
-                findings[position] = found;
+                findings[position] = new_findings;
             }
         }
         findings
@@ -250,11 +227,11 @@ impl<'a> Store<'a> {
         for batch in ids.chunks(BATCH_SIZE) {
             let requests: Vec<_> = batch.iter().map(request).collect();
             let stored: Vec<_> = requests.iter().flatten().collect();
-            let mut found = self.validate(&stored).into_iter();
+            let mut new_findings = self.validate(&stored).into_iter();
             findings.extend(requests.iter().map(|request| {
                 request
                     .as_ref()
-                    .and_then(|_| found.next())
+                    .and_then(|_| new_findings.next())
                     .unwrap_or_default()
             }));
         }

@@ -49,7 +49,7 @@ impl<'a> UpdateConflicts<'a> {
             &settings.provider_rules,
         );
         let stored_profile = |profile: &'a DecodedObject<'a>| pairs.of(profile).unwrap_or(profile);
-        let (mut by_place, mut pinned_pools) = (BTreeMap::new(), BTreeMap::new());
+        let (mut conflicts_by_profile, mut pinned_pools) = (BTreeMap::new(), BTreeMap::new());
         let mut possible_users = Vec::new();
         for uses in snapshot
             .uses_as_written()
@@ -79,27 +79,27 @@ impl<'a> UpdateConflicts<'a> {
                 ));
             }
             if !conflicts.is_empty() {
-                by_place.insert(uses.item.object_id(), (old, conflicts));
+                conflicts_by_profile.insert(uses.item.object_id(), (old, conflicts));
             }
         }
         // Every candidate of an ambiguous reference yields the same entry.
         possible_users
             .dedup_by(|a, b| (a.place, &a.what, &a.profile) == (b.place, &b.what, &b.profile));
-        let ties = snapshot.ties();
-        if !ties.all.is_empty() {
-            keep_certain(&mut by_place, ties);
-            keep_certain(&mut pinned_pools, ties);
+        let ambiguities = snapshot.ties();
+        if !ambiguities.all.is_empty() {
+            keep_certain(&mut conflicts_by_profile, ambiguities);
+            keep_certain(&mut pinned_pools, ambiguities);
         }
         Self {
-            by_place,
+            by_place: conflicts_by_profile,
             pinned_pools,
             possible_users,
         }
     }
 
     pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
-        let [conflicts, pools] =
-            [&self.by_place, &self.pinned_pools].map(|all| all.get(&item.object_id()));
+        let [conflicts, pools] = [&self.by_place, &self.pinned_pools]
+            .map(|by_profile| by_profile.get(&item.object_id()));
         let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {
             return;
         };
@@ -122,27 +122,37 @@ type ConflictsByProfile<'a> =
     BTreeMap<ObjectId<'a>, (&'a DecodedObject<'a>, Vec<UsageConflict<'a>>)>;
 
 /// Keeps a conflict with an ambiguous reference only if it occurs with every candidate profile.
-fn keep_certain<'a>(by_place: &mut ConflictsByProfile<'a>, ties: &ProfileAmbiguities<'a>) {
-    let loses = |profile: &'a DecodedObject<'a>, conflict: &UsageConflict<'a>| {
-        let found = by_place.get(&profile.object_id()).map(|(_, found)| found);
-        let is_it = |other: &UsageConflict<'a>| {
+fn keep_certain<'a>(
+    conflicts_by_profile: &mut ConflictsByProfile<'a>,
+    ambiguities: &ProfileAmbiguities<'a>,
+) {
+    let has_conflict = |profile: &'a DecodedObject<'a>, conflict: &UsageConflict<'a>| {
+        let conflicts = conflicts_by_profile
+            .get(&profile.object_id())
+            .map(|(_, conflicts)| conflicts);
+        let is_same = |other: &UsageConflict<'a>| {
             other.what == conflict.what && other.user.is_same_object(conflict.user)
         };
-        found.is_some_and(|found| found.iter().any(is_it))
+        conflicts.is_some_and(|conflicts| conflicts.iter().any(is_same))
     };
-    let is_open = |conflict: &UsageConflict<'a>| {
-        let tie = ties.for_user(conflict.user);
-        tie.is_some_and(|tie| !tie.profiles.iter().all(|profile| loses(profile, conflict)))
+    let is_uncertain = |conflict: &UsageConflict<'a>| {
+        let ambiguity = ambiguities.for_user(conflict.user);
+        ambiguity.is_some_and(|ambiguity| {
+            !ambiguity
+                .profiles
+                .iter()
+                .all(|profile| has_conflict(profile, conflict))
+        })
     };
-    let open: Vec<Vec<bool>> = by_place
+    let uncertain: Vec<Vec<bool>> = conflicts_by_profile
         .values()
-        .map(|(_, found)| found.iter().map(is_open).collect())
+        .map(|(_, conflicts)| conflicts.iter().map(is_uncertain).collect())
         .collect();
-    for ((_, found), open) in by_place.values_mut().zip(open) {
-        let mut open = open.into_iter();
-        found.retain(|_| !open.next().unwrap_or_default());
+    for ((_, conflicts), uncertain) in conflicts_by_profile.values_mut().zip(uncertain) {
+        let mut uncertain = uncertain.into_iter();
+        conflicts.retain(|_| !uncertain.next().unwrap_or_default());
     }
-    by_place.retain(|_, (_, found)| !found.is_empty());
+    conflicts_by_profile.retain(|_, (_, conflicts)| !conflicts.is_empty());
 }
 
 fn find_possible_users<'a>(
@@ -183,7 +193,7 @@ fn find_possible_users<'a>(
         .filter_map(|reason| {
             Some(UnreadableUser {
                 place: match &reason {
-                    Uncertainty::AmbiguousProfile(tie) => tie.users.first()?.name_at(),
+                    Uncertainty::AmbiguousProfile(ambiguity) => ambiguity.users.first()?.name_at(),
                     _ => reason.place()?,
                 },
                 what: describe_uncertainty(&reason, snapshot.sources),

@@ -26,8 +26,8 @@ pub(super) fn report_ambiguous_updates(
             continue;
         };
         // So might an unreadable field.
-        let mut all = group.old.iter().chain(&group.new);
-        if all.any(|item| !item.unread.is_empty()) {
+        let mut objects = group.old.iter().chain(&group.new);
+        if objects.any(|item| !item.unread.is_empty()) {
             continue;
         }
         for rule in rules::all() {
@@ -62,23 +62,19 @@ pub(super) fn find_unreadable_users<'a>(
     pairs: &StoredObjects<'a>,
 ) -> Vec<UnreadableUser> {
     let landscape = snapshot.input;
-    let changes = |item: &&'a DecodedObject<'a>| {
+    let find_change = |item: &'a DecodedObject<'a>| {
         item.body.profile()?;
         let required = RequiredFields::for_change(pairs.of(item)?, item);
-        (!required.is_empty()).then_some((*item, required))
+        (!required.is_empty()).then_some((item, required))
     };
-    let shrinking: Vec<(&DecodedObject<'_>, RequiredFields)> = landscape
-        .items
-        .iter()
-        .filter_map(|item| changes(&item))
-        .collect();
+    let shrinking: Vec<_> = landscape.items.iter().filter_map(find_change).collect();
     let Some((first, _)) = shrinking.first() else {
         return Vec::new();
     };
-    let mut found = Vec::new();
+    let mut users = Vec::new();
     for (profile, required) in &shrinking {
         for (user, path) in snapshot.unreadable_users(profile, required) {
-            found.push(UnreadableUser {
+            users.push(UnreadableUser {
                 place: required_fields::field_location(user, &path),
                 what: format!(
                     "cannot determine {} of {}",
@@ -99,15 +95,12 @@ pub(super) fn find_unreadable_users<'a>(
             .into_iter()
             .filter(Uncertainty::hides_objects),
     );
-    found.extend(
-        problems
-            .iter()
-            .filter_map(Uncertainty::place)
-            .map(|place| UnreadableUser {
-                place,
-                what: "the document is unreadable".to_owned(),
-                profile: messages::describe_object(first),
-            }),
-    );
-    found
+    for place in problems.iter().filter_map(Uncertainty::place) {
+        users.push(UnreadableUser {
+            place,
+            what: "the document is unreadable".to_owned(),
+            profile: messages::describe_object(first),
+        });
+    }
+    users
 }

@@ -20,26 +20,25 @@ pub fn check_syntax<'f>(
     sources: &Sources,
     files: impl Iterator<Item = &'f ParsedFile<'f>>,
 ) -> Vec<Finding> {
-    let mut found = Vec::new();
-    files.for_each(|file| run_document_rules(file, &mut found));
-    postprocess::sort_findings(&mut found, sources);
-    found
+    let mut findings = Vec::new();
+    files.for_each(|file| run_document_rules(file, &mut findings));
+    postprocess::sort_findings(&mut findings, sources);
+    findings
 }
 
 /// Checks documents whose `apiVersion` or `kind` is not recognised.
 #[must_use]
 pub fn check_unknown_kinds<'f>(files: impl Iterator<Item = &'f ParsedFile<'f>>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     let files: Vec<&ParsedFile<'_>> = files.collect();
-    let templates: BTreeSet<(FileId, usize)> =
-        files.iter().copied().flat_map(broken_templates).collect();
+    let templates = find_broken_templates(files.iter().copied());
     let landscape = Landscape::with_preview(files, Preview::default());
     for other in &landscape.others {
         if !templates.contains(&(other.file, other.document.index)) {
-            run_other_kind_rules(other, &mut found);
+            run_other_kind_rules(other, &mut findings);
         }
     }
-    found
+    findings
 }
 
 /// Checks only syntax and decoding, for commands other than `lint`.
@@ -60,8 +59,8 @@ impl<'a> DecodingCheck<'_, 'a> {
     #[must_use]
     pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
-        let mut found = check_syntax(sources, files());
-        let templates: BTreeSet<(FileId, usize)> = files().flat_map(broken_templates).collect();
+        let mut findings = check_syntax(sources, files());
+        let templates = find_broken_templates(files());
         let is_checked = |file: FileId, document: &YamlDocument<'_>| {
             only(file) && !templates.contains(&(file, document.index))
         };
@@ -72,35 +71,35 @@ impl<'a> DecodingCheck<'_, 'a> {
                 .chain(&landscape.lists)
                 .filter(|other| is_checked(other.file, other.document))
             {
-                run_other_kind_rules(other, &mut found);
+                run_other_kind_rules(other, &mut findings);
             }
             for item in landscape
                 .items
                 .iter()
                 .filter(|item| is_checked(item.file, item.document))
             {
-                self.object(item, sources, &mut found);
+                self.object(item, sources, &mut findings);
             }
         }
-        found.retain(|finding| {
+        findings.retain(|finding| {
             finding.origin == Origin::Decode
                 || (finding.origin == Origin::Input && finding.severity == Severity::Error)
         });
-        postprocess::sort_findings(&mut found, sources);
-        found
+        postprocess::sort_findings(&mut findings, sources);
+        findings
     }
 
     fn object(&self, item: &'a DecodedObject<'a>, sources: &Sources, out: &mut Vec<Finding>) {
-        let before = out.len();
+        let mut findings = Vec::new();
         // The provider determines how `providerConfig` is decoded and what its type is called.
-        let provided = if item.shape.is_empty() {
+        let extension = if item.shape.is_empty() {
             None
         } else {
             self.parents.provided(item, sources)
         };
-        let part = provided
+        let part = extension
             .as_ref()
-            .and_then(|provided| provided.decoded(item));
+            .and_then(|extension| extension.decoded(item));
         let view = ObjectView {
             item,
             old: None,
@@ -112,15 +111,11 @@ impl<'a> DecodingCheck<'_, 'a> {
             .filter(|rule| rule.origin == Origin::Decode && rule.applies(item.document.incomplete))
         {
             if let RuleCheck::Object(check) = rule.check {
-                check(&view, &mut rule.reporter_of(item, out));
+                check(&view, &mut rule.reporter_of(item, &mut findings));
             }
         }
-        let object_findings = out.split_off(before);
-        out.extend(
-            object_findings
-                .into_iter()
-                .filter(|finding| !is_in_provider_config(finding, item)),
-        );
+        findings.retain(|finding| !is_in_provider_config(finding, item));
+        out.append(&mut findings);
     }
 }
 
@@ -186,11 +181,15 @@ pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Find
     }
 }
 
-pub(super) fn broken_templates<'f>(
-    file: &'f ParsedFile<'_>,
-) -> impl Iterator<Item = (FileId, usize)> + 'f {
-    file.documents
-        .iter()
-        .filter(|document| file.is_broken_template(document))
-        .map(|document| (file.file, document.index))
+/// The file and document index of each unrendered template that cannot be parsed.
+pub(super) fn find_broken_templates<'f>(
+    files: impl Iterator<Item = &'f ParsedFile<'f>>,
+) -> BTreeSet<(FileId, usize)> {
+    let templates = files.flat_map(|file| {
+        file.documents
+            .iter()
+            .filter(|document| file.is_broken_template(document))
+            .map(|document| (file.file, document.index))
+    });
+    templates.collect()
 }

@@ -29,7 +29,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::duplicate_keys;
 use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
 use crate::analysis::landscape::rejected_fields::RejectedFields;
-use crate::analysis::landscape::unreadable_fields as hidden;
+use crate::analysis::landscape::unreadable_fields::ALL_UNREADABLE;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::analysis::resolution::parents::ParentIndex;
@@ -45,7 +45,9 @@ use crate::base::source::{FileId, Sources, Span};
 use crate::base::threads;
 use crate::base::yaml::YamlDocument;
 use crate::check::lint::conflicts::UpdateConflicts;
-use crate::check::lint::decoding::{broken_templates, run_document_rules, run_other_kind_rules};
+use crate::check::lint::decoding::{
+    find_broken_templates, run_document_rules, run_other_kind_rules,
+};
 use crate::check::lint::patched_fields::ShootPatches;
 use crate::check::lint::unreadable::UnreadableParts;
 use crate::check::rules::{
@@ -84,10 +86,10 @@ pub(crate) fn lint_snapshot<'a>(
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
     settings: &Settings,
-    watch: &mut dyn FnMut(usize, usize),
+    progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
     let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
-    let mut checked = check_snapshot(snapshot, stored, pairs, &projects, settings, watch);
+    let mut checked = check_snapshot(snapshot, stored, pairs, &projects, settings, progress);
     let is_stored = |finding: &Finding| snapshot.sources.get(finding.place.file).is_stored();
     checked.findings.retain(|finding| !is_stored(finding));
     summarize(checked, snapshot, stored, pairs, settings)
@@ -110,12 +112,10 @@ fn check_snapshot<'a>(
     pairs: &StoredObjects<'a>,
     projects: &ProjectNames<'_>,
     settings: &Settings,
-    watch: &mut dyn FnMut(usize, usize),
+    progress: &mut dyn FnMut(usize, usize),
 ) -> BatchResult {
     let (landscape, context, sources) = (snapshot.input, snapshot.context, snapshot.sources);
-    let files = landscape.files();
-    let templates: BTreeSet<(FileId, usize)> =
-        files.iter().copied().flat_map(broken_templates).collect();
+    let templates = find_broken_templates(landscape.files().iter().copied());
     let is_rendered =
         |file: FileId, document: &YamlDocument<'_>| !templates.contains(&(file, document.index));
     let mut findings = lint_documents(landscape, is_rendered, settings);
@@ -127,10 +127,6 @@ fn check_snapshot<'a>(
 
     let referred = snapshot.referred_including(&stored.items);
     let matchers = referred.matchers(settings.preview);
-    let hides = UnreadableInputs {
-        others: landscape.hides_profiles() || context.hides_profiles(),
-        stored: stored.hides_objects,
-    };
     let run = LintContext {
         sources,
         parents: snapshot.parents(),
@@ -139,14 +135,14 @@ fn check_snapshot<'a>(
         shoots: shoot::ShootLintContext {
             ties: snapshot.ties(),
             referred: &referred,
-            offers: &shoot::offers(&matchers, settings.now),
+            catalogs: &shoot::offers(&matchers, settings.now),
             maintenance: &shoot::maintenance(&matchers, settings.now),
-            artifacts: &shoot::artifacts(&referred),
+            image_lookups: &shoot::artifacts(&referred),
             projects,
-            hidden: hides.others,
+            hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
         },
         patches: &ShootPatches::new(&landscape.patches),
-        hides,
+        hides_stored: stored.hides_objects,
         settings,
     };
     let mut items = landscape.all();
@@ -164,7 +160,7 @@ fn check_snapshot<'a>(
             }
             out
         },
-        watch,
+        progress,
     );
     let mut partial = Vec::from_iter(templates);
     partial.extend(partly_checked_documents(landscape));
@@ -189,19 +185,8 @@ fn summarize<'a>(
     pairs: &StoredObjects<'a>,
     settings: &Settings,
 ) -> LintOutcome {
-    let mut partial = BTreeSet::new();
-    partial.extend(checked.partial);
-    let read = postprocess::LintedFiles {
-        sources: snapshot.sources,
-        landscape: snapshot.input,
-        files: snapshot.input.files(),
-        context: snapshot.context,
-        context_files: snapshot.context.files(),
-        old_files: stored.files(),
-        provider_rules: &settings.provider_rules,
-        partial: &partial,
-    };
-    let mut outcome = postprocess::finish(read, checked.findings, settings);
+    let partial = BTreeSet::from_iter(checked.partial);
+    let mut outcome = postprocess::finish(snapshot, stored, &partial, checked.findings, settings);
     outcome.unread_users = cross_object::find_unreadable_users(snapshot, pairs);
     outcome.unread_users.extend(checked.possible_users);
     outcome.ambiguous = pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
@@ -260,14 +245,6 @@ struct BatchResult {
     possible_users: Vec<UnreadableUser>,
 }
 
-/// Which sets of files may contain objects that could not be read.
-#[derive(Clone, Copy)]
-struct UnreadableInputs {
-    /// The input and its context.
-    others: bool,
-    stored: bool,
-}
-
 /// The data shared by all objects in a lint run.
 #[derive(Clone, Copy)]
 struct LintContext<'a> {
@@ -277,7 +254,8 @@ struct LintContext<'a> {
     references: &'a UpdateConflicts<'a>,
     shoots: shoot::ShootLintContext<'a>,
     patches: &'a ShootPatches<'a>,
-    hides: UnreadableInputs,
+    /// Whether an unreadable document may contain a stored object.
+    hides_stored: bool,
     settings: &'a Settings,
 }
 
@@ -290,14 +268,14 @@ fn lint_patch(item: &DecodedObject<'_>, settings: &Settings, out: &mut Vec<Findi
         apply_mode: ApplyMode::default(),
         settings,
     };
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for rule in rules::all().filter(|rule| rule.applies(true)) {
         if let RuleCheck::Object(check) = rule.check {
-            check(&view, &mut rule.reporter_of(item, &mut found));
+            check(&view, &mut rule.reporter_of(item, &mut findings));
         }
     }
-    drop_follow_up_errors(&mut found, item, &item.refused);
-    out.append(&mut found);
+    drop_follow_up_errors(&mut findings, item, &item.refused);
+    out.append(&mut findings);
 }
 
 /// Lints one object. Returns `false` if a rejection or missing information cut validation short.
@@ -309,15 +287,15 @@ fn lint_object<'a>(
 ) -> bool {
     let settings = run.settings;
     let mut is_complete = true;
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     let parent = match &item.body {
         ObjectSpec::NamespacedCloudProfile(child) => run.parents.find(item, child, run.sources),
         ObjectSpec::CloudProfile(_) | ObjectSpec::Shoot(_) => None,
     };
-    let provided = run.parents.provided(item, run.sources);
-    let part = provided
+    let extension = run.parents.provided(item, run.sources);
+    let part = extension
         .as_ref()
-        .and_then(|provided| provided.decoded(item));
+        .and_then(|extension| extension.decoded(item));
     let view = ObjectView {
         item,
         old,
@@ -325,24 +303,25 @@ fn lint_object<'a>(
         apply_mode: run.sources.deployment().apply_mode,
         settings,
     };
-    let rejected = run_object_rules(item, &view, run, &mut found);
-    let unread = extension::unreadable_profile_fields(item, provided.as_ref());
-    let unread_parent = parent.map(|found| found.parent.unread());
+    let rejected = run_object_rules(item, &view, run, &mut findings);
+    let unread = extension::unreadable_profile_fields(item, extension.as_ref());
+    let unread_parent = parent.map(|matched| matched.parent.unread());
     let stored = old.map(|old| &old.unread);
-    let mut gaps = UnreadableParts {
+    let mut unreadable = UnreadableParts {
         own: &unread,
         parent: unread_parent.as_ref(),
         stored,
         refused: &rejected,
         item,
     };
-    if old.is_none() && run.hides.stored {
-        gaps.stored = Some(&hidden::ALL_UNREADABLE);
+    if old.is_none() && run.hides_stored {
+        unreadable.stored = Some(&ALL_UNREADABLE);
     }
     // The parent is unknown if it is ambiguous or may be in an unreadable document.
-    let is_open = parent.is_none() && run.hides.others || run.shoots.ties.for_user(item).is_some();
-    if is_open && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
-        gaps.parent = Some(&hidden::ALL_UNREADABLE);
+    let is_parent_unknown =
+        parent.is_none() && run.shoots.hides_profiles || run.shoots.ties.for_user(item).is_some();
+    if is_parent_unknown && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
+        unreadable.parent = Some(&ALL_UNREADABLE);
     }
     let mut profile_findings = Vec::new();
     match &item.body {
@@ -352,47 +331,55 @@ fn lint_object<'a>(
                 ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,
             });
             profile_findings =
-                lint_cloud_profile(item, written, provided.as_ref(), old, gaps, settings);
+                lint_cloud_profile(item, written, extension.as_ref(), old, unreadable, settings);
         }
         ObjectSpec::NamespacedCloudProfile(child) => {
             let validated = namespaced::validate_child(
                 item,
                 child,
-                provided.as_ref(),
+                extension.as_ref(),
                 old,
                 (parent, run.parents),
                 settings,
             );
             is_complete = parent.is_some() && validated.stage.is_none();
-            let texts = [Some(item), parent.map(|found| found.parent.item)];
-            found.append(&mut validated.deduplicated(texts));
+            let texts = [Some(item), parent.map(|matched| matched.parent.item)];
+            findings.append(&mut validated.deduplicated(texts));
         }
         ObjectSpec::Shoot(_) => {
             if let Some(written) = item.shoot() {
                 is_complete = run.shoots.knows(item, &written);
                 let input = (run.sources.deployment(), &rejected);
-                shoot::lint_shoot(item, &written, old, run.shoots, settings, input, &mut found);
+                shoot::lint_shoot(
+                    item,
+                    &written,
+                    old,
+                    run.shoots,
+                    settings,
+                    input,
+                    &mut findings,
+                );
             }
         }
     }
-    drop_follow_up_errors(&mut found, item, &rejected);
-    gaps.retain_certain(&mut found);
+    drop_follow_up_errors(&mut findings, item, &rejected);
+    unreadable.retain_certain(&mut findings);
     // Computed once, because it scans all decoding problems.
-    let decoding_stage = provided
+    let decoding_stage = extension
         .as_ref()
-        .and_then(|provided| provided.stage_of_decoding(item, false));
-    for finding in found
+        .and_then(|extension| extension.stage_of_decoding(item, false));
+    for finding in findings
         .iter_mut()
         .filter(|finding| decoding::is_in_provider_config(finding, item))
     {
         finding.origin = Origin::Provider;
         finding.stage = decoding_stage;
     }
-    found.append(&mut profile_findings);
+    findings.append(&mut profile_findings);
 
-    rules::change::repeated_merge_key::report(item, view.apply_mode, &mut found);
-    stages::defer_later_stages(found, out);
-    is_complete && gaps.is_empty()
+    rules::change::repeated_merge_key::report(item, view.apply_mode, &mut findings);
+    stages::defer_later_stages(findings, out);
+    is_complete && unreadable.is_empty()
 }
 
 /// Runs the rules that apply to every kind, and returns the fields that could not be decoded.
@@ -400,7 +387,7 @@ fn run_object_rules<'a>(
     item: &'a DecodedObject<'a>,
     view: &ObjectView<'_>,
     run: LintContext<'a>,
-    found: &mut Vec<Finding>,
+    findings: &mut Vec<Finding>,
 ) -> RejectedFields {
     let (incomplete, part) = (item.document.incomplete, view.part);
     let used = ProfileUsageView {
@@ -410,16 +397,16 @@ fn run_object_rules<'a>(
         previous_release: run.sources.deployment().previous_release,
     };
     for rule in OBJECT_RULES.iter().filter(|rule| rule.applies(incomplete)) {
-        let mut reporter = rule.reporter_of(item, found);
+        let mut reporter = rule.reporter_of(item, findings);
         match rule.check {
             RuleCheck::Object(check) => check(view, &mut reporter),
             RuleCheck::Used(check) => check(&used, &mut reporter),
             _ => {}
         }
     }
-    run.references.report(item, found);
+    run.references.report(item, findings);
     // Do not also report a misspelled field as missing.
-    let misspelled = found
+    let misspelled = findings
         .iter()
         .filter_map(|finding| finding.meant.as_ref())
         .map(|path| relative_path(path, item));
@@ -440,22 +427,25 @@ fn run_object_rules<'a>(
 fn lint_cloud_profile<'a>(
     item: &'a DecodedObject<'a>,
     written: &CloudProfile<'a>,
-    provided: Option<&ProfileExtension<'a>>,
+    extension: Option<&ProfileExtension<'a>>,
     old: Option<StoredProfile<'_>>,
-    gaps: UnreadableParts<'_>,
+    unreadable: UnreadableParts<'_>,
     settings: &Settings,
 ) -> Vec<Finding> {
     let mut profile = written.clone();
-    if let Some(provided) = provided {
-        provided.mutate(&mut profile);
+    if let Some(extension) = extension {
+        extension.mutate(&mut profile);
     }
-    let overwrites = provided
-        .is_some_and(|provided| provided.provider.derive.is_some() && !provided.in_deletion)
+    let overwrites = extension
+        .is_some_and(|extension| extension.provider.derive.is_some() && !extension.in_deletion)
         && !profile.machine_capabilities.is_empty();
     let mutated = overwrites.then(|| profile.clone());
     let lacking_flavors =
         Vocabulary::new(&profile.machine_capabilities).lacking(&profile.machine_images);
-    let (mut rejected, mut unread) = (Cow::Borrowed(gaps.refused), Cow::Borrowed(gaps.own));
+    let (mut rejected, mut unread) = (
+        Cow::Borrowed(unreadable.refused),
+        Cow::Borrowed(unreadable.own),
+    );
     effective::default(&mut profile);
     if settings.operation == Operation::Create {
         let dropped = DroppedVersions::on_create(&profile, settings.now);
@@ -486,14 +476,14 @@ fn lint_cloud_profile<'a>(
         part,
         settings,
     };
-    let rewriting = provided.map(|provided| {
+    let rewriting = extension.map(|extension| {
         let changed = mutated.as_ref().map(|mutated| (written, mutated));
-        provider::describe_rewrite(provided, item, changed)
+        provider::describe_rewrite(extension, item, changed)
     });
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
         let mut reporter = rule
-            .reporter_of(item, &mut found)
+            .reporter_of(item, &mut findings)
             .rewritten(rewriting.as_ref());
         match (&rule.check, old) {
             (
@@ -508,44 +498,39 @@ fn lint_cloud_profile<'a>(
             _ => {}
         }
     }
-    if let Some(provided) = provided {
-        if settings.preview.worker_capabilities {
-            // Extensions also receive the worker capability definitions.
+    if let Some(extension) = extension {
+        // Extensions also receive the worker capability definitions.
+        let core = settings.preview.worker_capabilities.then(|| {
             let mut core = profile.clone();
             worker::add_to(&mut core);
-            let vocabulary = Vocabulary::new(&core.machine_capabilities);
-            let view = ProfileView {
-                profile: &core,
-                vocabulary: &vocabulary,
-                ..view
-            };
-            found.append(&mut provider::validate_profile_config(
-                &view,
-                provided,
-                mutated.as_ref(),
-            ));
-        } else {
-            found.append(&mut provider::validate_profile_config(
-                &view,
-                provided,
-                mutated.as_ref(),
-            ));
-        }
+            core
+        });
+        let extended = (core.as_ref()).map(|core| Vocabulary::new(&core.machine_capabilities));
+        let view = ProfileView {
+            profile: core.as_ref().unwrap_or(&profile),
+            vocabulary: extended.as_ref().unwrap_or(vocabulary),
+            ..view
+        };
+        findings.extend(provider::validate_profile_config(
+            &view,
+            extension,
+            mutated.as_ref(),
+        ));
     }
-    drop_follow_up_errors(&mut found, item, rejected);
+    drop_follow_up_errors(&mut findings, item, rejected);
     UnreadableParts {
         own: &unread,
-        ..gaps
+        ..unreadable
     }
-    .retain_certain(&mut found);
-    found
+    .retain_certain(&mut findings);
+    findings
 }
 
 /// Drops follow-up errors of values that strict decoding rejects, such as "missing" for a list that
 /// was read as an empty string. A mistyped scalar is read as intended, so only findings on its own
 /// path are dropped.
 fn drop_follow_up_errors(
-    found: &mut Vec<Finding>,
+    findings: &mut Vec<Finding>,
     item: &DecodedObject<'_>,
     rejected: &RejectedFields,
 ) {
@@ -570,7 +555,7 @@ fn drop_follow_up_errors(
             || covers(&finding.field)
             || finding.needs.iter().any(covers)
     };
-    found.retain(|finding| {
+    findings.retain(|finding| {
         finding.origin == Origin::Decode
             || !follows(finding)
             || unreadable::is_about_presence(finding, item)

@@ -51,9 +51,9 @@ pub struct ChildFindings {
 
 impl ChildFindings {
     /// Combines the stages and drops findings that recur after merging. If the object alone is
-    /// invalid, admission errors are marked as deferred. `texts` is `[object, parent]`.
+    /// invalid, admission errors are marked as deferred. `objects` is `[object, parent]`.
     #[must_use]
-    pub fn deduplicated(self, texts: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
+    pub fn deduplicated(self, objects: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
         let reported: BTreeSet<_> = self.own.iter().map(finding_identity).collect();
         let new = self
             .admission
@@ -69,9 +69,9 @@ impl ChildFindings {
                 && finding.stage == Some(finding::Stage::Admission)
         };
         let (late, new): (Vec<Finding>, Vec<Finding>) = new.partition(is_late);
-        let mut all = self.own;
-        all.extend(new);
-        let rejected = RejectedValues::new(&all, texts);
+        let mut findings = self.own;
+        findings.extend(new);
+        let rejected = RejectedValues::new(&findings, objects);
         let mut later = BTreeSet::new();
         for finding in late
             .into_iter()
@@ -79,22 +79,22 @@ impl ChildFindings {
             .filter(|finding| !rejected.covers(finding))
         {
             if later.insert((finding.rule, finding.place, finding.field.clone())) {
-                all.push(finding.deferred());
+                findings.push(finding.deferred());
             }
         }
-        all
+        findings
     }
 
     /// Keeps only the errors that would also occur on create.
     fn keep_certain(&mut self, created: Self) {
-        let rejection = |finding: &Finding| {
+        let is_rejection = |finding: &Finding| {
             finding.severity == Severity::Error
                 && matches!(finding.origin, Origin::Static | Origin::Admission)
         };
-        let keep = |found: &mut Vec<Finding>, certain: &[Finding]| {
+        let keep = |findings: &mut Vec<Finding>, certain: &[Finding]| {
             let certain: BTreeSet<_> = certain.iter().map(finding_identity).collect();
-            found.retain(|finding| {
-                !rejection(finding) || certain.contains(&finding_identity(finding))
+            findings.retain(|finding| {
+                !is_rejection(finding) || certain.contains(&finding_identity(finding))
             });
         };
         keep(&mut self.own, &created.own);
@@ -124,11 +124,15 @@ struct RejectedValues {
 }
 
 impl RejectedValues {
-    fn new(found: &[Finding], texts: [Option<&DecodedObject<'_>>; 2]) -> Self {
-        let rejected = || found.iter().filter(|finding| finding.error_type.is_some());
+    fn new(findings: &[Finding], objects: [Option<&DecodedObject<'_>>; 2]) -> Self {
+        let rejected = || {
+            findings
+                .iter()
+                .filter(|finding| finding.error_type.is_some())
+        };
         // A missing field is reported at the entry's first key, which is not itself invalid.
         let is_entry = |place: Place| {
-            let text = texts.into_iter().flatten().find(|item| {
+            let text = objects.into_iter().flatten().find(|item| {
                 let document = item.document.span;
                 item.file == place.file
                     && document.start <= place.span.start
@@ -161,7 +165,7 @@ impl RejectedValues {
     }
 }
 
-/// Validates a NamespacedCloudProfile, as an update of `old` if given. `provided` is set if the
+/// Validates a NamespacedCloudProfile, as an update of `old` if given. `extension` is set if the
 /// parent's provider is supported.
 ///
 /// The API server drops inactive versions unless the stored object has them. If the stored object
@@ -170,12 +174,12 @@ impl RejectedValues {
 pub fn validate_child<'a>(
     item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
-    provided: Option<&'a ProfileExtension<'a>>,
+    extension: Option<&'a ProfileExtension<'a>>,
     old: Option<&'a DecodedObject<'a>>,
     parents: (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
 ) -> ChildFindings {
-    let mut result = validate_operation(item, child, provided, old, parents, settings);
+    let mut result = validate_operation(item, child, extension, old, parents, settings);
     let unknown = settings.operation == Operation::Update && old.is_none();
     if unknown
         && DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, settings.now)
@@ -186,7 +190,7 @@ pub fn validate_child<'a>(
             ..settings.clone()
         };
         result.keep_certain(validate_operation(
-            item, child, provided, None, parents, &create,
+            item, child, extension, None, parents, &create,
         ));
     }
     result
@@ -195,7 +199,7 @@ pub fn validate_child<'a>(
 fn validate_operation<'a>(
     item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
-    provided: Option<&'a ProfileExtension<'a>>,
+    extension: Option<&'a ProfileExtension<'a>>,
     old: Option<&'a DecodedObject<'a>>,
     (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
@@ -208,9 +212,9 @@ fn validate_operation<'a>(
     });
     let spec = parent.map_or_else(
         || child.spec.clone(),
-        |found| ProfileExtension::spec_of_child(provided, child, &found.parent.vocabulary),
+        |matched| ProfileExtension::spec_of_child(extension, child, &matched.parent.vocabulary),
     );
-    let rewriting = provided.map(|provided| provider::describe_rewrite(provided, item, None));
+    let rewriting = extension.map(|extension| provider::describe_rewrite(extension, item, None));
     let own = NamespacedView {
         rewriting,
         ..NamespacedView::new(item, child, spec.clone(), stored, settings)
@@ -223,22 +227,23 @@ fn validate_operation<'a>(
     result.own.retain(|finding| !broken.contains(finding.place));
     // Admission cannot be predicted if the object, its parent or the stored object is partly
     // unreadable.
-    let known = parent.is_none_or(|found| first_unreadable_field(found.parent.item).is_none())
+    let is_predictable = parent
+        .is_none_or(|matched| first_unreadable_field(matched.parent.item).is_none())
         && old.is_none_or(|old| old.unread.is_settled() && item.unread.is_settled());
-    if known && !item.document.incomplete {
+    if is_predictable && !item.document.incomplete {
         // The provider webhook revalidates on every update, except during deletion.
-        let provided = provided.filter(|provided| !provided.in_deletion);
+        let extension = extension.filter(|extension| !extension.in_deletion);
         if own.is_unchanged() {
-            result.admission = validate_unchanged(&own, &spec, provided, parent);
+            result.admission = validate_unchanged(&own, &spec, extension, parent);
         } else {
-            validate_with_parent(&own, &spec, provided, (parent, parents), &mut result);
+            validate_with_parent(&own, &spec, extension, (parent, parents), &mut result);
         }
     }
     result
 }
 
 fn validate_alone(view: &NamespacedView<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     let item = view.item;
     let part = ValidatedPart::Namespaced {
         update: view.old.is_some(),
@@ -249,27 +254,27 @@ fn validate_alone(view: &NamespacedView<'_>) -> Vec<Finding> {
         &Vocabulary::default(),
         part,
         None,
-        &mut found,
+        &mut findings,
     );
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
         if let RuleCheck::Namespaced(check) = rule.check {
-            let reporter = rule.reporter_of(item, &mut found);
+            let reporter = rule.reporter_of(item, &mut findings);
             check(view, &mut reporter.rewritten(view.rewriting.as_ref()));
         }
     }
-    rules::older_releases::check_namespaced(view, &mut found);
-    for finding in &mut found {
+    rules::older_releases::check_namespaced(view, &mut findings);
+    for finding in &mut findings {
         if rules::namespaced::is_parent_lookup(finding.rule) {
             finding.stage = Some(finding::Stage::Mutation);
         }
     }
-    found
+    findings
 }
 
 fn validate_with_parent<'a>(
     own: &'a NamespacedView<'a>,
     mutated: &'a CloudProfile<'a>,
-    provided: Option<&'a ProfileExtension<'a>>,
+    extension: Option<&'a ProfileExtension<'a>>,
     (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     result: &mut ChildFindings,
 ) {
@@ -278,23 +283,23 @@ fn validate_with_parent<'a>(
         known: Some(parents.profiles()),
         ..AdmissionView::new(own, parent)
     };
-    let mut found = run_admission_rules(&view);
+    let mut findings = run_admission_rules(&view);
     let Some(family) = &view.family else {
-        (result.admission, result.stage) = (found, Some(ChildAdmissionStep::Parent));
+        (result.admission, result.stage) = (findings, Some(ChildAdmissionStep::Parent));
         return;
     };
-    let among = ParentContext::new(family.parent.item, own.child.parent.name.span);
-    if let Some(provided) = provided {
-        found.append(&mut provider::validate_child_config(
+    let parent_context = ParentContext::new(family.parent.item, own.child.parent.name.span);
+    if let Some(extension) = extension {
+        findings.append(&mut provider::validate_child_config(
             own,
             mutated,
             &family.new.uniform,
             family,
-            provided,
-            among,
+            extension,
+            parent_context,
         ));
     }
-    let is_rejected = rules::older_releases::check_against_parent(own, family, &mut found);
+    let is_rejected = rules::older_releases::check_against_parent(own, family, &mut findings);
     let additions = overrides::additions(family);
     let [mut added, mut merged] = [Vec::new(), Vec::new()];
     run_spec_rules(
@@ -302,7 +307,7 @@ fn validate_with_parent<'a>(
         &family.new.uniform,
         &family.parent.vocabulary,
         ValidatedPart::Additions(&additions),
-        Some(among.how("")),
+        Some(parent_context.how("")),
         &mut added,
     );
     run_spec_rules(
@@ -310,7 +315,7 @@ fn validate_with_parent<'a>(
         &family.new.merged.profile,
         &family.parent.vocabulary,
         ValidatedPart::Merged,
-        Some(among.how("after merging with")),
+        Some(parent_context.how("after merging with")),
         &mut merged,
     );
     let broken = [item, family.parent.item].map(undecodable_spans);
@@ -327,30 +332,30 @@ fn validate_with_parent<'a>(
         Some(ChildAdmissionStep::Kubernetes) => {
             AdmissionView::new(own, parent)
                 .go_on(|view| later.append(&mut run_admission_rules(view)));
-            later.retain(|finding| finding.error_type.is_some() && !found.contains(finding));
+            later.retain(|finding| finding.error_type.is_some() && !findings.contains(finding));
             later.append(&mut added);
             later.append(&mut merged);
         }
         Some(ChildAdmissionStep::Overrides) => later.append(&mut merged),
-        None => found.append(&mut run_effective_rules(own, family, among)),
+        None => findings.append(&mut run_effective_rules(own, family, parent_context)),
         Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
     }
     added.append(&mut merged);
     for rejected in [&mut added, &mut later] {
         rejected.retain(|finding| !broken.iter().any(|broken| broken.contains(finding.place)));
     }
-    found.append(&mut added);
-    (result.admission, result.afterwards, result.stage) = (found, later, stage);
+    findings.append(&mut added);
+    (result.admission, result.afterwards, result.stage) = (findings, later, stage);
 }
 
 /// Runs the rules that compare a child with its parent.
 fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
     let (own, item) = (view.own, view.own.item);
-    let among = view
+    let parent_context = view
         .family
         .as_ref()
         .map(|family| ParentContext::new(family.parent.item, own.child.parent.name.span));
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     // Size rules are the slowest and no other rule depends on them, so skip them when disabled.
     let wanted = |rule: &&Rule| {
         let settings = own.settings;
@@ -360,11 +365,11 @@ fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
     };
     for rule in rules::all().filter(wanted) {
         if let RuleCheck::Admission(check) = rule.check {
-            let reporter = rule.reporter_of(item, &mut found).among(among);
+            let reporter = rule.reporter_of(item, &mut findings).among(parent_context);
             check(view, &mut reporter.rewritten(own.rewriting.as_ref()));
         }
     }
-    found
+    findings
 }
 
 /// Validates an update with an unchanged spec. The API server skips admission and format
@@ -373,15 +378,22 @@ fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
 fn validate_unchanged<'a>(
     own: &'a NamespacedView<'a>,
     mutated: &'a CloudProfile<'a>,
-    provided: Option<&'a ProfileExtension<'a>>,
+    extension: Option<&'a ProfileExtension<'a>>,
     parent: Option<ParentMatch<'a, 'a>>,
 ) -> Vec<Finding> {
     let view = AdmissionView::new(own, parent);
-    let (Some(family), Some(provided)) = (&view.family, provided) else {
+    let (Some(family), Some(extension)) = (&view.family, extension) else {
         return Vec::new();
     };
-    let among = ParentContext::new(family.parent.item, own.child.parent.name.span);
-    provider::validate_child_config(own, mutated, &own.prepared.profile, family, provided, among)
+    let parent_context = ParentContext::new(family.parent.item, own.child.parent.name.span);
+    provider::validate_child_config(
+        own,
+        mutated,
+        &own.prepared.profile,
+        family,
+        extension,
+        parent_context,
+    )
 }
 
 /// Runs [`RuleCheck::Effective`] rules on the merged profile and keeps the findings located in the
@@ -389,7 +401,7 @@ fn validate_unchanged<'a>(
 fn run_effective_rules(
     own: &NamespacedView<'_>,
     family: &MergeResults<'_>,
-    among: ParentContext<'_>,
+    parent_context: ParentContext<'_>,
 ) -> Vec<Finding> {
     let uniform = &family.new.uniform;
     if uniform.machine_types.is_empty()
@@ -417,16 +429,16 @@ fn run_effective_rules(
         part: ValidatedPart::Merged,
         settings: own.settings,
     };
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for rule in rules::all() {
         if let RuleCheck::Effective(check) = rule.check {
-            let reporter = rule.reporter_of(item, &mut found);
-            let reporter = reporter.among(Some(among.merged()));
+            let reporter = rule.reporter_of(item, &mut findings);
+            let reporter = reporter.among(Some(parent_context.merged()));
             check(&view, &mut reporter.rewritten(own.rewriting.as_ref()));
         }
     }
-    found.retain(|finding| finding.place.file == item.file);
-    found
+    findings.retain(|finding| finding.place.file == item.file);
+    findings
 }
 
 /// Runs the spec rules on one part of a profile.
@@ -435,8 +447,8 @@ fn run_spec_rules<'a>(
     profile: &'a CloudProfile<'a>,
     vocabulary: &'a Vocabulary<'a>,
     part: ValidatedPart<'a>,
-    among: Option<ParentContext<'a>>,
-    found: &mut Vec<Finding>,
+    parent_context: Option<ParentContext<'a>>,
+    findings: &mut Vec<Finding>,
 ) {
     let item = own.item;
     let view = ProfileView {
@@ -453,7 +465,7 @@ fn run_spec_rules<'a>(
     };
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
         if let RuleCheck::Spec(check) = rule.check {
-            let reporter = rule.reporter_of(item, found).among(among);
+            let reporter = rule.reporter_of(item, findings).among(parent_context);
             check(&view, &mut reporter.rewritten(own.rewriting.as_ref()));
         }
     }

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::verdicts::{FilterReason, FindingTracker};
-use super::{Fixable, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
+use super::{LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::{Landscape, OtherKind, ParsedFile};
 use crate::base::config::baseline::Baseline;
-use crate::base::config::{ProviderRules, RuleSelection, Settings, selector_specificity};
+use crate::base::config::{ProviderRules, Settings, selector_specificity};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
@@ -17,90 +18,72 @@ use crate::check::suppress::{
     SelectorState, Suppression, SuppressionIndex, SuppressionScope, set_anchors,
 };
 
-/// The files and objects of a lint run.
-#[derive(Clone, Copy)]
-pub(super) struct LintedFiles<'a> {
-    pub sources: &'a Sources,
-    pub landscape: &'a Landscape<'a>,
-    pub files: &'a [&'a ParsedFile<'a>],
-    pub context: &'a Landscape<'a>,
-    pub context_files: &'a [&'a ParsedFile<'a>],
-    pub old_files: &'a [&'a ParsedFile<'a>],
-    pub provider_rules: &'a ProviderRules,
-    /// The documents that were only partly validated, because of a rejection or missing
-    /// information.
-    pub partial: &'a BTreeSet<(FileId, usize)>,
-}
-
+/// Builds the outcome of a run. `partial` holds the documents that were only partly validated,
+/// because of a rejection or missing information.
 pub(super) fn finish(
-    read: LintedFiles<'_>,
+    snapshot: &Snapshot<'_>,
+    stored: &Landscape<'_>,
+    partial: &BTreeSet<(FileId, usize)>,
     mut findings: Vec<Finding>,
     settings: &Settings,
 ) -> LintOutcome {
-    let LintedFiles {
-        sources,
-        landscape,
-        files,
-        ..
-    } = read;
-    let choice = &settings.choice;
-    let chosen = |finding: &Finding| choice.shows(finding.rule, finding.place.file);
-    let all_files = [files, read.context_files, read.old_files].concat();
-    let anchored = |findings: &mut Vec<Finding>| {
+    let (sources, landscape, context) = (snapshot.sources, snapshot.input, snapshot.context);
+    let files = landscape.files();
+    let selection = &settings.choice;
+    let is_selected = |finding: &Finding| selection.shows(finding.rule, finding.place.file);
+    let all_files = [files, context.files(), stored.files()].concat();
+    let add_anchors = |findings: &mut Vec<Finding>| {
         set_anchors(findings, all_files.iter().copied());
     };
-    let all = landscape.all();
-    let followed = settings.answers.then_some(&all[..]);
-    let mut tracker = FindingTracker::new(followed, &findings);
-    findings.retain(chosen);
+    let objects = landscape.all();
+    let tracked = settings.answers.then_some(&objects[..]);
+    let mut tracker = FindingTracker::new(tracked, &findings);
+    findings.retain(is_selected);
     tracker.record_filter(&findings, FilterReason::Show);
     drop_rejected_shadows(&mut findings);
     tracker.recount(&findings);
-    anchored(&mut findings);
-    let items = all
+    add_anchors(&mut findings);
+    let items = objects
         .iter()
         .copied()
         .chain(&landscape.patches)
-        .chain(&read.context.items);
-    let mut silences = match settings.silences {
-        true => SuppressionIndex::new(
-            files.iter().chain(read.context_files).copied(),
-            items,
-            sources,
-        ),
+        .chain(&context.items);
+    let mut suppressions = match settings.silences {
+        true => SuppressionIndex::new(files.iter().chain(context.files()).copied(), items, sources),
         false => SuppressionIndex::default(),
     };
-    let mut ignored = silences.apply(&mut findings, sources);
+    let mut ignored = suppressions.apply(&mut findings, sources);
     tracker.record_filter(&findings, FilterReason::Silence);
     let auditor = SuppressionAuditor {
-        read,
-        choice,
-        judged: files.iter().map(|file| file.file).collect(),
+        settings,
+        partial,
+        has_stored: !stored.files().is_empty(),
+        files: files.iter().map(|file| file.file).collect(),
     };
     let mut meta_findings = Vec::new();
-    for silence in silences
+    for suppression in suppressions
         .all
         .iter_mut()
-        .filter(|silence| auditor.judged.contains(&silence.place.file))
+        .filter(|suppression| auditor.files.contains(&suppression.place.file))
     {
-        auditor.classify_selectors(silence);
-        run_suppression_rules(silence, sources, &mut meta_findings);
+        auditor.classify_selectors(suppression);
+        run_suppression_rules(suppression, sources, &mut meta_findings);
     }
-    meta_findings.retain(chosen);
-    anchored(&mut meta_findings);
-    ignored += silences.apply(&mut meta_findings, sources);
+    meta_findings.retain(is_selected);
+    add_anchors(&mut meta_findings);
+    ignored += suppressions.apply(&mut meta_findings, sources);
     findings.append(&mut meta_findings);
     tracker.recount(&findings);
     if let Some(mut baseline) = settings.baseline.clone() {
         ignored += baseline.apply(&mut findings);
         tracker.record_filter(&findings, FilterReason::Silence);
         auditor.report_stale_entries(&baseline, &mut meta_findings);
-        meta_findings.retain(chosen);
+        meta_findings.retain(is_selected);
         findings.append(&mut meta_findings);
         tracker.recount(&findings);
     }
     for finding in &mut findings {
-        if let Some(severity) = choice.severity(finding.rule, finding.place.file) {
+        if let Some(severity) = selection.severity(finding.rule, finding.place.file) {
             finding.severity = severity;
         }
     }
@@ -109,23 +92,27 @@ pub(super) fn finish(
     rules::causes::link_causes(
         &mut findings,
         all_files.iter().copied(),
-        all.iter().copied().chain(&landscape.patches),
+        objects.iter().copied().chain(&landscape.patches),
     );
     sort_findings(&mut findings, sources);
     let skipped = skipped(landscape);
     let summary = Summary {
+        documents: objects.len()
+            + landscape.patches.len()
+            + landscape.others.len()
+            + count_unparsable(files),
         skipped: skipped.len(),
         ignored,
         not_shown,
-        ..count_totals(landscape, &findings)
+        ..Summary::default()
     };
-    let (mut known, mut crowded) = (BTreeSet::new(), BTreeSet::new());
-    for item in &all {
-        if !known.insert(item.file) {
+    let (mut seen_files, mut crowded) = (BTreeSet::new(), BTreeSet::new());
+    for item in &objects {
+        if !seen_files.insert(item.file) {
             crowded.insert(item.file);
         }
     }
-    LintOutcome {
+    let mut outcome = LintOutcome {
         crowded,
         answers: tracker.finish(&findings),
         findings,
@@ -133,9 +120,10 @@ pub(super) fn finish(
         files: files.iter().map(|file| file.file).collect(),
         skipped,
         readers: count_parsers(files),
-        ambiguous: Vec::new(),
-        unread_users: Vec::new(),
-    }
+        ..LintOutcome::default()
+    };
+    outcome.recount();
+    outcome
 }
 
 /// Drops `namespaced/shadowed-entry` findings for entries that admission rejects anyway.
@@ -180,22 +168,13 @@ fn hide_below_level(findings: &mut Vec<Finding>, settings: &Settings) -> NotShow
 
 /// Sorts by file name, document, position and rule. Consequences come after their cause.
 pub(crate) fn sort_findings(findings: &mut [Finding], sources: &Sources) {
+    let key = |finding: &Finding| {
+        let file = sources.get(finding.place.file).name();
+        let position = (finding.subject.document, finding.place.span);
+        (file, position, finding.follows, finding.rule)
+    };
     findings.sort_by(|a, b| {
-        let key = |finding: &Finding| {
-            (
-                finding.subject.document,
-                finding.place.span,
-                finding.follows,
-                finding.rule,
-            )
-        };
-        let file = |finding: &Finding| sources.get(finding.place.file).name();
-        (file(a), key(a), &a.field, a.display_message()).cmp(&(
-            file(b),
-            key(b),
-            &b.field,
-            b.display_message(),
-        ))
+        (key(a), &a.field, a.display_message()).cmp(&(key(b), &b.field, b.display_message()))
     });
 }
 
@@ -229,17 +208,17 @@ fn skipped(landscape: &Landscape<'_>) -> Vec<SkippedDocument> {
     foreign.collect()
 }
 
-fn run_suppression_rules(silence: &Suppression, sources: &Sources, out: &mut Vec<Finding>) {
-    let file = silence.place.file;
-    let subject = match &silence.reach {
+fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut Vec<Finding>) {
+    let file = suppression.place.file;
+    let subject = match &suppression.reach {
         SuppressionScope::Object { subject, .. } => Arc::clone(subject),
         SuppressionScope::Line(_) | SuppressionScope::File => Arc::new(Subject {
-            document: silence.document,
+            document: suppression.document,
             ..Subject::default()
         }),
     };
     let view = SuppressionView {
-        silence,
+        silence: suppression,
         source: sources.get(file),
     };
     for rule in rules::all() {
@@ -254,50 +233,39 @@ fn run_suppression_rules(silence: &Suppression, sources: &Sources, out: &mut Vec
 
 /// Finds suppressions and baseline entries that are certainly unused.
 struct SuppressionAuditor<'a> {
-    read: LintedFiles<'a>,
-    choice: &'a RuleSelection,
+    settings: &'a Settings,
+    partial: &'a BTreeSet<(FileId, usize)>,
+    has_stored: bool,
     /// The linted files, excluding the context.
-    judged: BTreeSet<FileId>,
+    files: BTreeSet<FileId>,
 }
 
 impl SuppressionAuditor<'_> {
     /// Whether a rule's lack of findings is conclusive. It is not if the rule needs all Shoots, or
     /// stored objects that were not given.
     fn is_conclusive(&self, rule: &Rule) -> bool {
-        let off = self.read.provider_rules == &ProviderRules::Off;
-        if off
-            && matches!(
-                rule.check,
-                RuleCheck::Provided(_) | RuleCheck::ProviderFault
-            )
-        {
-            return false;
-        }
-        let always = !matches!(
-            rule.check,
-            RuleCheck::Used(_) | RuleCheck::Silence(_) | RuleCheck::Baseline(_)
-        );
-        always && (!rule.needs_stored() || !self.read.old_files.is_empty())
+        let is_checked = match rule.check {
+            RuleCheck::Provided(_) | RuleCheck::ProviderFault => {
+                self.settings.provider_rules != ProviderRules::Off
+            }
+            RuleCheck::Used(_) | RuleCheck::Silence(_) | RuleCheck::Baseline(_) => false,
+            _ => true,
+        };
+        is_checked && (!rule.needs_stored() || self.has_stored)
     }
 
     fn is_partial(&self, file: FileId, document: Option<usize>) -> bool {
-        match document {
-            Some(document) => self.read.partial.contains(&(file, document)),
-            None => self
-                .read
-                .partial
-                .range((file, 0)..=(file, usize::MAX))
-                .next()
-                .is_some(),
-        }
+        let (first, last) = (document.unwrap_or(0), document.unwrap_or(usize::MAX));
+        let mut documents = self.partial.range((file, first)..=(file, last));
+        documents.next().is_some()
     }
 
     /// Classifies each selector that suppressed nothing as unknown, unused or not checked.
-    fn classify_selectors(&self, silence: &mut Suppression) {
-        let file = silence.place.file;
+    fn classify_selectors(&self, suppression: &mut Suppression) {
+        let file = suppression.place.file;
         let document =
-            (!matches!(silence.reach, SuppressionScope::File)).then_some(silence.document);
-        for selector in silence
+            (!matches!(suppression.reach, SuppressionScope::File)).then_some(suppression.document);
+        for selector in suppression
             .selectors
             .iter_mut()
             .filter(|selector| selector.state != SelectorState::Used)
@@ -305,20 +273,16 @@ impl SuppressionAuditor<'_> {
             let mut named = rules::all()
                 .filter(|rule| selector_specificity(&selector.text, rule.name).is_some())
                 .peekable();
-            let known = named.peek().is_some();
-            let requested: Vec<&Rule> = named.filter(|rule| self.is_conclusive(rule)).collect();
-            selector.state = match known {
-                false => SelectorState::Unknown,
-                true if requested.is_empty() || self.is_partial(file, document) => {
-                    SelectorState::NotJudged
-                }
-                true if requested
-                    .iter()
-                    .all(|rule| self.choice.shows(rule.name, file)) =>
-                {
-                    SelectorState::Unused
-                }
-                true => SelectorState::NotJudged,
+            let is_known = named.peek().is_some();
+            let conclusive: Vec<&Rule> = named.filter(|rule| self.is_conclusive(rule)).collect();
+            let is_shown = |rule: &&Rule| self.settings.choice.shows(rule.name, file);
+            let is_checked = !conclusive.is_empty()
+                && !self.is_partial(file, document)
+                && conclusive.iter().all(is_shown);
+            selector.state = match (is_known, is_checked) {
+                (false, _) => SelectorState::Unknown,
+                (true, true) => SelectorState::Unused,
+                (true, false) => SelectorState::NotJudged,
             };
         }
     }
@@ -329,7 +293,7 @@ impl SuppressionAuditor<'_> {
         let is_checked = baseline
             .names
             .iter()
-            .filter(|(file, _)| self.judged.contains(file));
+            .filter(|(file, _)| self.files.contains(file));
         let named: BTreeMap<&str, FileId> = is_checked
             .map(|(file, name)| (name.as_str(), *file))
             .collect();
@@ -337,7 +301,7 @@ impl SuppressionAuditor<'_> {
             let is_checked = |file: FileId| match rules::find(&entry.rule) {
                 Some(rule) => {
                     self.is_conclusive(rule)
-                        && self.choice.shows(rule.name, file)
+                        && self.settings.choice.shows(rule.name, file)
                         && !self.is_partial(file, None)
                 }
                 None => true,
@@ -370,32 +334,14 @@ impl SuppressionAuditor<'_> {
     }
 }
 
-fn count_totals(landscape: &Landscape<'_>, findings: &[Finding]) -> Summary {
-    let files = landscape.files();
-    let count = |severity| {
-        findings
+/// Counts the documents that yield no object because they cannot be parsed.
+fn count_unparsable(files: &[&ParsedFile<'_>]) -> usize {
+    let documents = files.iter().flat_map(|file| {
+        file.documents
             .iter()
-            .filter(|finding| finding.severity == severity)
-            .count()
-    };
-    // An unparsable document yields no object but still counts as a document.
-    let unread = |file: &ParsedFile<'_>| {
-        let documents = file
-            .documents
-            .iter()
-            .filter(|document| !file.strangers.contains(&document.index));
-        documents
-            .filter(|document| document.tree.root().is_none())
-            .count()
-    };
-    let empty: usize = files.iter().map(|file| unread(file)).sum();
-    Summary {
-        files: files.len(),
-        documents: landscape.all().len() + landscape.patches.len() + landscape.others.len() + empty,
-        errors: count(Severity::Error),
-        warnings: count(Severity::Warning),
-        notes: count(Severity::Note),
-        fixable: Fixable::of(findings),
-        ..Summary::default()
-    }
+            .filter(|document| !file.strangers.contains(&document.index))
+    });
+    documents
+        .filter(|document| document.tree.root().is_none())
+        .count()
 }

@@ -22,13 +22,13 @@ use crate::gardener::provider::part::Webhook;
 /// Describes how the mutating webhook rewrites flavors. `changed` is the CloudProfile before and
 /// after.
 pub(super) fn describe_rewrite(
-    provided: &ProfileExtension<'_>,
+    extension: &ProfileExtension<'_>,
     item: &DecodedObject<'_>,
     changed: Option<(&CloudProfile<'_>, &CloudProfile<'_>)>,
 ) -> WebhookMutation {
-    let part = provided.part.as_ref().and_then(|part| part.cursor.node());
+    let part = extension.part.as_ref().and_then(|part| part.cursor.node());
     WebhookMutation {
-        title: provided.provider.title,
+        title: extension.provider.title,
         part: part.map(|node| Place {
             file: item.file,
             span: item.document.tree.span(node),
@@ -45,21 +45,13 @@ fn cleared_flavor_lists(
     mutated: &CloudProfile<'_>,
 ) -> BTreeSet<FieldPath> {
     let mut emptied = BTreeSet::new();
-    for (at, (before, after)) in written
-        .machine_images
-        .iter()
-        .zip(mutated.machine_images.iter())
-        .enumerate()
-    {
-        for (index, (before, after)) in before
-            .versions
-            .iter()
-            .zip(after.versions.iter())
-            .enumerate()
-        {
+    let images = (written.machine_images.iter()).zip(mutated.machine_images.iter());
+    for (image_index, (before, after)) in images.enumerate() {
+        let versions = before.versions.iter().zip(after.versions.iter());
+        for (index, (before, after)) in versions.enumerate() {
             if !before.capability_flavors.is_empty() && after.capability_flavors.is_empty() {
                 let images = FieldPath::from("spec.machineImages");
-                let version = images.index(at).field("versions").index(index);
+                let version = images.index(image_index).field("versions").index(index);
                 emptied.insert(version.field("capabilityFlavors"));
             }
         }
@@ -70,47 +62,42 @@ fn cleared_flavor_lists(
 /// Validates the `providerConfig` of a CloudProfile.
 pub(super) fn validate_profile_config<'a>(
     view: &ProfileView<'a>,
-    provided: &'a ProfileExtension<'a>,
+    extension: &'a ProfileExtension<'a>,
     mutated: Option<&'a CloudProfile<'a>>,
 ) -> Vec<Finding> {
     let (item, Some(matcher)) = (view.item, view.matcher) else {
         return Vec::new();
     };
-    let artifacts = ProfileImageReferences::for_profile(provided, view.profile);
-    let faults = match provided.is_foreign() {
-        true => Vec::new(),
-        false => {
-            let core = if provided.provider.lookup.is_by_flavor() {
-                Cow::Borrowed(view.profile)
-            } else {
-                with_architectures(view.profile, matcher.profile())
-            };
-            let mut faults =
-                provided
-                    .provider
-                    .faults(&core, view.vocabulary, provided.part.as_ref());
-            if let Some(old) = view
-                .old
-                .filter(|_| view.settings.operation == Operation::Update)
-            {
-                let stored = ProfileExtension::new(
-                    old.item,
-                    *old.profile.provider_type,
-                    &view.settings.provider_rules,
-                );
-                let stored = stored
-                    .as_ref()
-                    .filter(|stored| stored.provider.name == provided.provider.name);
-                let old = stored.and_then(|stored| stored.part.as_ref());
-                faults.append(&mut provided.provider.update_faults(old, provided.part.as_ref()));
-            }
-            faults
+    let artifacts = ProfileImageReferences::for_profile(extension, view.profile);
+    let mut faults = Vec::new();
+    if !extension.is_foreign() {
+        let (provider, part) = (&extension.provider, extension.part.as_ref());
+        let core = if provider.lookup.is_by_flavor() {
+            Cow::Borrowed(view.profile)
+        } else {
+            with_architectures(view.profile, matcher.profile())
+        };
+        faults = provider.faults(&core, view.vocabulary, part);
+        if let Some(old) = view
+            .old
+            .filter(|_| view.settings.operation == Operation::Update)
+        {
+            let stored = ProfileExtension::new(
+                old.item,
+                *old.profile.provider_type,
+                &view.settings.provider_rules,
+            );
+            let stored = stored
+                .as_ref()
+                .filter(|stored| stored.provider.name == provider.name);
+            let old = stored.and_then(|stored| stored.part.as_ref());
+            faults.append(&mut provider.update_faults(old, part));
         }
-    };
+    }
     let view = ProviderConfigView {
         item,
-        provided,
-        undecodable: provided.undecodable(Webhook::Validator),
+        provided: extension,
+        undecodable: extension.undecodable(Webhook::Validator),
         faults: &faults,
         core: view.profile,
         written: view.written,
@@ -156,8 +143,8 @@ pub(super) fn validate_child_config(
     spec: &CloudProfile<'_>,
     core: &CloudProfile<'_>,
     family: &MergeResults<'_>,
-    provided: &ProfileExtension<'_>,
-    among: ParentContext<'_>,
+    extension: &ProfileExtension<'_>,
+    parent_context: ParentContext<'_>,
 ) -> Vec<Finding> {
     let parent = family.parent;
     let (mut whole, mut parent_core) = (
@@ -171,27 +158,26 @@ pub(super) fn validate_child_config(
         vocabulary = Cow::Owned(Vocabulary::new(&parent_core.machine_capabilities));
     }
     let (whole, vocabulary) = (&*whole, &*vocabulary);
-    let parent_provider = parent.provided.as_ref().unwrap_or(provided);
+    let parent_provider = parent.provided.as_ref().unwrap_or(extension);
     let artifacts =
-        ProfileImageReferences::merged(parent_provider, Some(provided), whole, vocabulary);
-    let faults = match provided.is_foreign() {
-        true => Vec::new(),
-        false => {
-            provided
-                .provider
-                .child_faults(core, &parent_core, vocabulary, provided.part.as_ref())
-        }
+        ProfileImageReferences::merged(parent_provider, Some(extension), whole, vocabulary);
+    let faults = if extension.is_foreign() {
+        Vec::new()
+    } else {
+        extension
+            .provider
+            .child_faults(core, &parent_core, vocabulary, extension.part.as_ref())
     };
     let matcher = Matcher::new(whole);
     let view = ProviderConfigView {
         item: own.item,
-        provided,
-        undecodable: provided.undecodable(Webhook::Validator),
+        provided: extension,
+        undecodable: extension.undecodable(Webhook::Validator),
         faults: &faults,
         core,
         written: &own.child.spec,
         mutated: Some(spec)
-            .filter(|_| provided.provider.derive.is_some() && !parent.vocabulary.is_empty()),
+            .filter(|_| extension.provider.derive.is_some() && !parent.vocabulary.is_empty()),
         vocabulary,
         artifacts: &artifacts,
         whole,
@@ -199,34 +185,37 @@ pub(super) fn validate_child_config(
         parent: Some(parent),
         settings: own.settings,
     };
-    run_provider_rules(&view, Some(among))
+    run_provider_rules(&view, Some(parent_context))
 }
 
 fn run_provider_rules(
     view: &ProviderConfigView<'_>,
-    among: Option<ParentContext<'_>>,
+    parent_context: Option<ParentContext<'_>>,
 ) -> Vec<Finding> {
     let item = view.item;
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     let applies = |rule: &Rule| rule.applies(item.document.incomplete);
     for (rule, rejection) in errors::report_errors(view) {
         if applies(rule) {
-            let mut reporter = rule.reporter_of(item, &mut found).among(among);
+            let mut reporter = rule.reporter_of(item, &mut findings).among(parent_context);
             reporter.report(rejection);
         }
     }
     for rule in rules::all().filter(|rule| applies(rule)) {
         if let RuleCheck::Provided(check) = rule.check {
-            check(view, &mut rule.reporter_of(item, &mut found).among(among));
+            check(
+                view,
+                &mut rule.reporter_of(item, &mut findings).among(parent_context),
+            );
         }
     }
     // Errors without a type are decoding errors, whose stage depends on the extension's webhooks.
     let decoding_stage = view.provided.stage_of_decoding(item, true);
-    for finding in found
+    for finding in findings
         .iter_mut()
         .filter(|finding| finding.stage.is_some() && finding.error_type.is_none())
     {
         finding.stage = decoding_stage;
     }
-    found
+    findings
 }

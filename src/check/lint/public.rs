@@ -45,7 +45,7 @@ pub fn lint_with_context(
     lint_with_progress(sources, input, context, old, settings, &mut |_, _| {})
 }
 
-/// Like [`lint_with_context`], and periodically calls `watch(done, total)` with object counts.
+/// Like [`lint_with_context`], and periodically calls `progress(done, total)` with object counts.
 #[must_use]
 pub fn lint_with_progress(
     sources: &Sources,
@@ -53,13 +53,11 @@ pub fn lint_with_progress(
     context: &[InputFile],
     old: &[InputFile],
     settings: &Settings,
-    watch: &mut dyn FnMut(usize, usize),
+    progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    let texts = [input, context, old].map(|inputs| parse_files(sources, inputs));
-    let [input, context, old] = texts
-        .each_ref()
-        .map(|files| files.iter().collect::<Vec<_>>());
-    lint_paired(sources, [&input, &context, &old], None, settings, watch)
+    let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
+    let [input, context, old] = files.each_ref().map(Vec::from_iter);
+    lint_paired(sources, [&input, &context, &old], None, settings, progress)
 }
 
 /// Lints parsed files, given as `[input, context, stored]`.
@@ -68,9 +66,9 @@ pub fn lint_parsed<'a>(
     sources: &'a Sources,
     files: [&'a [&'a ParsedFile<'a>]; 3],
     settings: &'a Settings,
-    watch: &mut dyn FnMut(usize, usize),
+    progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    lint_paired(sources, files, None, settings, watch)
+    lint_paired(sources, files, None, settings, progress)
 }
 
 /// Lints parsed files, optionally with a precomputed pairing of new and stored objects.
@@ -80,7 +78,7 @@ pub fn lint_paired<'a>(
     files: [&'a [&'a ParsedFile<'a>]; 3],
     known: Option<&KnownPairing<'_>>,
     settings: &'a Settings,
-    watch: &mut dyn FnMut(usize, usize),
+    progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
     let [input, context, old] = files;
     let request = LintRequest {
@@ -88,5 +86,5 @@ pub fn lint_paired<'a>(
         known,
         ..LintRequest::new(sources, input, context, settings)
     };
-    request.run_with(watch, &|_, _| {})
+    request.run_with(progress, &|_, _| {})
 }

@@ -62,24 +62,19 @@ impl<'a> LintRequest<'a> {
         self.run_with(&mut |_, _| {}, &|_, _| {})
     }
 
-    /// Periodically calls `watch(done, total)`, and lets `revise` change the findings before they
+    /// Periodically calls `progress(done, total)`, and lets `revise` change the findings before they
     /// are filtered and counted.
     pub(crate) fn run_with(
         self,
-        watch: &mut dyn FnMut(usize, usize),
+        progress: &mut dyn FnMut(usize, usize),
         revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
     ) -> LintOutcome {
-        let Self {
-            sources,
-            input: files,
-            context: context_files,
-            old: old_files,
-            known,
-            settings,
-        } = self;
+        let (sources, settings, known) = (self.sources, self.settings, self.known);
+        let (files, old_files) = (self.input, self.old);
         // A file that is given both ways counts as input.
         let paths: BTreeSet<&str> = files.iter().map(|file| file.source.path()).collect();
-        let context_files: Vec<_> = context_files
+        let context_files: Vec<_> = self
+            .context
             .iter()
             .filter(|file| !paths.contains(file.source.path()))
             .copied()
@@ -106,7 +101,7 @@ impl<'a> LintRequest<'a> {
         };
         let snapshot = manifests.snapshot(sources, &settings.provider_rules);
         let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
-        let mut checked = check_snapshot(&snapshot, &stored, &pairs, &projects, settings, watch);
+        let mut checked = check_snapshot(&snapshot, &stored, &pairs, &projects, settings, progress);
         let update = LintedUpdate {
             input: &manifests.input,
             context: &manifests.context,

@@ -34,13 +34,13 @@ static SHOOT_RULES: LazyLock<Vec<&'static Rule>> =
 #[derive(Clone, Copy)]
 pub(super) struct ShootLintContext<'a> {
     pub(super) referred: &'a ShootProfiles<'a>,
-    pub(super) offers: &'a BTreeMap<usize, ProfileCatalog<'a>>,
+    pub(super) catalogs: &'a BTreeMap<usize, ProfileCatalog<'a>>,
     pub(super) maintenance: &'a BTreeMap<usize, PlanCache<'a>>,
-    pub(super) artifacts: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
+    pub(super) image_lookups: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
     pub(super) ties: &'a ProfileAmbiguities<'a>,
     pub(super) projects: &'a ProjectNames<'a>,
     /// Whether an unreadable document may contain a profile.
-    pub(super) hidden: bool,
+    pub(super) hides_profiles: bool,
 }
 
 /// Builds the admission lookup tables of each referenced profile.
@@ -48,15 +48,13 @@ pub(crate) fn offers<'a>(
     matchers: &'a ProfileMatchers<'a, 'a>,
     now: Time,
 ) -> BTreeMap<usize, ProfileCatalog<'a>> {
-    matchers
-        .iter()
-        .map(|(at, (usable, matcher))| {
-            (
-                *at,
-                ProfileCatalog::for_release(usable.item.release(), matcher, usable.identity(), now),
-            )
-        })
-        .collect()
+    let mut catalogs = BTreeMap::new();
+    for (index, (profile, matcher)) in matchers {
+        let release = profile.item.release();
+        let catalog = ProfileCatalog::for_release(release, matcher, profile.identity(), now);
+        catalogs.insert(*index, catalog);
+    }
+    catalogs
 }
 
 /// Builds the maintenance planner of each referenced profile.
@@ -67,7 +65,7 @@ pub(crate) fn maintenance<'a>(
     let planner = |matcher| PlanCache::new(Maintenance::new(matcher), now);
     matchers
         .iter()
-        .map(|(at, (_, matcher))| (*at, planner(matcher)))
+        .map(|(index, (_, matcher))| (*index, planner(matcher)))
         .collect()
 }
 
@@ -75,8 +73,9 @@ pub(crate) fn maintenance<'a>(
 pub(super) fn artifacts<'a>(
     referred: &'a ShootProfiles<'a>,
 ) -> BTreeMap<usize, ImageLookupCache<'a, 'a>> {
-    let lookup =
-        |(at, usable): (usize, &'a EffectiveProfile<'a>)| Some((at, build_image_lookup(usable)?));
+    let lookup = |(index, effective): (usize, &'a EffectiveProfile<'a>)| {
+        Some((index, build_image_lookup(effective)?))
+    };
     referred.profiles().filter_map(lookup).collect()
 }
 
@@ -101,30 +100,30 @@ impl<'a> ShootLintContext<'a> {
             return unknown;
         }
         match self.referred.of(item) {
-            None | Some((_, Err(_))) if self.hidden => unknown,
+            None | Some((_, Err(_))) if self.hides_profiles => unknown,
             Some((_, Err(no_parent)))
                 if no_parent.item.unread.hides_any(["spec.parent".into()]) =>
             {
                 unknown
             }
-            Some((at, Ok(usable))) if usable.unread(SHOOT_RELEVANT_FIELDS).is_some() => {
-                let name = usable.name();
+            Some((index, Ok(effective))) if effective.unread(SHOOT_RELEVANT_FIELDS).is_some() => {
+                let name = effective.name();
                 ProfileLookup::Unread {
                     family: Some(name.parent.unwrap_or(name.name)),
                     rest: self
-                        .offers
-                        .get(&at)
-                        .filter(|_| usable.unread(IDENTITY_FIELDS).is_none())
-                        .map(|catalog| (usable, catalog)),
+                        .catalogs
+                        .get(&index)
+                        .filter(|_| effective.unread(IDENTITY_FIELDS).is_none())
+                        .map(|catalog| (effective, catalog)),
                 }
             }
             None => ProfileLookup::Absent(reference),
             Some((_, Err(no_parent))) => ProfileLookup::NoParent(reference, *no_parent),
-            Some((at, Ok(usable))) => self
-                .offers
-                .get(&at)
+            Some((index, Ok(effective))) => self
+                .catalogs
+                .get(&index)
                 .map_or(ProfileLookup::Absent(reference), |catalog| {
-                    ProfileLookup::Known(usable, catalog)
+                    ProfileLookup::Known(effective, catalog)
                 }),
         }
     }
@@ -150,7 +149,7 @@ pub(super) fn lint_shoot<'a>(
     profiles: ShootLintContext<'a>,
     settings: &'a Settings,
     (deployment, undecodable): (&Deployment, &RejectedFields),
-    found: &mut Vec<Finding>,
+    findings: &mut Vec<Finding>,
 ) {
     // Fields that look missing may follow the syntax error.
     if item.document.incomplete {
@@ -163,19 +162,19 @@ pub(super) fn lint_shoot<'a>(
     let stored =
         replaced.or_else(|| (!create && is_stored(item, deployment)).then_some((item, written)));
     let profile = profiles.of(item, written);
-    let number = profiles
+    let profile_index = profiles
         .referred
         .of(item)
-        .map(|(at, _)| at)
+        .map(|(index, _)| index)
         .filter(|_| !matches!(profile, ProfileLookup::Unread { .. }));
     let mut extension = ExtensionInputs {
         provider: (settings.provider_rules).of(*written.provider.provider_type),
         ..ExtensionInputs::default()
     };
     if !item.object.meta.is_deleted() {
-        extension.images = number.and_then(|at| profiles.artifacts.get(&at));
-        if let ProfileLookup::Known(usable, _) = profile {
-            extension.profile = usable.terms();
+        extension.images = profile_index.and_then(|index| profiles.image_lookups.get(&index));
+        if let ProfileLookup::Known(effective, _) = profile {
+            extension.profile = effective.terms();
         }
     }
     let gaps = ManifestGaps(&item.unread, undecodable);
@@ -210,7 +209,7 @@ pub(super) fn lint_shoot<'a>(
     let is_blocked =
         matches!(previous, PreviousShoot::Identical) && !decision.rejections().is_empty();
     let admitted = &decision.admitted;
-    let maintained = number.and_then(|at| profiles.maintenance.get(&at));
+    let maintained = profile_index.and_then(|index| profiles.maintenance.get(&index));
     let planned = maintained
         .filter(|_| admitted.mutation.is_empty())
         .map(|plans| {
@@ -218,7 +217,7 @@ pub(super) fn lint_shoot<'a>(
             let plan = plans.of(&cluster);
             PlannedMaintenance { cluster, plan }
         });
-    let same_name: Vec<&DecodedObject<'_>> =
+    let candidates: Vec<&DecodedObject<'_>> =
         profiles.referred.candidates_with_same_name(item).collect();
     let view = ShootView {
         item,
@@ -227,24 +226,24 @@ pub(super) fn lint_shoot<'a>(
         of_extension: &decision.extension_errors,
         profile,
         referred: profiles.referred,
-        namesakes: &same_name,
+        namesakes: &candidates,
         old: stored.map(|(item, _)| item),
         settings,
         maintenance: maintained.map(PlanCache::maintenance),
         planned,
     };
-    found.append(&mut errors_to_findings(&view));
+    findings.append(&mut errors_to_findings(&view));
 
-    rules::older_releases::check_shoot(&view, found);
-    add_violations(&view, &decision.validation, deployment, found);
-    add_forecast_warnings(&view, extension.images, is_blocked, found);
+    rules::older_releases::check_shoot(&view, findings);
+    add_violations(&view, &decision.validation, deployment, findings);
+    add_forecast_warnings(&view, extension.images, is_blocked, findings);
 
     for rule in SHOOT_RULES.iter() {
         if let RuleCheck::Shoot(check) = rule.check {
-            check(&view, &mut rule.reporter_of(item, found));
+            check(&view, &mut rule.reporter_of(item, findings));
         }
     }
-    add_errors_of_readable_part(&view, stored, profiles, found);
+    add_errors_of_readable_part(&view, stored, profiles, findings);
 }
 
 /// Validates a Shoot against the readable fields of a partly unreadable profile.
@@ -252,10 +251,10 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
     view: &ShootView<'v>,
     stored: Option<(&'a DecodedObject<'a>, &Shoot<'a>)>,
     profiles: ShootLintContext<'a>,
-    found: &mut Vec<Finding>,
+    findings: &mut Vec<Finding>,
 ) {
     let ProfileLookup::Unread {
-        rest: Some((usable, catalog)),
+        rest: Some((effective, catalog)),
         ..
     } = view.profile
     else {
@@ -269,49 +268,45 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
         gates: view.settings.gates,
     };
     let mut admitted = shoot::admit_shoot(view.written, request);
-    admitted.keep_parts(|parts| usable.unread(parts).is_none());
+    admitted.keep_parts(|parts| effective.unread(parts).is_none());
     let view = ShootView {
         judged: &admitted,
         of_extension: &[],
-        profile: ProfileLookup::Known(usable, catalog),
+        profile: ProfileLookup::Known(effective, catalog),
         maintenance: None,
         planned: None,
         ..*view
     };
-    add_new_errors(found, errors_to_findings(&view));
+    let key = |finding: &Finding| (finding.field.clone(), finding.error_type);
+    let reported: BTreeSet<_> = findings.iter().map(key).collect();
+    let errors = errors_to_findings(&view).into_iter();
+    findings.extend(errors.filter(|finding| !reported.contains(&key(finding))));
 }
 
 /// Converts a Shoot's validation errors into findings, stage by stage.
 fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
     let item = view.item;
     let admitted = view.judged;
-    let mut found = Vec::new();
-    let convert = |faults: &mut dyn Iterator<Item = &'a ShootError<'a>>| {
-        let mut found = Vec::new();
-        for (rule, report) in faults.filter_map(|fault| shoot_errors::report_error(view, fault)) {
-            rule.reporter_of(item, &mut found).report(report);
-        }
-        found
-    };
-    let mutation = convert(&mut admitted.mutation.iter());
-    found.extend(
-        mutation
-            .into_iter()
-            .map(|finding| finding.at_stage(Stage::Mutation)),
-    );
-    found.append(&mut convert(
-        &mut admitted
-            .statics
+    let convert = |errors: &'a [ShootError<'a>]| {
+        let mut findings = Vec::new();
+        for (rule, report) in errors
             .iter()
-            .chain(&admitted.admission)
-            .chain(view.of_extension),
-    ));
-    let late = convert(&mut admitted.afterwards.iter());
-    found.extend(late.into_iter().map(Finding::deferred));
-    found
+            .filter_map(|error| shoot_errors::report_error(view, error))
+        {
+            rule.reporter_of(item, &mut findings).report(report);
+        }
+        findings.into_iter()
+    };
+    convert(&admitted.mutation)
+        .map(|finding| finding.at_stage(Stage::Mutation))
+        .chain(convert(&admitted.statics))
+        .chain(convert(&admitted.admission))
+        .chain(convert(view.of_extension))
+        .chain(convert(&admitted.afterwards).map(Finding::deferred))
+        .collect()
 }
 
-/// Like [`known`], but falls back to the readable fields of a partly unreadable profile.
+/// Like [`to_availability`], but falls back to the readable fields of a partly unreadable profile.
 fn readable_part(profile: ProfileLookup<'_>) -> ProfileAvailability<'_, '_> {
     match profile {
         ProfileLookup::Unread {
@@ -320,15 +315,4 @@ fn readable_part(profile: ProfileLookup<'_>) -> ProfileAvailability<'_, '_> {
         } => ProfileAvailability::Offer(catalog),
         _ => known(profile),
     }
-}
-
-fn add_new_errors(found: &mut Vec<Finding>, more: Vec<Finding>) {
-    let reported: BTreeSet<_> = found
-        .iter()
-        .map(|finding| (finding.field.clone(), finding.error_type))
-        .collect();
-    found.extend(
-        more.into_iter()
-            .filter(|finding| !reported.contains(&(finding.field.clone(), finding.error_type))),
-    );
 }

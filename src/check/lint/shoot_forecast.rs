@@ -32,7 +32,7 @@ pub(super) fn add_forecast_warnings<'a>(
     if !is_rejected && !is_forced || item.object.meta.is_deleted() {
         return;
     }
-    // The errors of a manifest say the same. Those of a Shoot from `--stored` are not shown.
+    // A manifest's own errors already cover this. Those of a Shoot from `--stored` are not shown.
     let is_reported = |finding: &Finding| {
         finding.severity == Severity::Error
             && matches!(finding.origin, Origin::Admission | Origin::Provider)
@@ -50,8 +50,10 @@ pub(super) fn add_forecast_warnings<'a>(
         Vec::new()
     };
     for rejection in &blockers {
-        let report = report_rejection(shoot, rejection, "every update of this Shoot is rejected").help(
-            "restore the profile entry, or fix the Shoot in its next update. Until then, maintenance fails too",
+        let effect = "every update of this Shoot is rejected";
+        let report = report_rejection(shoot, rejection, effect).help(
+            "restore the profile entry, or fix the Shoot in its next update. Until then, \
+             maintenance fails too",
         );
         cannot_be_updated::RULE
             .reporter_of(item, findings)
@@ -65,12 +67,8 @@ pub(super) fn add_forecast_warnings<'a>(
             plan: (*planned.plan).clone(),
         };
         for rejection in &simulator.check_window(&window) {
-            let report = report_rejection(
-                shoot,
-                rejection,
-                "maintenance will fail, because its forced update is rejected",
-            )
-            .help(
+            let effect = "maintenance will fail, because its forced update is rejected";
+            let report = report_rejection(shoot, rejection, effect).help(
                 "no version changes until this is fixed; `cpcap maintain` shows the planned update",
             );
             failing_maintenance::RULE

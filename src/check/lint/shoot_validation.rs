@@ -51,15 +51,10 @@ pub(super) fn add_violations(
             finding.error_type.is_some() && finding.stage == Some(Stage::Validation)
         });
     let start = findings.len();
+    let has_target = deployment.target_kubernetes.is_some();
     for violation in &outcome.violations {
         if !is_invalid || violation.phase != ValidationPhase::Warning {
-            report_violation(
-                violation,
-                item,
-                old,
-                deployment.target_kubernetes.is_some(),
-                findings,
-            );
+            report_violation(violation, item, old, has_target, findings);
         }
     }
     // The checks have skipped whatever depends on an unknown value, whichever rule reports them.

@@ -5,7 +5,7 @@ use crate::base::finding::{Finding, Severity, Stage};
 
 /// Appends an object's findings to `out`, marking those after the first failing stage. Decoding and
 /// profile metadata errors defer nothing: recorded responses list them with other errors.
-pub(super) fn defer_later_stages(found: Vec<Finding>, out: &mut Vec<Finding>) {
+pub(super) fn defer_later_stages(findings: Vec<Finding>, out: &mut Vec<Finding>) {
     let failing_stage = |finding: &Finding| -> Option<Stage> {
         finding
             .stage
@@ -15,8 +15,12 @@ pub(super) fn defer_later_stages(found: Vec<Finding>, out: &mut Vec<Finding>) {
         finding.stage != Some(Stage::Decoding)
             && (finding.field.after(["metadata"]).is_none() || finding.subject.kind() == "Shoot")
     };
-    let first = found.iter().filter(defers).filter_map(failing_stage).min();
-    out.extend(found.into_iter().map(|finding| {
+    let first = findings
+        .iter()
+        .filter(defers)
+        .filter_map(failing_stage)
+        .min();
+    out.extend(findings.into_iter().map(|finding| {
         if first.is_some() && failing_stage(&finding) > first {
             finding.deferred()
         } else {

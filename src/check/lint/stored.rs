@@ -67,7 +67,7 @@ pub(crate) fn add_stored_findings(findings: &mut Vec<Finding>, mut stored: Vec<F
             finding.field.clone(),
         )
     };
-    let known: HashSet<_> = findings.iter().map(key).collect();
-    stored.retain(|finding| !known.contains(&key(finding)));
+    let reported: HashSet<_> = findings.iter().map(key).collect();
+    stored.retain(|finding| !reported.contains(&key(finding)));
     findings.append(&mut stored);
 }

@@ -39,7 +39,9 @@ pub fn describe_uncertainty(uncertainty: &Uncertainty<'_>, sources: &Sources) ->
         Uncertainty::UnreadableField(object, path) => describe_field(object, path, sources),
         Uncertainty::DuplicateObject(copies) => messages::describe_duplicates(copies, sources),
         Uncertainty::MissingProfile(object) => describe_missing_profile(object),
-        Uncertainty::AmbiguousProfile(tie) => messages::describe_ambiguous_profile(tie, sources),
+        Uncertainty::AmbiguousProfile(ambiguity) => {
+            messages::describe_ambiguous_profile(ambiguity, sources)
+        }
         Uncertainty::PartialVersion(shoot) => format!(
             "{} does not specify a full version, so the version it runs is unknown",
             messages::describe_object(shoot)

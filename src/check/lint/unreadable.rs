@@ -48,9 +48,9 @@ impl UnreadableParts<'_> {
     }
 
     /// Drops the findings that an unreadable value could invalidate.
-    pub(super) fn retain_certain(self, found: &mut Vec<Finding>) {
+    pub(super) fn retain_certain(self, findings: &mut Vec<Finding>) {
         if !self.is_empty() {
-            found.retain(|finding| finding.origin == Origin::Decode || self.is_certain(finding));
+            findings.retain(|finding| finding.origin == Origin::Decode || self.is_certain(finding));
         }
     }
 

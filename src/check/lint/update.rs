@@ -37,11 +37,11 @@ pub(crate) fn lint_as_update(
 /// The errors in `after` that have no counterpart with the same rule and anchor in `before`.
 pub(crate) fn introduced_errors(before: &[Finding], after: Vec<Finding>) -> Vec<Finding> {
     let key = |finding: &Finding| (finding.rule, finding.anchor.clone());
-    let mut known: BTreeMap<(&str, String), usize> = BTreeMap::new();
+    let mut counts: BTreeMap<(&str, String), usize> = BTreeMap::new();
     for error in before {
-        *known.entry(key(error)).or_default() += 1;
+        *counts.entry(key(error)).or_default() += 1;
     }
-    let is_new = |error: &Finding| match known.get_mut(&key(error)) {
+    let is_new = |error: &Finding| match counts.get_mut(&key(error)) {
         Some(left) if *left > 0 => {
             *left -= 1;
             false

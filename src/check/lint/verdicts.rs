@@ -57,8 +57,8 @@ impl LintVerdicts {
     /// The verdict for an object, which may come from a separate decoding of the same files.
     #[must_use]
     pub fn of(&self, item: &DecodedObject<'_>) -> Option<&LintVerdict> {
-        let is_same = |answer: &&LintVerdict| {
-            (answer.file, answer.document, &answer.path) == item.object_id()
+        let is_same = |verdict: &&LintVerdict| {
+            (verdict.file, verdict.document, &verdict.path) == item.object_id()
         };
         self.of_objects.iter().find(is_same)
     }
@@ -86,7 +86,7 @@ impl FindingTracker {
             by_document: BTreeMap::new(),
             left: (Vec::new(), 0),
         };
-        for (at, item) in items.into_iter().flatten().enumerate() {
+        for (index, item) in items.into_iter().flatten().enumerate() {
             let document = item.document.index;
             new.answers.of_objects.push(LintVerdict {
                 file: item.file,
@@ -97,21 +97,21 @@ impl FindingTracker {
                 hidden: FilteredCounts::default(),
                 findings: Vec::new(),
             });
-            new.by_subject.insert(item.subject_id(), at);
+            new.by_subject.insert(item.subject_id(), index);
             new.by_document
                 .entry((item.file, document))
                 .and_modify(|only| *only = None)
-                .or_insert(Some(at));
+                .or_insert(Some(index));
         }
         new.recount(findings);
         for finding in findings {
-            let Some(at) = new.object_of(finding) else {
+            let Some(index) = new.object_of(finding) else {
                 continue;
             };
-            let answer = &mut new.answers.of_objects[at];
+            let verdict = &mut new.answers.of_objects[index];
             let is_error = finding.severity == Severity::Error;
-            answer.refused |= is_error && finding.stage.is_some();
-            answer.doubtful |= finding.severity > Severity::Note;
+            verdict.refused |= is_error && finding.stage.is_some();
+            verdict.doubtful |= finding.severity > Severity::Note;
         }
         new
     }
@@ -136,7 +136,7 @@ impl FindingTracker {
         let mut others = 0;
         for finding in findings {
             match self.object_of(finding) {
-                Some(at) => counts[at] += 1,
+                Some(index) => counts[index] += 1,
                 None => others += 1,
             }
         }
@@ -155,9 +155,9 @@ impl FindingTracker {
         let left = self.count(findings);
         let (before, others) = &self.left;
         let counts = self.answers.of_objects.iter_mut();
-        for ((answer, before), left) in counts.zip(before).zip(&left.0) {
+        for ((verdict, before), left) in counts.zip(before).zip(&left.0) {
             let removed = before.saturating_sub(*left);
-            count(&mut answer.hidden, removed);
+            count(&mut verdict.hidden, removed);
             count(&mut self.answers.hidden, removed);
         }
         count(&mut self.answers.hidden, others.saturating_sub(left.1));
@@ -174,8 +174,8 @@ impl FindingTracker {
     /// Links the remaining findings to their objects and returns the verdicts.
     pub(crate) fn finish(mut self, findings: &[Finding]) -> LintVerdicts {
         for (position, finding) in findings.iter().enumerate() {
-            if let Some(at) = self.object_of(finding) {
-                self.answers.of_objects[at].findings.push(position);
+            if let Some(index) = self.object_of(finding) {
+                self.answers.of_objects[index].findings.push(position);
             }
         }
         self.answers
