@@ -56,6 +56,8 @@ pub(crate) enum Harm<'a> {
         ArtifactFields<'a>,
         Option<ArtifactFields<'a>>,
     ),
+    /// The old and the new provider image of an update's target, which have changed places.
+    ArtifactSwapped(VersionMove<'a>, [ArtifactFields<'a>; 2]),
 }
 
 impl Harm<'_> {
@@ -73,7 +75,7 @@ impl Harm<'_> {
             Self::ForcedUpgrade(_) => RiskKind::ForcedUpgrade,
             Self::VariantChanged(_) => RiskKind::VariantChanged,
             Self::FlavorChanged(..) => RiskKind::FlavorChanged,
-            Self::ArtifactChanged(..) => RiskKind::ArtifactChanged,
+            Self::ArtifactChanged(..) | Self::ArtifactSwapped(..) => RiskKind::ArtifactChanged,
         }
     }
 }

@@ -56,7 +56,11 @@ impl<'a> PoolComparison<'_, 'a> {
             ));
         }
         for (step, image) in new.iter().filter(|(step, _)| !step.fails()) {
-            let harm = self.check_architecture(describe(*step), image);
+            let update = describe(*step);
+            let harm = self.check_architecture(update, image).or_else(|| {
+                let (_, known) = old.iter().find(|(_, old)| old.version == image.version)?;
+                self.check_swap(update, known, image)
+            });
             harms.extend(harm.map(|harm| (date(*step), harm)));
         }
         let [old_forecaster, forecaster] = self.forecasters;
@@ -133,6 +137,32 @@ impl<'a> PoolComparison<'_, 'a> {
             ));
         }
         harms
+    }
+
+    /// Checks the target of an update. Its provider image may be replaced before any pool runs it,
+    /// but if two images change places, one revision maps them to the wrong flavor or region.
+    fn check_swap(
+        &self,
+        update: VersionMove<'a>,
+        old: &SelectedImage<'a>,
+        new: &SelectedImage<'a>,
+    ) -> Option<Harm<'a>> {
+        let (before, after) = (old.fields()?, new.fields()?);
+        let [old_pool, pool] = [
+            self.old.cluster.pools.get(self.previous)?,
+            self.new.cluster.pools.get(self.pool)?,
+        ]
+        .map(|pool| (pool.machine_type, pool.architecture, pool.demand));
+        if before == after || old_pool != pool || old.flavors != new.flavors {
+            return None;
+        }
+        let [mut removed, mut added] = [before.clone(), after.clone()];
+        removed.retain(|field| !after.contains(field));
+        added.retain(|field| !before.contains(field));
+        let [old_forecaster, forecaster] = self.forecasters;
+        let is_swapped = !old_forecaster.list_architectures(&added).is_empty()
+            && !forecaster.list_architectures(&removed).is_empty();
+        is_swapped.then(|| Harm::ArtifactSwapped(update, [before.clone(), after.clone()]))
     }
 
     /// Checks a provider image that the pool did not get before.

@@ -16,14 +16,13 @@ pub(super) fn describe_regression<'a>(
     located: &PoolRegression<'a>,
     profile: &ProfileRevision<'a>,
 ) -> ShootRisk<'a> {
-    let (effect, reason) = describe_harm(located);
     let mut entries = list_entries(located);
     entries.dedup();
     ShootRisk {
         kind: located.regression.harm.kind(),
         date: located.regression.date,
-        effect,
-        reason,
+        effect: describe_effect(located),
+        reason: describe_reason(located),
         place: entries
             .first()
             .and_then(|entry| find_version(profile, entry)),
@@ -32,129 +31,103 @@ pub(super) fn describe_regression<'a>(
     }
 }
 
-/// Returns what happens, and why.
-fn describe_harm(located: &PoolRegression<'_>) -> (String, Option<String>) {
-    let no_path = |fault| Some(describe_missing_upgrade_path(fault, QuoteStyle::Plain));
+fn describe_effect(located: &PoolRegression<'_>) -> String {
     match &located.regression.harm {
-        Harm::Blocked(cause) => (
-            format!("every update is rejected: {}", describe_rejection(cause)),
-            None,
+        Harm::Blocked(cause) => format!("every update is rejected: {}", describe_rejection(cause)),
+        Harm::Unavailable(cause) => format!(
+            "{}, so it cannot be used for new Shoots or pools",
+            describe_rejection(cause)
         ),
-        Harm::Unavailable(cause) => (
-            format!(
-                "{}, so it cannot be used for new Shoots or pools",
-                describe_rejection(cause)
-            ),
-            None,
-        ),
-        Harm::NoArtifact(update, missing) => (
-            format!("{} has no provider image", describe_target(*update)),
-            Some(format!(
-                "{}; {}",
-                describe_lookup_failure(&missing.why),
-                describe_consequence(missing.webhook)
-            )),
-        ),
-        Harm::WrongArchitecture(update, fields, other) => {
+        Harm::NoArtifact(update, _) => {
+            format!("{} has no provider image", describe_target(*update))
+        }
+        Harm::WrongArchitecture(update, ..) => {
             let own = located.pool().map_or("", |pool| pool.architecture);
-            (
-                format!("{} may not boot on {own}", describe_target(*update)),
-                Some(format!(
-                    "`{}` appears to be built for {other}",
-                    format_fields(fields)
-                )),
-            )
+            format!("{} may not boot on {own}", describe_target(*update))
         }
         Harm::WindowRejected(updates, rejections) => {
-            let update = updates
-                .first()
-                .map(|update| describe_update(*update))
-                .unwrap_or_default();
-            let cause = rejections
-                .first()
-                .map(|rejection| describe_rejection(&rejection.cause));
-            (
-                format!(
-                    "maintenance will fail to update {update}: {}",
-                    cause.unwrap_or_default()
-                ),
-                Some(
-                    "the API server rejects the updated Shoot, so the window changes no version"
-                        .to_owned(),
-                ),
-            )
+            let update = updates.first().copied().map(describe_update);
+            let cause = (rejections.first()).map(|rejection| describe_rejection(&rejection.cause));
+            let [update, cause] = [update, cause].map(Option::unwrap_or_default);
+            format!("maintenance will fail to update {update}: {cause}")
         }
-        Harm::ImagesBlocked(cause) => (
-            format!(
-                "maintenance will fail to update any image of the Shoot: {}",
-                describe_rejection(cause)
-            ),
-            None,
+        Harm::ImagesBlocked(cause) => format!(
+            "maintenance will fail to update any image of the Shoot: {}",
+            describe_rejection(cause)
         ),
-        Harm::UpdateFails(update, fault) => (
-            format!(
-                "maintenance will fail for Shoots that use {}",
-                format_version(update.from)
-            ),
-            no_path(*fault),
+        Harm::UpdateFails(update, _) => format!(
+            "maintenance will fail for Shoots that use {}",
+            format_version(update.from)
         ),
-        Harm::NoUpgradePath(update, fault) => (
-            format!("no upgrade path for {}", format_version(update.from)),
-            no_path(*fault),
-        ),
-        Harm::ConsecutiveUpgrades(first, target) => (
-            format!(
-                "two forced minor upgrades in a row: {} and then to {target}",
-                describe_update(*first)
-            ),
-            first
-                .to
-                .map(|version| format!("{version} has expired by then, or does within a day")),
+        Harm::NoUpgradePath(update, _) => {
+            format!("no upgrade path for {}", format_version(update.from))
+        }
+        Harm::ConsecutiveUpgrades(first, target) => format!(
+            "two forced minor upgrades in a row: {} and then to {target}",
+            describe_update(*first)
         ),
         Harm::ForcedUpgrade(update) => {
-            let time = if located.regression.date.is_none() {
-                " in the next maintenance window"
-            } else {
-                ""
+            let time = match located.regression.date {
+                None => " in the next maintenance window",
+                Some(_) => "",
             };
-            (
-                format!("forced upgrade of {}{time}", describe_update(*update)),
-                None,
-            )
+            format!("forced upgrade of {}{time}", describe_update(*update))
         }
-        Harm::VariantChanged(update) => (
-            format!(
-                "maintenance will update {}, a variant for other hardware",
-                describe_update(*update)
-            ),
-            Some("Gardener treats the suffix as a pre-release of an ordinary version".to_owned()),
+        Harm::VariantChanged(update) => format!(
+            "maintenance will update {}, a variant for other hardware",
+            describe_update(*update)
         ),
         Harm::FlavorChanged(version, flavors) => {
-            let [old, new] = flavors
-                .each_ref()
-                .map(|flavors| ChangeValue::from_flavors(flavors));
-            (
-                format!(
-                    "flavor changed for {}: {old} → {new}",
-                    format_version(*version)
-                ),
-                None,
-            )
+            let [old, new] = (flavors.each_ref()).map(|flavors| ChangeValue::from_flavors(flavors));
+            let version = format_version(*version);
+            format!("flavor changed for {version}: {old} → {new}")
         }
-        Harm::ArtifactChanged(version, old, new) => {
-            let new = new
-                .as_deref()
-                .map_or_else(|| "none".to_owned(), format_fields);
-            (
-                format!("provider image changed for {}", format_version(*version)),
-                Some(format!(
-                    "{} → {new} in {}",
-                    format_fields(old),
-                    located.affected.region
-                )),
-            )
+        Harm::ArtifactChanged(version, ..) => {
+            format!("provider image changed for {}", format_version(*version))
+        }
+        Harm::ArtifactSwapped(update, _) => {
+            format!("{} has a swapped provider image", describe_target(*update))
         }
     }
+}
+
+/// Returns why it happens, unless the effect says that already.
+fn describe_reason(located: &PoolRegression<'_>) -> Option<String> {
+    let describe_replacement = |old: &[(&str, &str)], new: Option<&[(&str, &str)]>| {
+        let new = new.map_or_else(|| "none".to_owned(), format_fields);
+        let region = located.affected.region;
+        format!("{} → {new} in {region}", format_fields(old))
+    };
+    Some(match &located.regression.harm {
+        Harm::NoArtifact(_, missing) => format!(
+            "{}; {}",
+            describe_lookup_failure(&missing.why),
+            describe_consequence(missing.webhook)
+        ),
+        Harm::WrongArchitecture(_, fields, other) => format!(
+            "`{}` appears to be built for {other}",
+            format_fields(fields)
+        ),
+        Harm::WindowRejected(..) => {
+            "the API server rejects the updated Shoot, so the window changes no version".to_owned()
+        }
+        Harm::UpdateFails(_, fault) | Harm::NoUpgradePath(_, fault) => {
+            describe_missing_upgrade_path(*fault, QuoteStyle::Plain)
+        }
+        Harm::ConsecutiveUpgrades(first, _) => {
+            format!("{} has expired by then, or does within a day", first.to?)
+        }
+        Harm::VariantChanged(_) => {
+            "Gardener treats the suffix as a pre-release of an ordinary version".to_owned()
+        }
+        Harm::ArtifactChanged(_, old, new) => describe_replacement(old, new.as_deref()),
+        Harm::ArtifactSwapped(_, [old, new]) => describe_replacement(old, Some(new)),
+        Harm::Blocked(_)
+        | Harm::Unavailable(_)
+        | Harm::ImagesBlocked(_)
+        | Harm::ForcedUpgrade(_)
+        | Harm::FlavorChanged(..) => return None,
+    })
 }
 
 /// Returns `Kubernetes 1.33.7 to 1.34.4`.
@@ -196,6 +169,7 @@ fn list_entries<'a>(located: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
         }
         Harm::NoArtifact(update, _)
         | Harm::WrongArchitecture(update, ..)
+        | Harm::ArtifactSwapped(update, _)
         | Harm::ConsecutiveUpgrades(update, _)
         | Harm::VariantChanged(update) => versions(update, true).collect(),
         Harm::UpdateFails(update, _)
