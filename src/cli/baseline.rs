@@ -13,7 +13,6 @@ use crate::cli::repository::Confinement;
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::settings::{LoadedConfig, relative_path};
 use crate::cli::{CliError, CliResult, Io, disk, inputs};
-use crate::output::findings::{self, FindingDisplayOptions};
 
 /// Returns the baseline path from the flags or the configuration, relative to `cwd`.
 pub(super) fn configured_path(
@@ -21,14 +20,7 @@ pub(super) fn configured_path(
     config: Option<&LoadedConfig>,
     cwd: &Path,
 ) -> Option<PathBuf> {
-    let configured = || {
-        config.and_then(|config| {
-            Some(relative_path(
-                cwd,
-                &config.dir.join(&config.file.baseline.as_ref()?.value),
-            ))
-        })
-    };
+    let configured = || Some(config?.resolve_path(config?.file.baseline.as_ref()?, cwd));
     args.baseline.clone().or_else(configured)
 }
 
@@ -68,23 +60,11 @@ pub(super) fn load(
             names,
         }),
         Err((span, message)) => {
-            let options = FindingDisplayOptions {
-                color: io.color(io.stderr_terminal, None),
-                width: io.columns(),
-                ..FindingDisplayOptions::default()
+            let place = Place {
+                file: input.file,
+                span,
             };
-            drop(findings::write_fatal_error(
-                "error",
-                &message,
-                None,
-                Place {
-                    file: input.file,
-                    span,
-                },
-                sources,
-                options,
-                io.stderr,
-            ));
+            io.print_excerpt("error", &message, None, place, sources);
             Err(CliError::Config(format!(
                 "invalid baseline {}",
                 path.display()

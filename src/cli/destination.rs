@@ -1,5 +1,6 @@
 //! Resolves `--format FORMAT[=FILE]` and `--output` into output destinations.
 
+use std::collections::HashSet;
 use std::ffi::OsStr;
 use std::marker::PhantomData;
 use std::path::{Path, PathBuf};
@@ -8,7 +9,7 @@ use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{Arg, Command, Error, ValueEnum};
 
-use crate::cli::paths::normalize_path;
+use crate::cli::paths::{find_checkout_root, normalize_path};
 use crate::cli::repository::Confinement;
 use crate::cli::{CliError, CliResult, Io, inputs};
 use crate::output::findings::{Checkout, FindingFormat};
@@ -68,19 +69,20 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
     output: Option<PathBuf>,
     io: &mut Io<'_>,
 ) -> CliResult<Vec<Destination<F>>> {
-    let mut all = formats.to_vec();
-    let without_file = |all: &[Destination<F>]| {
-        all.iter()
+    let mut destinations = formats.to_vec();
+    let count_without_file = |destinations: &[Destination<F>]| {
+        destinations
+            .iter()
             .filter(|destination| destination.file.is_none())
             .count()
     };
-    if all.is_empty() || (output.is_some() && without_file(&all) == 0) {
-        all.push(Destination {
+    if destinations.is_empty() || (output.is_some() && count_without_file(&destinations) == 0) {
+        destinations.push(Destination {
             format: F::default(),
             file: None,
         });
     }
-    if without_file(&all) > 1 {
+    if count_without_file(&destinations) > 1 {
         return Err(CliError::usage(
             "only one format can be written to stdout; give the others a file, as in \
             --format sarif=findings.sarif",
@@ -95,7 +97,7 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
             io.complain(&format!("warning: `-o {name}` writes to a file named `{name}`; to select the output format, \
                  use `--format {format}`"));
         }
-        for destination in all
+        for destination in destinations
             .iter_mut()
             .filter(|destination| destination.file.is_none())
         {
@@ -103,41 +105,29 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
         }
     }
     let confinement = Confinement::new(&io.cwd);
-    for (index, destination) in all.iter().enumerate() {
-        if let Some(file) = &destination.file {
-            confinement
-                .check(&io.cwd.join(file))
-                .map_err(|error| CliError::write(file.display(), std::io::Error::other(error)))?;
-        }
-        let same = |file: &PathBuf, other: &Destination<F>| {
-            other
-                .file
-                .as_ref()
-                .is_some_and(|other| is_same_path(&io.cwd, file, other))
-        };
-        if let Some(file) = destination
-            .file
-            .as_ref()
-            .filter(|file| all[..index].iter().any(|other| same(file, other)))
-        {
+    let mut paths = HashSet::new();
+    for file in destinations
+        .iter()
+        .flat_map(|destination| &destination.file)
+    {
+        let path = io.cwd.join(file);
+        confinement
+            .check(&path)
+            .map_err(|error| CliError::write(file.display(), std::io::Error::other(error)))?;
+        // The files may not exist yet, so their paths are compared lexically.
+        if !paths.insert(normalize_path(&path)) {
             return Err(CliError::usage(format!(
                 "two formats would be written to {}",
                 file.display()
             )));
         }
     }
-    Ok(all)
-}
-
-/// Compares two paths lexically, since the files may not exist yet.
-fn is_same_path(cwd: &Path, a: &Path, b: &Path) -> bool {
-    let absolute = |path: &Path| normalize_path(&cwd.join(path));
-    absolute(a) == absolute(b)
+    Ok(destinations)
 }
 
 /// Finds the git checkout that contains `cwd`. CI formats name files relative to its root.
 pub(super) fn find_checkout(cwd: &Path) -> Option<Checkout> {
-    let root = cwd.ancestors().find(|dir| dir.join(".git").exists())?;
+    let root = find_checkout_root(cwd)?;
     Some(Checkout::new(
         &inputs::name(root),
         &inputs::name(cwd.strip_prefix(root).ok()?),

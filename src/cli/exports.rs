@@ -10,7 +10,7 @@ use crate::cli::flags::StoredArgs;
 use crate::cli::inputs::find_files;
 use crate::cli::paths::normalize_path;
 use crate::cli::repository::Confinement;
-use crate::cli::settings::{LoadedConfig, relative_path};
+use crate::cli::settings::LoadedConfig;
 
 /// Where stored objects are read from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,14 +91,13 @@ impl ExportPlan {
         landscape: Option<&str>,
         cwd: &Path,
     ) {
-        let at = config.position(path.span);
         let request = ExportRequest {
-            origin: ExportOrigin::Path(relative_path(cwd, &config.dir.join(&path.value))),
+            origin: ExportOrigin::Path(config.resolve_path(path, cwd)),
             landscape: landscape.map(str::to_owned),
             precedence: landscape.map_or(Precedence::TopLevelSetting, |_| {
                 Precedence::LandscapeSetting
             }),
-            setting: Some(format!("{}:{}:{}", config.name(), at.line, at.column)),
+            setting: Some(config.format_location(path.span)),
         };
         self.add(request, cwd);
     }

@@ -39,25 +39,25 @@ pub(super) fn run(
 ) -> FixResult {
     let mut result = fix_applied(&loaded.sources, outcome, job);
     move_to_source_files(loaded, &mut result, job, io);
-    let more = if job.with_unsafe {
+    let unsafe_count = if job.with_unsafe {
         0
     } else {
-        fix_applied(
-            &result.sources,
-            result.outcome.clone(),
-            FixJob {
-                with_unsafe: true,
-                ..job
-            },
-        )
-        .count()
+        let job = FixJob {
+            with_unsafe: true,
+            ..job
+        };
+        fix_applied(&result.sources, result.outcome.clone(), job).count()
     };
+    record_counts(&mut result, unsafe_count);
+    result
+}
+
+fn record_counts(result: &mut FixResult, unsafe_count: usize) {
     result.outcome.summary.fixes = Some(FixCounts {
         fixed: result.count(),
         files: result.fixed.len(),
-        more,
+        more: unsafe_count,
     });
-    result
 }
 
 /// Replaces the fixes of rendered output with edits of its source files, or else reverts them.
@@ -105,12 +105,12 @@ pub(super) fn print_fix_diffs(
     color: bool,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
-    let mut any = false;
+    let mut has_changes = false;
     for file in result.fixed.keys() {
         let (old, new) = (before.get(*file), result.sources.get(*file));
-        any |= print_diff((old.name(), old.text(), new.text()), color, io)?;
+        has_changes |= print_diff((old.name(), old.text(), new.text()), color, io)?;
     }
-    Ok(any)
+    Ok(has_changes)
 }
 
 /// Writes the fixed files, or prints fixed stdin. Returns `false` if a file could not be written;
@@ -135,13 +135,9 @@ pub(super) fn write_fixed_files(
         }
     }
     if !failed.is_empty() {
-        let more = result.outcome.summary.fixes.map_or(0, |fixes| fixes.more);
+        let unsafe_count = result.outcome.summary.fixes.map_or(0, |fixes| fixes.more);
         result.take_back(&failed, before, job);
-        result.outcome.summary.fixes = Some(FixCounts {
-            fixed: result.count(),
-            files: result.fixed.len(),
-            more,
-        });
+        record_counts(result, unsafe_count);
     }
     if let Some(file) = stdin {
         io.stdout.write_all(

@@ -20,12 +20,8 @@ const MAX_ERRORS_PER_FILE: usize = 3;
 /// Prints the paths that could not be read.
 pub(super) fn print_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
     for failure in failures {
-        io.complain(&describe_failure(failure));
+        io.complain(&failure.to_string());
     }
-}
-
-pub(super) fn describe_failure(failure: &UnreadablePath) -> String {
-    format!("cannot read {}: {}", failure.path, failure.reason)
 }
 
 fn lint_hint(file_name: &str) -> String {

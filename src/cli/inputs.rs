@@ -31,6 +31,26 @@ pub(super) struct UnreadablePath {
     pub reason: String,
 }
 
+impl UnreadablePath {
+    fn new(path: impl Into<String>, reason: impl fmt::Display) -> Self {
+        Self {
+            path: path.into(),
+            reason: reason.to_string(),
+        }
+    }
+}
+
+impl fmt::Display for UnreadablePath {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cannot read {}: {}", self.path, self.reason)
+    }
+}
+
+impl std::error::Error for UnreadablePath {}
+
+/// The path of an [`UnreadablePath`] for stdin.
+pub(super) const STANDARD_INPUT: &str = "standard input";
+
 /// Reads each file in `paths` once, sorted by name. Directory searches skip paths that match
 /// `exclude`, and the absolute paths in `exports`.
 pub(super) fn collect_inputs(
@@ -40,33 +60,21 @@ pub(super) fn collect_inputs(
     sources: &mut Sources,
     io: &mut Io<'_>,
 ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
-    let mut failures = Vec::new();
-    let mut files: DiscoveredFiles = BTreeMap::new();
+    let mut search = FileSearch::new(options.no_ignore, exclude);
     let mut stdin = false;
     for path in paths {
         if path.as_os_str() == "-" {
             stdin = true;
         } else if !(options.skip_unrelated && matches_patterns(exclude, &io.cwd.join(path))) {
-            discover_files(
-                path,
-                SearchOptions {
-                    hidden: options.no_ignore,
-                    exclude,
-                },
-                &io.cwd,
-                &mut files,
-                &mut failures,
-            );
+            search.add_argument(path, &io.cwd);
         }
     }
-    files.retain(|_, file| file.root.is_none() || !exports.contains(&normalize_path(&file.path)));
+    let (mut files, mut failures) = (search.files, search.failures);
+    files.retain(|(_, path), file| file.root.is_none() || !exports.contains(&normalize_path(path)));
     let confinement = Confinement::new(&io.cwd);
-    files.retain(|(name, _), file| {
-        let error = confinement.check(&file.path).err();
-        failures.extend(error.map(|error| UnreadablePath {
-            path: name.clone(),
-            reason: error.to_string(),
-        }));
+    files.retain(|(name, path), _| {
+        let error = confinement.check(path).err();
+        failures.extend(error.map(|error| UnreadablePath::new(name, error)));
         error.is_none()
     });
     let mut inputs = Vec::new();
@@ -82,21 +90,15 @@ pub(super) fn collect_inputs(
         match stdin {
             // Empty input usually means that the previous command in the pipeline failed.
             Ok(bytes) if bytes.trim_ascii().is_empty() => {
-                failures.push(UnreadablePath {
-                    path: "standard input".to_owned(),
-                    reason: "the input is empty".to_owned(),
-                });
+                failures.push(UnreadablePath::new(STANDARD_INPUT, "the input is empty"));
             }
             Ok(bytes) => {
                 let name = &options.stdin_filename;
-                let at = absolute_name(&io.cwd.join(name));
-                let source = |text| Source::new(name.clone(), text).at(at);
+                let path = absolute_name(&io.cwd.join(name));
+                let source = |text| Source::new(name.clone(), text).at(path);
                 inputs.push(add_source(bytes, source, sources));
             }
-            Err(reason) => failures.push(UnreadablePath {
-                path: "standard input".to_owned(),
-                reason: reason.to_string(),
-            }),
+            Err(reason) => failures.push(UnreadablePath::new(STANDARD_INPUT, reason)),
         }
     }
     read_files(files, options, sources, &mut inputs, &mut failures);
@@ -117,15 +119,13 @@ pub(super) fn find_files(
     path: &Path,
     cwd: &Path,
 ) -> Result<Vec<(String, PathBuf)>, UnreadablePath> {
-    let (mut files, mut failures) = (DiscoveredFiles::new(), Vec::new());
-    let search = SearchOptions {
-        hidden: true,
-        exclude: &Gitignore::empty(),
-    };
-    discover_files(path, search, cwd, &mut files, &mut failures);
-    failures
-        .pop()
-        .map_or_else(|| Ok(files.into_keys().collect()), Err)
+    let exclude = Gitignore::empty();
+    let mut search = FileSearch::new(true, &exclude);
+    search.add_argument(path, cwd);
+    match search.failures.pop() {
+        Some(failure) => Err(failure),
+        None => Ok(search.files.into_keys().collect()),
+    }
 }
 
 const TERRAFORM_HINT: &str = "Terraform files are not supported; move the manifest to a YAML file, \
@@ -141,17 +141,12 @@ fn read_files(
     let canonical = |path: &PathBuf| path.canonicalize().unwrap_or_else(|_| path.clone());
     let mut seen: BTreeSet<PathBuf> = BTreeSet::new();
     let regular_files: BTreeSet<PathBuf> = files
-        .values()
-        .map(|found| &found.path)
+        .keys()
+        .map(|(_, path)| path)
         .filter(|path| !path.is_symlink())
         .map(canonical)
         .collect();
-    for ((name, _), found) in files {
-        let DiscoveredFile {
-            path,
-            is_escaped,
-            root,
-        } = found;
+    for ((name, path), DiscoveredFile { is_escaped, root }) in files {
         let canonical = canonical(&path);
         // Read a file only once, and prefer its real name to that of a symlink.
         if (path.is_symlink() && regular_files.contains(&canonical)) || !seen.insert(canonical) {
@@ -163,10 +158,7 @@ fn read_files(
             .is_some_and(|extension| extension == "tf" || extension == "tofu")
         {
             if !options.skip_unrelated {
-                failures.push(UnreadablePath {
-                    path: name,
-                    reason: TERRAFORM_HINT.to_owned(),
-                });
+                failures.push(UnreadablePath::new(name, TERRAFORM_HINT));
             }
             continue;
         }
@@ -185,21 +177,14 @@ fn read_files(
         match read_path(&path, options.max_file_size) {
             Ok(bytes) => inputs.push(add_source(bytes, source, sources)),
             Err(_) if path.is_symlink() && !path.exists() => {
-                failures.push(UnreadablePath {
-                    path: name,
-                    reason: "broken symlink".to_owned(),
-                });
+                failures.push(UnreadablePath::new(name, "broken symlink"));
             }
-            Err(reason) => failures.push(UnreadablePath {
-                path: name,
-                reason: reason.to_string(),
-            }),
+            Err(reason) => failures.push(UnreadablePath::new(name, reason)),
         }
     }
 }
 
 struct DiscoveredFile {
-    path: PathBuf,
     /// Whether the display name contains escapes because the path is not UTF-8.
     is_escaped: bool,
     /// The absolute path of the searched directory, unless the file was specified directly.
@@ -209,37 +194,26 @@ struct DiscoveredFile {
 /// Files sorted by display name. The key includes the path, because escaped names can collide.
 type DiscoveredFiles = BTreeMap<(String, PathBuf), DiscoveredFile>;
 
-#[derive(Clone, Copy)]
-struct SearchOptions<'a> {
-    /// Whether to include hidden and git-ignored files.
-    hidden: bool,
-    exclude: &'a Gitignore,
-}
-
 /// Returns a failure if the files and `stdin_size` further bytes would not fit in memory.
 fn check_memory(
     files: &DiscoveredFiles,
     stdin_size: Option<u64>,
     limit: u64,
 ) -> Option<UnreadablePath> {
-    let size =
-        |file: &DiscoveredFile| std::fs::metadata(&file.path).map_or(0, |metadata| metadata.len());
+    let size = |path: &Path| path.metadata().map_or(0, |metadata| metadata.len());
     let total: u64 = files
-        .values()
-        .map(|file| size(file).min(limit))
+        .keys()
+        .map(|(_, path)| size(path).min(limit))
         .chain(stdin_size)
         .sum();
     let error = memory::ensure_available(total, memory::LINT_FACTOR).err()?;
     let count = files.len() + usize::from(stdin_size.is_some());
     let path = if files.is_empty() {
-        "standard input".to_owned()
+        STANDARD_INPUT.to_owned()
     } else {
         messages::pluralize(count, "file")
     };
-    Some(UnreadablePath {
-        path,
-        reason: error.to_string(),
-    })
+    Some(UnreadablePath::new(path, error))
 }
 
 /// The reason why a file or stdin could not be read.
@@ -271,12 +245,8 @@ pub(super) fn read_file(
     limit: u64,
     sources: &mut Sources,
 ) -> Result<InputFile, FileReadError> {
-    Ok(add(
-        name(display_path),
-        read_path(path, limit)?,
-        false,
-        sources,
-    ))
+    let source = |text| Source::new(name(display_path), text);
+    Ok(add_source(read_path(path, limit)?, source, sources))
 }
 
 /// Reads a file of at most `limit` bytes.
@@ -319,108 +289,138 @@ pub(super) fn add_source(
     }
 }
 
-/// Adds the files for one argument, which is a file, a directory or a glob.
-fn discover_files(
-    path: &Path,
-    search: SearchOptions<'_>,
-    cwd: &Path,
-    files: &mut DiscoveredFiles,
-    failures: &mut Vec<UnreadablePath>,
-) {
-    let absolute = cwd.join(path);
-    let display_path = path.display().to_string();
-    if absolute.is_dir() {
-        let failed = failures.len();
-        if !search_directory(&absolute, path, search, files, failures) && failures.len() == failed {
-            failures.push(UnreadablePath {
-                path: display_path,
-                reason: explain_empty_directory(&absolute, search).to_owned(),
-            });
-        }
-        return;
-    }
-    if absolute.symlink_metadata().is_ok() {
-        files.insert(
-            (name(path), absolute.clone()),
-            DiscoveredFile {
-                path: absolute,
-                is_escaped: is_escaped(path),
-                root: None,
-            },
-        );
-        return;
-    }
-    if !is_glob(&display_path) {
-        failures.push(UnreadablePath {
-            reason: explain_missing_file(&display_path),
-            path: display_path,
-        });
-        return;
-    }
-    let matches = match expand_glob(path, cwd) {
-        Ok(matches) => matches,
-        Err(error) => {
-            failures.push(UnreadablePath {
-                path: display_path,
-                reason: format!("invalid glob: {}", error.msg),
-            });
-            return;
-        }
-    };
-    let any = !matches.is_empty();
-    let literal_prefix = path
-        .components()
-        .take_while(|part| !is_glob(&part.as_os_str().to_string_lossy()))
-        .collect::<PathBuf>();
-    let literal_prefix = absolute_name(&cwd.join(literal_prefix));
-    for found in matches {
-        match found {
-            Ok(found) => {
-                let relative = if path.is_absolute() {
-                    found.as_path()
-                } else {
-                    found.strip_prefix(cwd).unwrap_or(&found)
-                };
-                // Search matching directories, as if the shell had expanded the glob.
-                if found.is_dir() {
-                    search_directory(&found, relative, search, files, failures);
-                } else if is_file_or_broken_link(&found) {
-                    let key = (name(relative), found.clone());
-                    let is_escaped = is_escaped(relative);
-                    files.entry(key).or_insert_with(|| DiscoveredFile {
-                        path: found,
-                        is_escaped,
-                        root: Some(literal_prefix.clone()),
-                    });
-                }
-            }
-            Err(failure) => failures.push(failure),
-        }
-    }
-    if !any {
-        failures.push(UnreadablePath {
-            path: display_path,
-            reason: "no file matches this glob".to_owned(),
-        });
-    }
+/// Expands arguments into files.
+struct FileSearch<'a> {
+    /// Whether to include hidden and git-ignored files.
+    includes_hidden: bool,
+    exclude: &'a Gitignore,
+    files: DiscoveredFiles,
+    failures: Vec<UnreadablePath>,
 }
 
-/// Explains why a directory search found no manifests.
-fn explain_empty_directory(absolute: &Path, search: SearchOptions<'_>) -> &'static str {
-    let no_exclusions = Gitignore::empty();
-    let has_files = |exclude, hidden| {
-        let (mut files, mut failures) = (DiscoveredFiles::new(), Vec::new());
-        let search = SearchOptions { hidden, exclude };
-        search_directory(absolute, absolute, search, &mut files, &mut failures)
-    };
-    if !has_files(&no_exclusions, true) {
-        "the directory contains no *.yaml, *.yml or *.json files"
-    } else if !has_files(search.exclude, true) {
-        "all manifests in the directory match `exclude` in the configuration file"
-    } else if !has_files(&no_exclusions, search.hidden) {
-        "all manifests in the directory are hidden or git-ignored; use --no-ignore to read them"
-    } else {
-        "all manifests in the directory are hidden, git-ignored or excluded by the configuration"
+impl<'a> FileSearch<'a> {
+    fn new(includes_hidden: bool, exclude: &'a Gitignore) -> Self {
+        Self {
+            includes_hidden,
+            exclude,
+            files: DiscoveredFiles::new(),
+            failures: Vec::new(),
+        }
+    }
+
+    fn add_failure(&mut self, argument: &Path, reason: impl fmt::Display) {
+        let path = argument.display().to_string();
+        self.failures.push(UnreadablePath::new(path, reason));
+    }
+
+    /// Adds a file, a directory or a glob.
+    fn add_argument(&mut self, path: &Path, cwd: &Path) {
+        let (absolute, text) = (cwd.join(path), path.to_string_lossy());
+        if absolute.is_dir() {
+            let failed = self.failures.len();
+            if !self.add_directory(&absolute, path) && self.failures.len() == failed {
+                self.add_failure(path, self.explain_empty_directory(&absolute));
+            }
+        } else if absolute.symlink_metadata().is_ok() {
+            let file = DiscoveredFile {
+                is_escaped: is_escaped(path),
+                root: None,
+            };
+            self.files.insert((name(path), absolute), file);
+        } else if is_glob(&text) {
+            self.add_glob(path, cwd);
+        } else {
+            self.add_failure(path, explain_missing_file(&text));
+        }
+    }
+
+    /// Adds a file that a search below `root` found.
+    fn add_match(&mut self, absolute: &Path, display_path: &Path, root: &str) {
+        let key = (name(display_path), absolute.to_owned());
+        self.files.entry(key).or_insert_with(|| DiscoveredFile {
+            is_escaped: is_escaped(display_path),
+            root: Some(root.to_owned()),
+        });
+    }
+
+    fn add_glob(&mut self, glob: &Path, cwd: &Path) {
+        let matches = match expand_glob(glob, cwd) {
+            Ok(matches) => matches,
+            Err(error) => return self.add_failure(glob, format!("invalid glob: {}", error.msg)),
+        };
+        if matches.is_empty() {
+            self.add_failure(glob, "no file matches this glob");
+        }
+        let root = absolute_name(&find_glob_root(glob, cwd));
+        for result in matches {
+            match result {
+                Ok(path) => {
+                    let display_path = match path.strip_prefix(cwd) {
+                        Ok(relative) if !glob.is_absolute() => relative,
+                        _ => &path,
+                    };
+                    // Search matching directories, as if the shell had expanded the glob.
+                    if path.is_dir() {
+                        self.add_directory(&path, display_path);
+                    } else if is_file_or_broken_link(&path) {
+                        self.add_match(&path, display_path, &root);
+                    }
+                }
+                Err(failure) => self.failures.push(failure),
+            }
+        }
+    }
+
+    /// Adds the manifests below a directory. Returns whether there were any.
+    fn add_directory(&mut self, absolute: &Path, display_path: &Path) -> bool {
+        let exclude = self.exclude.clone();
+        let walker = WalkBuilder::new(absolute)
+            .standard_filters(!self.includes_hidden)
+            .follow_links(false)
+            .filter_entry(move |entry| !matches_patterns(&exclude, entry.path()))
+            .build();
+        let (mut directories, mut visited) = (Vec::new(), HashSet::new());
+        for entry in walker {
+            match entry {
+                Ok(entry) => {
+                    if entry.file_type().is_some_and(|kind| kind.is_dir()) {
+                        directories.push(entry.path().to_owned());
+                    }
+                    visited.insert(entry.into_path());
+                }
+                Err(error) => self
+                    .failures
+                    .push(search_failure(&error, absolute, display_path)),
+            }
+        }
+        // git does not apply `.gitignore` to tracked files.
+        let mut paths = skipped_tracked_files(absolute, &directories, &visited);
+        paths.retain(|path| !matches_patterns(self.exclude, path));
+        paths.extend(visited);
+        paths.retain(|path| has_manifest_extension(path) && is_file_or_broken_link(path));
+        let root = absolute_name(absolute);
+        for path in &paths {
+            let relative = path.strip_prefix(absolute).unwrap_or(path);
+            self.add_match(path, &display_path.join(relative), &root);
+        }
+        !paths.is_empty()
+    }
+
+    /// Explains why a directory search found no manifests.
+    fn explain_empty_directory(&self, absolute: &Path) -> &'static str {
+        let no_exclusions = Gitignore::empty();
+        let has_files = |exclude, includes_hidden| {
+            FileSearch::new(includes_hidden, exclude).add_directory(absolute, absolute)
+        };
+        if !has_files(&no_exclusions, true) {
+            "the directory contains no *.yaml, *.yml or *.json files"
+        } else if !has_files(self.exclude, true) {
+            "all manifests in the directory match `exclude` in the configuration file"
+        } else if !has_files(&no_exclusions, self.includes_hidden) {
+            "all manifests in the directory are hidden or git-ignored; use --no-ignore to read them"
+        } else {
+            "all manifests in the directory are hidden, git-ignored or excluded by the configuration"
+        }
     }
 }
 
@@ -442,6 +442,14 @@ fn is_glob(text: &str) -> bool {
     text.contains(['*', '?', '['])
 }
 
+/// Returns the absolute directory that precedes the first wildcard.
+fn find_glob_root(glob: &Path, cwd: &Path) -> PathBuf {
+    let parts = glob
+        .components()
+        .take_while(|part| !is_glob(&part.as_os_str().to_string_lossy()));
+    cwd.join(parts.collect::<PathBuf>())
+}
+
 /// Returns the paths that match `glob`.
 fn expand_glob(
     glob: &Path,
@@ -451,102 +459,42 @@ fn expand_glob(
     let base = PathBuf::from(glob::Pattern::escape(&cwd.to_string_lossy()));
     let pattern = base.join(glob).display().to_string();
     if !glob.components().any(|part| part.as_os_str() == "**") {
-        let found = glob::glob(&pattern)?;
-        let failure = |error: &glob::GlobError| UnreadablePath {
-            path: error.path().display().to_string(),
-            reason: describe_io_error(error.error()),
+        let failure = |error: glob::GlobError| {
+            let path = error.path().display().to_string();
+            UnreadablePath::new(path, describe_io_error(error.error()))
         };
-        return Ok(found
-            .map(|found| found.map_err(|error| failure(&error)))
-            .collect());
+        let paths = glob::glob(&pattern)?;
+        return Ok(paths.map(|path| path.map_err(failure)).collect());
     }
     // Like a directory search, `**` does not follow symlinks to directories, which may form cycles.
     let pattern = glob::Pattern::new(&pattern)?;
-    let literal_prefix: PathBuf = glob
-        .components()
-        .take_while(|part| !is_glob(&part.as_os_str().to_string_lossy()))
-        .collect();
-    let literal_prefix = cwd.join(literal_prefix);
+    let root = find_glob_root(glob, cwd);
     let options = glob::MatchOptions {
         require_literal_separator: true,
         ..glob::MatchOptions::new()
     };
     // A trailing `**` matches directories, which are then searched.
     let only_directories = glob.ends_with("**");
-    let mut found = Vec::new();
-    for entry in WalkBuilder::new(&literal_prefix)
+    let mut matches = Vec::new();
+    for entry in WalkBuilder::new(&root)
         .standard_filters(false)
         .follow_links(false)
         .build()
     {
         match entry {
             Ok(entry) if entry.depth() > 0 && pattern.matches_path_with(entry.path(), options) => {
-                let directory = entry.file_type().is_some_and(|kind| kind.is_dir());
-                let linked = !directory && entry.path().is_dir();
-                found.extend(
-                    (directory || !(only_directories || linked)).then(|| Ok(entry.into_path())),
+                let is_directory = entry.file_type().is_some_and(|kind| kind.is_dir());
+                let is_linked = !is_directory && entry.path().is_dir();
+                matches.extend(
+                    (is_directory || !(only_directories || is_linked))
+                        .then(|| Ok(entry.into_path())),
                 );
             }
             Ok(_) => {}
-            Err(error) => found.push(Err(search_failure(
-                &error,
-                &literal_prefix,
-                &literal_prefix,
-            ))),
+            Err(error) => matches.push(Err(search_failure(&error, &root, &root))),
         }
     }
-    Ok(found)
-}
-
-/// Adds the manifests below a directory. Returns whether there were any.
-fn search_directory(
-    absolute: &Path,
-    display_path: &Path,
-    search: SearchOptions<'_>,
-    files: &mut DiscoveredFiles,
-    failures: &mut Vec<UnreadablePath>,
-) -> bool {
-    let mut any = false;
-    let exclude = search.exclude.clone();
-    let root = absolute_name(absolute);
-    let mut walker = WalkBuilder::new(absolute);
-    walker.standard_filters(!search.hidden).follow_links(false);
-    let walker = walker
-        .filter_entry(move |entry| !matches_patterns(&exclude, entry.path()))
-        .build();
-    let mut add_file = |path: &Path| {
-        if has_manifest_extension(path) && is_file_or_broken_link(path) {
-            let shown = display_path.join(path.strip_prefix(absolute).unwrap_or(path));
-            files
-                .entry((name(&shown), path.to_path_buf()))
-                .or_insert_with(|| DiscoveredFile {
-                    path: path.to_path_buf(),
-                    is_escaped: is_escaped(&shown),
-                    root: Some(root.clone()),
-                });
-            any = true;
-        }
-    };
-    let (mut directories, mut visited) = (Vec::new(), HashSet::new());
-    for entry in walker {
-        match entry {
-            Ok(entry) => {
-                add_file(entry.path());
-                if entry.file_type().is_some_and(|kind| kind.is_dir()) {
-                    directories.push(entry.path().to_owned());
-                }
-                visited.insert(entry.into_path());
-            }
-            Err(error) => failures.push(search_failure(&error, absolute, display_path)),
-        }
-    }
-    // git does not apply `.gitignore` to tracked files.
-    for path in skipped_tracked_files(absolute, &directories, &visited) {
-        if !matches_patterns(search.exclude, &path) {
-            add_file(&path);
-        }
-    }
-    any
+    Ok(matches)
 }
 
 /// Whether `path` has the extension of a YAML or JSON file.
@@ -572,18 +520,13 @@ fn search_failure(error: &ignore::Error, absolute: &Path, display_path: &Path) -
             let path = path
                 .strip_prefix(absolute)
                 .map_or_else(|_| path.clone(), |below| display_path.join(below));
-            UnreadablePath {
-                path: name(&path),
-                reason: err
-                    .io_error()
-                    .map_or_else(|| err.to_string(), describe_search_error),
-            }
+            let reason = err
+                .io_error()
+                .map_or_else(|| err.to_string(), describe_search_error);
+            UnreadablePath::new(name(&path), reason)
         }
         ignore::Error::WithDepth { err, .. } => search_failure(err, absolute, display_path),
-        other => UnreadablePath {
-            path: name(display_path),
-            reason: other.to_string(),
-        },
+        other => UnreadablePath::new(name(display_path), other),
     }
 }
 
@@ -625,12 +568,13 @@ pub(super) fn absolute_name(path: &Path) -> String {
 }
 
 /// Reads at most `limit` bytes. `size` is the expected length.
-fn read_limited(from: &mut dyn Read, limit: u64, size: usize) -> Result<Vec<u8>, FileReadError> {
+fn read_limited(reader: &mut dyn Read, limit: u64, size: usize) -> Result<Vec<u8>, FileReadError> {
     let mut bytes = Vec::new();
     bytes
         .try_reserve_exact(size)
         .map_err(|_| FileReadError::Io(std::io::ErrorKind::OutOfMemory.into()))?;
-    from.take(limit + 1)
+    reader
+        .take(limit + 1)
         .read_to_end(&mut bytes)
         .map_err(FileReadError::Io)?;
     if bytes.len() as u64 > limit {

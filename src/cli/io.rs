@@ -9,7 +9,9 @@ use serde::Serialize;
 
 use crate::base::model::time::Time;
 use crate::base::sanitize;
+use crate::base::source::{Place, Sources};
 use crate::cli::progress::{ProcessStderr, ProcessStdin, ProcessStdout};
+use crate::output::findings::{FindingDisplayOptions, write_fatal_error};
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::{Document, TerminalOptions, json};
 
@@ -42,6 +44,14 @@ impl From<Exit> for ExitCode {
 }
 
 impl Exit {
+    pub(crate) fn from_findings(has_findings: bool) -> Self {
+        if has_findings {
+            Self::Findings
+        } else {
+            Self::Success
+        }
+    }
+
     #[must_use]
     pub fn code(self) -> u8 {
         match self {
@@ -75,11 +85,11 @@ impl Io<'_> {
     /// `CLICOLOR=0`, then whether it is a terminal.
     #[must_use]
     pub fn color(&self, terminal: bool, choice: Option<ColorChoice>) -> bool {
-        let set = |name: &str| (self.env)(name).is_some_and(|value| !value.is_empty());
+        let is_set = |name: &str| (self.env)(name).is_some_and(|value| !value.is_empty());
         match choice.unwrap_or_default() {
             ColorChoice::Always => true,
             ColorChoice::Never => false,
-            ColorChoice::Auto if set("NO_COLOR") => false,
+            ColorChoice::Auto if is_set("NO_COLOR") => false,
             ColorChoice::Auto
                 if (self.env)("CLICOLOR_FORCE")
                     .is_some_and(|value| !value.is_empty() && value != "0") =>
@@ -114,6 +124,31 @@ impl Io<'_> {
     ) -> String {
         let color = self.color(self.stdout_terminal, color);
         document.quiet(quiet).text(self.render_options(color))
+    }
+
+    /// Prints an error with a source excerpt to stderr.
+    pub(super) fn print_excerpt(
+        &mut self,
+        title: &str,
+        message: &str,
+        help: Option<&str>,
+        place: Place,
+        sources: &Sources,
+    ) {
+        let options = FindingDisplayOptions {
+            color: self.color(self.stderr_terminal, None),
+            width: self.columns(),
+            ..FindingDisplayOptions::default()
+        };
+        drop(write_fatal_error(
+            title,
+            message,
+            help,
+            place,
+            sources,
+            options,
+            self.stderr,
+        ));
     }
 
     /// Prints `value` to stdout as JSON.

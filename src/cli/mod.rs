@@ -190,8 +190,14 @@ fn finish(result: CliResult, io: &mut Io<'_>) -> Exit {
         Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => Ok(exit),
         flushed => flushed.map(|()| exit).map_err(CliError::from),
     };
-    result.and_then(flushed).unwrap_or_else(|error| { if matches!(&error, CliError::Output(error) if error.kind() == std::io::ErrorKind::BrokenPipe) { return Exit::Success; }
-error.report(io);
-        Exit::Failure
-    })
+    match result.and_then(flushed) {
+        Ok(exit) => exit,
+        Err(CliError::Output(error)) if error.kind() == std::io::ErrorKind::BrokenPipe => {
+            Exit::Success
+        }
+        Err(error) => {
+            error.report(io);
+            Exit::Failure
+        }
+    }
 }

@@ -1,4 +1,4 @@
-//! Lexical path operations.
+//! Path operations.
 
 use std::path::{Component, Path, PathBuf};
 
@@ -12,6 +12,13 @@ pub(super) fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
         && patterns
             .matched_path_or_any_parents(&path, path.is_dir())
             .is_ignore()
+}
+
+/// Returns the root of the git checkout that contains `directory`.
+pub(super) fn find_checkout_root(directory: &Path) -> Option<&Path> {
+    directory
+        .ancestors()
+        .find(|path| path.join(".git").exists())
 }
 
 /// Removes `.` and `..` components without resolving symlinks.

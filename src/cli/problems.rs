@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::landscape::parse_files;
+use crate::analysis::landscape::{Landscape, parse_files};
 use crate::analysis::uses::required_fields;
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::describe_uncertainty;
-use crate::cli::runner::LoadedInputs;
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliResult, Exit, Io};
 
 /// The commands that report uncertainty on stderr. `lint` reports it as findings, and `diff` as
@@ -92,6 +92,13 @@ impl ProblemReporter<'_> {
         }
     }
 
+    /// Adds the problems of the objects from `--old`. Context files then cannot fail the command.
+    pub(crate) fn add_old_objects(&mut self, old: &Landscape<'_>, loaded: &LoadedInputs<'_>) {
+        self.input.append(&mut old.input_problems());
+        let inputs = loaded.primary.iter().chain(&loaded.old);
+        self.required_files = Some(inputs.map(|input| input.file).collect());
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.input.is_empty() && self.messages.is_empty()
     }
@@ -126,6 +133,25 @@ impl ProblemReporter<'_> {
         }
         self.failed
     }
+}
+
+/// Loads the inputs, and calls [`with_snapshot`] for each landscape.
+pub(super) fn run_analysis(
+    (command, preview): (AnalysisCommand, Preview),
+    request: &InputRequest<'_>,
+    io: &mut Io<'_>,
+    mut body: impl FnMut(
+        &LoadedInputs<'_>,
+        &Snapshot<'_>,
+        &mut ProblemReporter<'_>,
+        &mut Io<'_>,
+    ) -> CliResult,
+) -> CliResult {
+    runner::run(request, io, |loaded, io| {
+        with_snapshot(command, loaded, preview, io, |snapshot, problems, io| {
+            body(loaded, snapshot, problems, io)
+        })
+    })
 }
 
 /// Runs `body` on a snapshot of the loaded files, then reports what could not be determined.

@@ -12,7 +12,7 @@ use crate::cli::reader::InputReader;
 use crate::cli::{CliError, CliResult, Io, inputs, values};
 
 /// The profiles that `--profile` selects.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct ProfileSelection {
     values: Vec<PathBuf>,
     /// Whether the profiles are only used to resolve the references of Shoots.
@@ -30,20 +30,15 @@ impl ProfileSelection {
         Self {
             values: values.to_vec(),
             is_context,
-            names: Vec::new(),
-            paths: Vec::new(),
-            shared_file: None,
+            ..Self::default()
         }
     }
 
     /// Selects profiles among files that are already loaded.
-    pub(crate) fn by_name(names: &[PathBuf]) -> Self {
+    pub(crate) fn by_name(names: Vec<String>) -> Self {
         Self {
-            names: names
-                .iter()
-                .map(|name| name.display().to_string())
-                .collect(),
-            ..Self::new(&[], false)
+            names,
+            ..Self::default()
         }
     }
 
@@ -99,15 +94,7 @@ impl ProfileSelection {
         reader: &InputReader<'_>,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
-        let (mut files, names): (Vec<PathBuf>, Vec<PathBuf>) = self
-            .values
-            .iter()
-            .cloned()
-            .partition(|value| is_path(value, &io.cwd));
-        let names: Vec<String> = names
-            .iter()
-            .map(|name| name.display().to_string())
-            .collect();
+        let (mut files, names) = split_paths_and_names(&self.values, &io.cwd);
         self.paths = files
             .iter()
             .map(|path| inputs::absolute_name(&io.cwd.join(path)).into())
@@ -119,16 +106,16 @@ impl ProfileSelection {
                 .filter(|path| path.as_os_str() != "-")
                 .cloned()
                 .collect();
-            let (mut found, context, _) =
+            let (mut inputs, context, _) =
                 reader.read_with_context(&[".".into()], &scope, &mut sources, io);
-            found.extend(context);
-            let parsed = parse_files(&sources, &found);
+            inputs.extend(context);
+            let parsed = parse_files(&sources, &inputs);
             let landscape = Landscape::new(&parsed);
             for name in &names {
                 let profile = match find_by_name(&landscape.items, name) {
                     // It may be a stored profile, which is read later.
                     Err(CliError::Input(_)) if !reader.exports().is_empty() => continue,
-                    found => found?,
+                    result => result?,
                 };
                 files.push(profile.source.name().into());
                 if let ObjectSpec::NamespacedCloudProfile(child) = &profile.body {
@@ -159,8 +146,8 @@ impl ProfileSelection {
         if self.names.is_empty() || primary.is_empty() {
             return Ok(());
         }
-        let all = std::mem::take(primary);
-        let parsed = parse_files(sources, &all);
+        let inputs = std::mem::take(primary);
+        let parsed = parse_files(sources, &inputs);
         let landscape = Landscape::new(&parsed);
         for name in &self.names {
             find_by_name(&landscape.items, name)?;
@@ -171,7 +158,7 @@ impl ProfileSelection {
             item.body.profile().is_some() && files.contains(&item.file) && !self.includes(item)
         });
         self.shared_file = unselected.map(|item| item.source.name().to_owned());
-        for input in &all {
+        for input in &inputs {
             if files.contains(&input.file) {
                 primary.push(*input);
             } else {
@@ -182,8 +169,18 @@ impl ProfileSelection {
     }
 }
 
+/// Separates the values of `--profile` that are paths from those that are names.
+pub(super) fn split_paths_and_names(values: &[PathBuf], cwd: &Path) -> (Vec<PathBuf>, Vec<String>) {
+    let (paths, names): (Vec<_>, Vec<_>) = values
+        .iter()
+        .cloned()
+        .partition(|value| is_path(value, cwd));
+    let names = names.iter().map(|name| name.display().to_string());
+    (paths, names.collect())
+}
+
 /// Whether `value` exists on disk or cannot be a profile name.
-pub(super) fn is_path(value: &Path, cwd: &Path) -> bool {
+fn is_path(value: &Path, cwd: &Path) -> bool {
     let is_name = |part: &str| {
         part.starts_with(|c: char| c.is_ascii_alphanumeric())
             && part
@@ -212,23 +209,24 @@ fn find_by_name<'a>(
     items: &'a [DecodedObject<'a>],
     name: &str,
 ) -> CliResult<&'a DecodedObject<'a>> {
-    let found: Vec<&DecodedObject<'_>> = items.iter().filter(|item| has_name(item, name)).collect();
-    let Some(first) = found.first().copied() else {
+    let matches: Vec<&DecodedObject<'_>> =
+        items.iter().filter(|item| has_name(item, name)).collect();
+    let Some(first) = matches.first().copied() else {
         let profiles = items.iter().filter(|item| item.body.profile().is_some());
         let hint = values::format_suggestion(name, profiles.map(|item| *item.object.meta.name));
         return Err(CliError::input(format!(
             "no file or profile named `{name}`{hint}"
         )));
     };
-    if found.iter().all(|item| item.file == first.file) {
+    if matches.iter().all(|item| item.file == first.file) {
         return Ok(first);
     }
     Err(CliError::Ambiguous {
         message: format!(
             "{} profiles are named `{name}`; select one by path:",
-            found.len()
+            matches.len()
         ),
-        candidates: found
+        candidates: matches
             .iter()
             .map(|item| format!("--profile {}", item.source.name()))
             .collect(),

@@ -8,13 +8,12 @@ use std::rc::Rc;
 use ignore::gitignore::Gitignore;
 
 use crate::analysis::landscape::InputFile;
+use crate::base::config::Gates;
 use crate::base::config::file::{Configuration, LandscapeConfig};
-use crate::base::config::{ProviderRules, Settings};
 use crate::base::model::cursor::Spanned;
-use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::exports::ExportPlan;
-use crate::cli::flags::{InputArgs, ProviderArgs};
+use crate::cli::flags::InputArgs;
 use crate::cli::inputs::{self, UnreadablePath};
 use crate::cli::paths::normalize_path;
 use crate::cli::settings::args::GateArgs;
@@ -36,12 +35,12 @@ pub(super) struct InputReader<'a> {
 impl<'a> InputReader<'a> {
     /// Loads the configuration file, if there is one.
     pub(crate) fn new(options: &'a InputArgs, io: &mut Io<'_>) -> CliResult<Self> {
-        let found = settings::load_config(&options.file, io)?;
-        let exclude = settings::exclude_patterns(found.as_ref());
+        let config = settings::load_config(&options.file, io)?;
+        let exclude = settings::exclude_patterns(config.as_ref());
         Ok(Self {
             options,
-            exports: ExportPlan::new(&options.stored, found.as_ref(), &io.cwd),
-            found,
+            exports: ExportPlan::new(&options.stored, config.as_ref(), &io.cwd),
+            found: config,
             exclude,
             warned: Rc::default(),
         })
@@ -117,14 +116,18 @@ impl<'a> InputReader<'a> {
 
     /// Returns the `with` paths of the configuration file, relative to `cwd`, except for exports.
     pub(crate) fn configured_context_paths(&self, cwd: &Path) -> Vec<PathBuf> {
-        let mut paths = settings::context(self.config(), cwd);
-        paths.retain(|path| {
-            !self
-                .exports
-                .paths()
-                .contains(&normalize_path(&cwd.join(path)))
-        });
+        let Some(config) = self.config() else {
+            return Vec::new();
+        };
+        let exports = self.exports.paths();
+        let paths = config
+            .file
+            .with
+            .iter()
+            .map(|path| config.resolve_path(path, cwd));
         paths
+            .filter(|path| !exports.contains(&normalize_path(&cwd.join(path))))
+            .collect()
     }
 
     /// Reads primary input files.
@@ -164,10 +167,13 @@ impl<'a> InputReader<'a> {
         let (inputs, mut failures) =
             inputs::collect_inputs(paths, self.options, skipped, sources, io);
         // Point to the configuration file, since the path is not on the command line.
-        for (path, at) in settings::context_paths_with_locations(self.config(), &io.cwd) {
-            let path = path.display().to_string();
-            for failure in failures.iter_mut().filter(|failure| failure.path == path) {
-                failure.reason += &format!("; listed under `with` at {at}");
+        if let Some(config) = self.config() {
+            for setting in &config.file.with {
+                let path = config.resolve_path(setting, &io.cwd).display().to_string();
+                for failure in failures.iter_mut().filter(|failure| failure.path == path) {
+                    let location = config.format_location(setting.span);
+                    failure.reason += &format!("; listed under `with` at {location}");
+                }
             }
         }
         (inputs, failures)
@@ -198,30 +204,20 @@ impl<'a> InputReader<'a> {
         (primary, context, failures)
     }
 
-    /// Returns the provider validation to apply.
-    pub(crate) fn provider_rules(&self, args: &ProviderArgs) -> ProviderRules {
-        settings::provider_rules(args, self.config())
-    }
-
-    /// Combines the API server settings of the flags, the configuration file and any Garden.
-    pub(crate) fn server_settings(
+    /// Calls [`configure_server`], and prints each warning once.
+    pub(crate) fn configure_server(
         &self,
         flags: &GateArgs,
-        provider: &ProviderArgs,
-        now: Time,
-        (inputs, sources): (&[InputFile], &mut Sources),
+        inputs: &[InputFile],
+        sources: &mut Sources,
         io: &mut Io<'_>,
-    ) -> CliResult<Settings> {
+    ) -> CliResult<Gates> {
         let (gates, warnings) = configure_server(flags, self.config(), inputs, sources)?;
         for warning in warnings {
             if self.warned.borrow_mut().insert(warning.clone()) {
                 io.complain(&format!("warning: {warning}"));
             }
         }
-        Ok(Settings {
-            gates,
-            provider_rules: self.provider_rules(provider),
-            ..Settings::at(now)
-        })
+        Ok(gates)
     }
 }

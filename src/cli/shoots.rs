@@ -17,7 +17,7 @@ pub(super) fn print_profile_decoding_errors(
     let mut reported = BTreeSet::new();
     for item in profiles
         .iter()
-        .flat_map(|usable| std::iter::once(usable.item).chain(usable.parent))
+        .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
     {
         if reported.insert((item.file, item.document.index, item.object.prefix.clone())) {
             input_errors::print_decoding_error(item, sources, io);
@@ -28,23 +28,23 @@ pub(super) fn print_profile_decoding_errors(
 /// Warns about a Shoot field that the API server cannot default.
 pub(super) fn warn_about_defaulting_error(
     item: &DecodedObject<'_>,
-    fault: &ShootError<'_>,
+    error: &ShootError<'_>,
     sources: &Sources,
     io: &mut Io<'_>,
 ) {
-    let place = sources.get(item.file).place_of(fault.span.start);
+    let place = sources.get(item.file).place_of(error.span.start);
     let problem = "the API server cannot default this field, so it is used as written";
     io.complain(&format!(
         "{place}: {}: {problem}; run `cpcap lint` for details",
-        fault.path
+        error.path
     ));
 }
 
 /// Returns the exit code. An incomplete result takes precedence over findings.
 pub(super) fn exit_code(is_complete: bool, has_findings: bool) -> Exit {
-    match (is_complete, has_findings) {
-        (false, _) => Exit::Failure,
-        (true, true) => Exit::Findings,
-        (true, false) => Exit::Success,
+    if is_complete {
+        Exit::from_findings(has_findings)
+    } else {
+        Exit::Failure
     }
 }

@@ -9,6 +9,7 @@ use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::config::{self, ProviderRules};
 use crate::base::finding::Severity;
 use crate::base::model::lifecycle::Classification;
+use crate::base::model::spelling;
 use crate::base::model::time::Time;
 use crate::base::source::LONGEST;
 use crate::check::rules;
@@ -33,7 +34,7 @@ pub(super) enum ValueError {
         name: String,
         hint: String,
     },
-    /// The library rejected the value.
+    /// The value is invalid for another reason.
     Rejected(String),
 }
 
@@ -59,7 +60,7 @@ impl ValueError {
         known: impl IntoIterator<Item = &'a str>,
     ) -> Self {
         let known: Vec<&str> = known.into_iter().collect();
-        let hint = match closest_name(name, known.iter().copied()) {
+        let hint = match spelling::near(name, known.iter().copied()) {
             Some(closest) => format!("; did you mean `{closest}`?"),
             None => format!(" (available: {})", known.join(", ")),
         };
@@ -173,8 +174,7 @@ pub(super) fn parse_severity_override(text: &str) -> Result<(String, Severity), 
 
 /// Parses a rule name, a group name or `all`.
 pub(super) fn parse_rule_selector(text: &str) -> Result<String, ValueError> {
-    if rules::all().any(|rule| crate::base::config::selector_specificity(text, rule.name).is_some())
-    {
+    if rules::all().any(|rule| config::selector_specificity(text, rule.name).is_some()) {
         return Ok(text.to_owned());
     }
     let hint = did_you_mean(text, selectors())
@@ -236,14 +236,6 @@ pub(super) fn parse_classification(text: &str) -> Result<Classification, ValueEr
     Classification::parse(text).ok_or_else(|| ValueError::unknown("classification", text, known))
 }
 
-/// Returns the name that `text` is most likely a misspelling of.
-pub(super) fn closest_name<'a>(
-    text: &str,
-    names: impl Iterator<Item = &'a str>,
-) -> Option<&'a str> {
-    crate::base::model::spelling::near(text, names)
-}
-
 /// Parses a size such as `1048576` or `64MiB` into bytes.
 pub(super) fn parse_size(text: &str) -> Result<u64, ValueError> {
     let expected = || {
@@ -289,14 +281,14 @@ pub(super) fn format_size(bytes: u64) -> String {
 /// Splits the positional arguments of `add` and `retire` into the profile entry and the input paths.
 /// `usage` shows the syntax for an image version.
 pub(super) fn parse_entry<'a>(
-    what: EntryKind,
+    kind: EntryKind,
     words: &'a [String],
     usage: &str,
     cwd: &Path,
 ) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
     let mut words = words.iter().map(String::as_str);
     let first = words.next().unwrap_or_default();
-    let (image, name) = match what {
+    let (image, name) = match kind {
         EntryKind::ImageVersion => first
             .split_once(':')
             .or_else(|| Some((first, words.next()?)))
@@ -320,7 +312,11 @@ pub(super) fn parse_entry<'a>(
         )));
     }
     Ok((
-        EntryKey { what, image, name },
+        EntryKey {
+            what: kind,
+            image,
+            name,
+        },
         words.map(PathBuf::from).collect(),
     ))
 }
@@ -330,7 +326,7 @@ pub(super) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a 
     const MAX_LISTED: usize = 6;
     let mut seen = HashSet::new();
     let names: Vec<&str> = names.filter(|name| seen.insert(*name)).collect();
-    match closest_name(text, names.iter().copied()) {
+    match spelling::near(text, names.iter().copied()) {
         Some(name) => format!("; did you mean `{name}`?"),
         None if names.is_empty() => String::new(),
         None => format!(
@@ -420,24 +416,13 @@ impl ImageSelector {
 }
 
 /// Parses `1.35` or `v1.35.2` into the minor version.
-pub(super) fn parse_kubernetes_target(text: &str) -> Result<u64, UnknownKubernetesTarget> {
+pub(super) fn parse_kubernetes_target(text: &str) -> Result<u64, ValueError> {
     config::gardener_minor(text)
         .ok()
         .filter(|minor| *minor <= NEWEST_KUBERNETES_MINOR)
-        .ok_or(UnknownKubernetesTarget)
+        .ok_or_else(|| {
+            ValueError::Rejected(format!(
+                "expected a Kubernetes version up to 1.{NEWEST_KUBERNETES_MINOR}"
+            ))
+        })
 }
-
-/// The upgrade target is malformed, or newer than the known Kubernetes versions.
-#[derive(Debug)]
-pub(super) struct UnknownKubernetesTarget;
-
-impl std::fmt::Display for UnknownKubernetesTarget {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(
-            f,
-            "expected a Kubernetes version up to 1.{NEWEST_KUBERNETES_MINOR}"
-        )
-    }
-}
-
-impl std::error::Error for UnknownKubernetesTarget {}

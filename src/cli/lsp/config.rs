@@ -5,11 +5,11 @@ use std::path::Path;
 use lsp_types::{Diagnostic, DiagnosticSeverity};
 
 use crate::analysis::landscape::InputFile;
-use crate::base::config::file::{ConfigFile, NAME};
+use crate::base::config::file::{ConfigFile, ConfigProblem, NAME};
 use crate::base::config::{Gates, known_gate};
 use crate::base::source::{Source, Sources, Span};
 use crate::cli::lsp::features::{self, PositionEncoding};
-use crate::cli::settings::{Fault, validate_config};
+use crate::cli::settings::validate_config;
 
 /// Whether a file is a configuration file.
 pub(super) fn is_config(path: &Path) -> bool {
@@ -25,23 +25,23 @@ pub(super) fn diagnostics(
     // Use a fresh source: syntax errors are ignored in non-manifests that a directory search found.
     let mut sources = Sources::default();
     let file = sources.add(Source::new(source.name(), source.text()));
-    let (config, mut faults) = validate_config(InputFile { file, fault: None }, &sources);
+    let (config, mut problems) = validate_config(InputFile { file, fault: None }, &sources);
     if let (Some(config), Some(dir)) = (&config, path.parent()) {
-        faults.extend(check_consistency(config, dir));
+        problems.extend(check_consistency(config, dir));
     }
-    let convert = |fault: Fault| {
-        let message = match fault.field.as_str() {
-            "" => fault.message,
-            field => format!("{field}: {}", fault.message),
+    let convert = |problem: ConfigProblem| {
+        let message = match problem.field.as_str() {
+            "" => problem.message,
+            field => format!("{field}: {}", problem.message),
         };
         features::ConfigDiagnostic {
             message,
-            help: fault.help,
-            span: fault.span,
+            help: problem.help,
+            span: problem.span,
         }
     };
     let mut diagnostics =
-        features::config_diagnostics(faults.into_iter().map(convert), source, encoding);
+        features::config_diagnostics(problems.into_iter().map(convert), source, encoding);
     let unknown_gates = config
         .iter()
         .flat_map(|config| &config.feature_gates)
@@ -60,27 +60,29 @@ pub(super) fn diagnostics(
 }
 
 /// Checks for conflicting feature gates and missing paths.
-fn check_consistency(config: &ConfigFile, dir: &Path) -> Vec<Fault> {
-    let fault = |field: &str, span: Span, message: String| Fault {
+fn check_consistency(config: &ConfigFile, dir: &Path) -> Vec<ConfigProblem> {
+    let problem = |field: &str, span: Span, message: String| ConfigProblem {
         field: field.to_owned(),
         message,
         help: None,
         span,
     };
-    let mut found = Vec::new();
+    let mut problems = Vec::new();
     let gates = config.feature_gates.iter().map(|gate| &gate.value);
     let minor = config.gardener_minor.as_ref().map(|minor| minor.value);
-    if let Err(reason) = Gates::chosen(minor, gates.map(|(name, on)| (name.as_str(), *on)))
-        && let Some(first) = config.feature_gates.first()
+    if let Err(reason) = Gates::chosen(
+        minor,
+        gates.map(|(name, enabled)| (name.as_str(), *enabled)),
+    ) && let Some(first) = config.feature_gates.first()
     {
-        found.push(fault("feature-gates", first.span, reason));
+        problems.push(problem("feature-gates", first.span, reason));
     }
     for path in &config.with {
         let is_pattern = path.value.contains(['*', '?', '[', '{']);
         if !is_pattern && !dir.join(&path.value).exists() {
             let message = format!("cannot read {}: no such file or directory", path.value);
-            found.push(fault("with", path.span, message));
+            problems.push(problem("with", path.span, message));
         }
     }
-    found
+    problems
 }

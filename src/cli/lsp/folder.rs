@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
-use crate::base::config::baseline::Baseline;
-use crate::base::config::{Gates, ProviderRules, Settings};
+use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml::decode_text;
@@ -46,13 +45,11 @@ pub(super) struct LoadedFolder {
     /// The IDs of removed files. Reusing them keeps memory bounded in long sessions.
     unused: Vec<FileId>,
     /// The context paths outside the folder.
-    with: BTreeSet<PathBuf>,
-    found: Option<LoadedConfig>,
+    pub with: BTreeSet<PathBuf>,
+    pub found: Option<LoadedConfig>,
     /// Whether the configuration file is invalid and ignored.
-    faulty: bool,
-    gates: Gates,
-    baseline: Option<Baseline>,
-    settings: Settings,
+    pub faulty: bool,
+    pub settings: Settings,
 }
 
 impl LoadedFolder {
@@ -75,9 +72,9 @@ impl LoadedFolder {
             stderr_terminal: false,
             width: None,
         };
-        let mut without = environment.args.input.clone();
-        without.file.no_config = true;
-        without.file.config = None;
+        let mut without_config = environment.args.input.clone();
+        without_config.file.no_config = true;
+        without_config.file.config = None;
         let paths: &[PathBuf] = if searched { &[".".into()] } else { &[] };
         let request = |options| InputRequest {
             stored: StoredRole::Apply,
@@ -88,7 +85,7 @@ impl LoadedFolder {
             faulty = true;
             error.report(&mut io);
             io.complain("ignoring the configuration file until it is fixed");
-            Loader::new(&request(&without), &mut io)
+            Loader::new(&request(&without_config), &mut io)
         });
         let mut folder = Self {
             root: root.to_owned(),
@@ -101,13 +98,17 @@ impl LoadedFolder {
             with: BTreeSet::new(),
             found: None,
             faulty,
-            gates: Gates::default(),
-            baseline: None,
             settings: Settings::at(io.now),
         };
         if let Ok(loader) = loader {
             folder.adopt(loader.load_folder(&mut io), environment.args, &mut io);
         }
+        // The loader leaves these unset if the feature gates are invalid.
+        let (flags, config) = (&environment.args.settings, folder.found.as_ref());
+        folder.settings.provider_rules = settings::provider_rules(&flags.provider, config);
+        folder.settings.level = settings::minimum_severity(flags, config);
+        folder.settings.silences = true;
+        folder.settings.preview = environment.args.preview.enabled();
         folder.update_settings(environment);
         (folder, String::from_utf8_lossy(&warnings).into_owned())
     }
@@ -115,7 +116,7 @@ impl LoadedFolder {
     fn adopt(&mut self, loaded: LoadedInputs<'_>, args: &LspArgs, io: &mut Io<'_>) {
         // A folder without manifests is not an error.
         for failure in loaded.failures.iter().filter(|failure| failure.path != ".") {
-            io.complain(&format!("cannot read {}: {}", failure.path, failure.reason));
+            io.complain(&failure.to_string());
         }
         let with = loaded.reader.configured_context_paths(&io.cwd).into_iter();
         self.with = with
@@ -125,7 +126,7 @@ impl LoadedFolder {
             .filter(|path| !path.starts_with(&self.root))
             .collect();
         self.found = loaded.reader.config().cloned();
-        (self.gates, self.baseline) = (loaded.settings.gates, loaded.settings.baseline);
+        self.settings = loaded.settings;
         (self.sources, self.inputs, self.context_inputs) =
             (loaded.sources, loaded.primary, loaded.context);
         // Embedded manifests have no URI of their own, so they only resolve references.
@@ -135,52 +136,17 @@ impl LoadedFolder {
         self.on_disk = self.inputs.iter().map(|input| input.file).collect();
     }
 
-    /// Recomputes the settings after files were added or removed.
+    /// Recomputes the rule selection after files were added or removed.
     fn update_settings(&mut self, environment: ServerEnvironment<'_>) {
-        let all: Vec<InputFile> = self
-            .inputs
-            .iter()
-            .chain(&self.context_inputs)
-            .copied()
-            .collect();
-        let (chosen, found) = (&environment.args.settings, self.found.as_ref());
-        let place = (self.root.as_path(), (environment.clock)());
-        let texts = (&all[..], &self.sources);
-        self.settings = Settings {
-            baseline: self.baseline.clone(),
-            preview: environment.args.preview.enabled(),
-            ..settings::build_lint_settings(chosen, found, self.gates, texts, place)
-        };
-    }
-
-    /// Whether a path is inside the folder.
-    pub(crate) fn contains(&self, path: &Path) -> bool {
-        path.starts_with(&self.root)
+        let (flags, config) = (&environment.args.settings, self.found.as_ref());
+        let inputs = self.inputs().concat();
+        self.settings.choice =
+            settings::build_rule_selection(flags, config, &inputs, &self.sources, &self.root);
     }
 
     /// The folder's files and the context files.
     pub(crate) fn inputs(&self) -> [&[InputFile]; 2] {
         [&self.inputs, &self.context_inputs]
-    }
-
-    /// The configuration file, if there is one.
-    pub(crate) fn config_file(&self) -> Option<&LoadedConfig> {
-        self.found.as_ref()
-    }
-
-    /// Whether the configuration file is invalid and ignored.
-    pub(crate) fn is_config_faulty(&self) -> bool {
-        self.faulty
-    }
-
-    /// The provider rules to apply.
-    pub(crate) fn provider_rules(&self) -> &ProviderRules {
-        &self.settings.provider_rules
-    }
-
-    /// The context paths outside the folder.
-    pub(crate) fn external_paths(&self) -> impl Iterator<Item = PathBuf> + '_ {
-        self.with.iter().cloned()
     }
 
     /// The depth of the root, used to pick the innermost folder for a file.
@@ -190,9 +156,10 @@ impl LoadedFolder {
 
     /// Looks up a loaded file, including context files.
     pub(crate) fn find_file(&self, path: &Path) -> Option<FileId> {
-        let full = absolute_name(path);
-        let mut all = self.inputs.iter().chain(&self.context_inputs);
-        all.find(|input| self.sources.get(input.file).path() == full)
+        let name = absolute_name(path);
+        let mut inputs = self.inputs.iter().chain(&self.context_inputs);
+        inputs
+            .find(|input| self.sources.get(input.file).path() == name)
             .map(|input| input.file)
     }
 
@@ -216,8 +183,8 @@ impl LoadedFolder {
         path: &Path,
         environment: ServerEnvironment<'_>,
     ) -> bool {
-        let mut all = self.inputs.iter().chain(&self.context_inputs);
-        let is_whole = all.any(|input| input.file == file && input.fault.is_none());
+        let mut inputs = self.inputs.iter().chain(&self.context_inputs);
+        let is_whole = inputs.any(|input| input.file == file && input.fault.is_none());
         let saved = inputs::read_path(path, environment.args.input.max_file_size).map(decode_text);
         is_whole && matches!(saved, Ok(Ok(text)) if text == self.sources.get(file).text())
     }
@@ -227,10 +194,13 @@ impl LoadedFolder {
         if let Some(file) = self.find_file(path) {
             return file;
         }
-        let full = absolute_name(path);
+        let absolute = absolute_name(path);
         let name = absolute_name(&settings::relative_path(&self.root, path));
         let root = absolute_name(&self.root);
-        let source = Source::new(name, "").at(full).found(true).below(Some(root));
+        let source = Source::new(name, "")
+            .at(absolute)
+            .found(true)
+            .below(Some(root));
         let file = match self.unused.pop() {
             Some(file) => {
                 self.sources.reuse(file, source);
@@ -246,8 +216,8 @@ impl LoadedFolder {
     /// Replaces a file's contents with those of a buffer.
     pub(crate) fn set_contents(&mut self, file: FileId, text: &str) {
         self.sources.replace(file, text);
-        let all = self.inputs.iter_mut().chain(&mut self.context_inputs);
-        for input in all.filter(|input| input.file == file) {
+        let inputs = self.inputs.iter_mut().chain(&mut self.context_inputs);
+        for input in inputs.filter(|input| input.file == file) {
             input.fault = None;
         }
     }
@@ -287,9 +257,9 @@ impl LoadedFolder {
 
     /// Lints the open files, with the rest of the folder as context.
     pub(crate) fn lint_open_files(&self, open: &[FileId], now: Time) -> LintOutcome {
-        let (admitted, context) = self.split_inputs(open);
+        let (primary, context) = self.split_inputs(open);
         let settings = self.settings_at(now);
-        lint_with_context(&self.sources, &admitted, &context, &[], &settings)
+        lint_with_context(&self.sources, &primary, &context, &[], &settings)
     }
 
     /// Lints all files.
@@ -311,10 +281,10 @@ impl LoadedFolder {
 
     /// A file with all safe fixes applied, or `None` if there are none.
     pub(crate) fn fixed(&self, file: FileId, outcome: LintOutcome, now: Time) -> Option<String> {
-        let (admitted, context) = self.split_inputs(&[file]);
+        let (primary, context) = self.split_inputs(&[file]);
         let files = [file].into();
         let job = FixJob {
-            judged: &admitted,
+            judged: &primary,
             context: &context,
             old: &[],
             files: &files,
@@ -329,13 +299,17 @@ impl LoadedFolder {
     /// fails.
     pub(crate) fn migrated(&self, file: FileId, now: Time) -> Option<String> {
         let (inputs, context) = self.split_inputs(&[file]);
-        let texts = MigrationInputs {
+        let migration_inputs = MigrationInputs {
             sources: &self.sources,
             inputs: &inputs,
             context: &context,
         };
-        let plan =
-            plan_migration(texts, MigrationRequest::default(), &self.settings_at(now)).ok()?;
+        let plan = plan_migration(
+            migration_inputs,
+            MigrationRequest::default(),
+            &self.settings_at(now),
+        )
+        .ok()?;
         let is_sound = plan.refused.is_empty() && plan.holds();
         let text = plan.texts.into_iter().next().filter(|_| is_sound)?;
         (text != self.sources.get(file).text()).then_some(text)
@@ -348,7 +322,7 @@ impl LoadedFolder {
         whole: bool,
         encoding: PositionEncoding,
         now: Time,
-        answer: impl FnOnce(&DocumentAnalysis<'_>) -> T,
+        consume: impl FnOnce(&DocumentAnalysis<'_>) -> T,
     ) -> Option<T> {
         let own = [InputFile { file, fault: None }];
         let inputs: [&[InputFile]; 2] = if whole {
@@ -357,16 +331,16 @@ impl LoadedFolder {
             [&own, &[]]
         };
         let settings = self.settings_at(now);
-        analyze_document(&self.sources, inputs, file, encoding, &settings, answer)
+        analyze_document(&self.sources, inputs, file, encoding, &settings, consume)
     }
 
     fn split_inputs(&self, open: &[FileId]) -> (Vec<InputFile>, Vec<InputFile>) {
-        let (admitted, mut context): (Vec<InputFile>, Vec<InputFile>) = self
+        let (primary, mut context): (Vec<InputFile>, Vec<InputFile>) = self
             .inputs
             .iter()
             .partition(|input| open.contains(&input.file));
         context.extend(&self.context_inputs);
-        (admitted, context)
+        (primary, context)
     }
 
     fn settings_at(&self, now: Time) -> Settings {

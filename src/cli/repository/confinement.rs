@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Component, Path, PathBuf};
 
-use crate::cli::paths::normalize_path;
+use crate::cli::paths::{find_checkout_root, normalize_path};
 
 /// The maximum number of symbolic links in one path, as on Linux.
 const MAX_LINKS: usize = 40;
@@ -37,8 +37,7 @@ pub(in crate::cli) struct Confinement {
 
 impl Confinement {
     pub(crate) fn new(cwd: &Path) -> Self {
-        let root = cwd.ancestors().find(|path| path.join(".git").exists());
-        root.map_or(Self { roots: None }, Self::at)
+        find_checkout_root(cwd).map_or(Self { roots: None }, Self::at)
     }
 
     pub(crate) fn at(root: &Path) -> Self {

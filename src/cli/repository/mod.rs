@@ -45,6 +45,11 @@ pub(super) fn is_within(path: &str, directory: &str) -> bool {
     directory.is_empty() || rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
+/// Returns whether the name of a file, or of one of its directories, starts with a dot.
+pub(super) fn is_hidden(path: &str) -> bool {
+    path.split('/').any(|part| part.starts_with('.'))
+}
+
 pub(super) fn is_manifest_name(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, extension)| {
         ["yaml", "yml", "json"]

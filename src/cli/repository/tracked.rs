@@ -3,8 +3,9 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
+use crate::cli::paths::find_checkout_root;
 use crate::cli::repository::git::tracked_ignored_files;
-use crate::cli::repository::is_manifest_name;
+use crate::cli::repository::{is_hidden, is_manifest_name};
 
 /// Returns the tracked files in `root` that are not hidden and were not `visited`.
 ///
@@ -23,12 +24,12 @@ pub(in crate::cli) fn skipped_tracked_files(
             && !visited.contains(&child.path())
             && (is_manifest_name(&name) || child.path().is_dir())
     };
-    if !root.ancestors().any(|parent| parent.join(".git").exists()) || !children.any(was_skipped) {
+    if find_checkout_root(root).is_none() || !children.any(was_skipped) {
         return Vec::new();
     }
     let names = tracked_ignored_files(root).into_iter();
     names
-        .filter(|name| !name.split('/').any(|part| part.starts_with('.')))
+        .filter(|name| !is_hidden(name))
         .map(|name| root.join(name))
         .collect()
 }

@@ -8,6 +8,7 @@ use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use crate::cli::paths::normalize_path;
 use crate::cli::process::ProcessError;
 use crate::cli::repository::blobs::BlobReader;
 use crate::cli::repository::{Confinement, is_manifest_name, is_within, split_path};
@@ -200,6 +201,11 @@ impl FileTree {
     pub(crate) fn relative_path(&self, path: &Path) -> Option<String> {
         let path = path.strip_prefix(&self.root).ok()?.to_string_lossy();
         Some(path.replace(std::path::MAIN_SEPARATOR, "/"))
+    }
+
+    /// Like [`Self::relative_path`], for any path that is absolute or relative to `cwd`.
+    pub(crate) fn locate(&self, path: impl AsRef<Path>, cwd: &Path) -> Option<String> {
+        self.relative_path(&normalize_path(&cwd.join(path)))
     }
 
     /// Returns whether `path` has the same contents in both trees, or exists in neither.

@@ -4,15 +4,15 @@ use std::collections::HashSet;
 use std::path::PathBuf;
 
 use super::stored::load_stored_objects;
-use super::{InputRequest, LoadedInputs};
+use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
-use crate::cli::inputs::UnreadablePath;
-use crate::cli::landscapes::{LandscapeManifests, require_one_landscape, select_landscapes};
+use crate::cli::inputs::{STANDARD_INPUT, UnreadablePath};
+use crate::cli::landscapes::{LandscapeManifests, select_landscapes};
 use crate::cli::paths::matches_patterns;
-use crate::cli::profile_selection::{ProfileSelection, is_path};
+use crate::cli::profile_selection::{ProfileSelection, split_paths_and_names};
 use crate::cli::reader::InputReader;
 use crate::cli::repository::FileTree;
 use crate::cli::{CliError, CliResult, Io, memory, settings};
@@ -98,12 +98,8 @@ impl<'a> Loader<'a> {
     /// Loads a folder for the language server, which reports each error and carries on.
     pub(crate) fn load_folder(&self, io: &mut Io<'_>) -> LoadedInputs<'a> {
         let paths = (&self.paths[..], &self.with[..]);
-        let mut loaded = self.read_files(
-            paths,
-            ProfileSelection::by_name(&[]),
-            Sources::default(),
-            io,
-        );
+        let mut loaded =
+            self.read_files(paths, ProfileSelection::default(), Sources::default(), io);
         // A folder has one release, so the settings of a landscape apply only if it is unambiguous.
         loaded.select_landscape(match self.reader.landscapes() {
             [only] => Some(only.name.as_str()),
@@ -215,19 +211,14 @@ impl<'a> Loader<'a> {
 
     /// Renders the landscapes that the request refers to, if any.
     fn read_landscapes(&self, io: &mut Io<'_>) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
-        let (files, names): (Vec<PathBuf>, Vec<PathBuf>) = self
-            .request
-            .profiles
-            .iter()
-            .cloned()
-            .partition(|value| is_path(value, &io.cwd));
+        let (files, names) = split_paths_and_names(self.request.profiles, &io.cwd);
         let (mut paths, mut with) = (self.paths.clone(), self.with.clone());
         let selection = if self.request.profiles_are_context {
             with.extend(files);
-            ProfileSelection::by_name(&[])
+            ProfileSelection::default()
         } else {
             paths.extend(files);
-            ProfileSelection::by_name(&names)
+            ProfileSelection::by_name(names)
         };
         let Some(rendered) = select_landscapes(&self.reader, &paths, io)? else {
             return Ok(None);
@@ -296,7 +287,7 @@ impl<'a> Loader<'a> {
             context: Vec::new(),
             old: Vec::new(),
             stdin: None,
-            selection: ProfileSelection::by_name(&[]),
+            selection: ProfileSelection::default(),
             failures,
             coverage: None,
             settings: Settings::at(Time::MIN),
@@ -317,7 +308,7 @@ fn stdin_file(
     let reads_stdin = paths.iter().any(|path| path.as_os_str() == "-");
     let failed = failures
         .iter()
-        .any(|failure| failure.path == "standard input");
+        .any(|failure| failure.path == STANDARD_INPUT);
     primary
         .first()
         .filter(|input| reads_stdin && !failed && input.fault.is_none())

@@ -2,6 +2,7 @@
 //! command, and reports the files that could not be read.
 
 mod loader;
+mod sections;
 mod stored;
 
 use std::collections::HashSet;
@@ -14,7 +15,7 @@ use crate::base::config::baseline::is_baseline;
 use crate::base::source::{FileId, Sources};
 use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
 use crate::cli::inputs::UnreadablePath;
-use crate::cli::landscapes::{LandscapeManifests, for_each_landscape, require_one_landscape};
+use crate::cli::landscapes::LandscapeManifests;
 use crate::cli::profile_selection::ProfileSelection;
 use crate::cli::reader::InputReader;
 use crate::cli::settings::args::{GateArgs, SettingsArgs};
@@ -22,6 +23,7 @@ use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, memory, settings};
 
 pub(super) use loader::{Loader, RevisionManifests};
+pub(super) use sections::{for_each_landscape, require_one_landscape};
 pub(super) use stored::StoredRole;
 
 /// The files and settings that a command needs.
@@ -152,16 +154,18 @@ impl LoadedInputs<'_> {
     }
 
     fn configure(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {
-        self.settings = self.reader.server_settings(
-            request.gates.unwrap_or(&GateArgs::default()),
-            request.provider.unwrap_or(&ProviderArgs::default()),
-            TimeArg::or_now(request.now, io.now),
-            (
-                &[&self.primary[..], &self.context[..]].concat(),
-                &mut self.sources,
-            ),
-            io,
-        )?;
+        let (flags, inputs) = (
+            request.gates.cloned().unwrap_or_default(),
+            self.current_files(),
+        );
+        let provider = request.provider.cloned().unwrap_or_default();
+        self.settings = Settings {
+            gates: self
+                .reader
+                .configure_server(&flags, &inputs, &mut self.sources, io)?,
+            provider_rules: settings::provider_rules(&provider, self.reader.config()),
+            ..Settings::at(TimeArg::or_now(request.now, io.now))
+        };
         self.configure_rules(request, io)
     }
 
@@ -184,15 +188,17 @@ impl LoadedInputs<'_> {
     }
 
     fn count_shoots(&self) -> usize {
-        let files = parse_files(
-            &self.sources,
-            &[&self.primary[..], &self.context[..]].concat(),
-        );
+        let files = parse_files(&self.sources, &self.current_files());
         let items = Landscape::new(&files).items;
         items
             .iter()
             .filter(|item| item.body.profile().is_none())
             .count()
+    }
+
+    /// Returns the primary and context files, in that order.
+    pub(crate) fn current_files(&self) -> Vec<InputFile> {
+        [&self.primary[..], &self.context[..]].concat()
     }
 
     /// Returns the primary, context and old files, in that order.
@@ -210,21 +216,26 @@ impl LoadedInputs<'_> {
             Some(input.file) == self.stdin || !is_baseline(self.sources.get(input.file).text())
         });
         // The base revision of a file has the same path, but settings refer to the current one.
-        let all = match request.old.is_empty() {
-            true => [&self.primary[..], &self.context[..]].concat(),
+        let inputs = match request.old.is_empty() {
+            true => self.current_files(),
             false => self.all(),
         };
         let config = self.reader.config();
         self.settings.choice =
-            settings::build_rule_selection(rules, config, &all, &self.sources, &io.cwd);
+            settings::build_rule_selection(rules, config, &inputs, &self.sources, &io.cwd);
         self.settings.level = settings::minimum_severity(rules, config);
         self.settings.silences = true;
         if let Some(path) =
             baseline::configured_path(rules, config, &io.cwd).filter(|_| !request.skip_baseline)
         {
             let limit = request.options.max_file_size;
-            self.settings.baseline =
-                Some(baseline::load(&path, &all, limit, &mut self.sources, io)?);
+            self.settings.baseline = Some(baseline::load(
+                &path,
+                &inputs,
+                limit,
+                &mut self.sources,
+                io,
+            )?);
         }
         Ok(())
     }
@@ -244,12 +255,7 @@ pub(super) fn run(
                 "this command or output format",
             )?;
         }
-        for_each_landscape(
-            landscapes,
-            LoadedInputs::landscape,
-            io,
-            &mut |loaded, io| command(loaded, io),
-        )
+        for_each_landscape(landscapes, io, &mut command)
     })
 }
 

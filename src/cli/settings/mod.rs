@@ -9,19 +9,19 @@ use std::path::{Component, Path, PathBuf};
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 use crate::analysis::landscape::{self, InputFile};
-use crate::base::config::file::{self, Configuration, NAME, RuleChoice, ValueParsers};
-use crate::base::config::{Gates, ProviderRules, RuleSelection, SelectionLayer, Settings};
+use crate::base::config::file::{
+    self, ConfigProblem, Configuration, NAME, RuleChoice, ValueParsers,
+};
+use crate::base::config::{ProviderRules, RuleSelection, SelectionLayer};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
-use crate::base::model::time::Time;
-use crate::base::source::{FileId, LineColumn, Place, Sources};
+use crate::base::source::{FileId, LineColumn, Place, Sources, Span};
 use crate::check::lint;
 use crate::cli::flags::{ConfigFileArgs, ProviderArgs};
 use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::repository::Confinement;
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::{CliError, CliResult, Io, inputs, values};
-use crate::output::findings::{self, FindingDisplayOptions};
 
 /// The maximum size of a configuration file.
 const MAX_FILE_SIZE: u64 = 1 << 20;
@@ -33,7 +33,7 @@ pub(super) struct LoadedConfig {
     pub dir: PathBuf,
     pub file: Configuration,
     /// Contains only the configuration file.
-    pub sources: Sources,
+    sources: Sources,
     id: FileId,
 }
 
@@ -43,8 +43,31 @@ impl LoadedConfig {
     }
 
     /// Returns the line and column at which `span` starts.
-    pub(crate) fn position(&self, span: crate::base::source::Span) -> LineColumn {
+    pub(crate) fn position(&self, span: Span) -> LineColumn {
         self.sources.get(self.id).position(span.start)
+    }
+
+    /// Formats the start of `span` as `file:line:column`.
+    pub(crate) fn format_location(&self, span: Span) -> String {
+        self.sources.get(self.id).place_of(span.start)
+    }
+
+    pub(crate) fn text(&self) -> &str {
+        self.sources.get(self.id).text()
+    }
+
+    /// Converts a path in the file to one that is relative to `cwd`.
+    pub(crate) fn resolve_path(&self, path: &Spanned<String>, cwd: &Path) -> PathBuf {
+        relative_path(cwd, &self.dir.join(&path.value))
+    }
+
+    /// Returns the paths of all `stored` settings.
+    pub(crate) fn stored_paths(&self) -> impl Iterator<Item = &Spanned<String>> {
+        let landscapes = self.file.landscapes.iter();
+        self.file
+            .stored
+            .iter()
+            .chain(landscapes.flat_map(|landscape| &landscape.stored))
     }
 }
 
@@ -113,20 +136,11 @@ fn warn_if_misnamed(io: &mut Io<'_>) {
     }
 }
 
-/// A problem in a configuration file.
-pub(super) struct Fault {
-    /// The field path, or empty for a problem with the whole file.
-    pub field: String,
-    pub message: String,
-    pub help: Option<String>,
-    pub span: crate::base::source::Span,
-}
-
 /// Parses and validates a configuration file. Returns no configuration if the YAML is invalid.
 pub(super) fn validate_config(
     input: InputFile,
     sources: &Sources,
-) -> (Option<Configuration>, Vec<Fault>) {
+) -> (Option<Configuration>, Vec<ConfigProblem>) {
     // Reuse the lint rules for syntax errors and duplicate keys.
     let files = landscape::parse_files(sources, &[input]);
     let findings = lint::check_syntax(sources, files.iter());
@@ -134,8 +148,8 @@ pub(super) fn validate_config(
         let errors = findings.into_iter().map(|finding| {
             // Drop the part about kubectl, which only applies to manifests.
             let message = finding.message.split_once(": kubectl");
-            let message = message.map(|(what, _)| what.to_owned());
-            Fault {
+            let message = message.map(|(problem, _)| problem.to_owned());
+            ConfigProblem {
                 field: String::new(),
                 message: message.unwrap_or(finding.message),
                 help: finding.help,
@@ -144,21 +158,15 @@ pub(super) fn validate_config(
         });
         return (None, errors.collect());
     }
-    let words = ValueParsers {
+    let parsers = ValueParsers {
         selector: |text| values::parse_rule_selector(text).map_err(|error| error.to_string()),
         provider: |text| values::parse_provider_rules(text).map_err(|error| error.to_string()),
         pattern: |text| values::parse_path_pattern(text).map_err(|error| error.to_string()),
     };
     let (file, problems) = files.first().map_or_else(Default::default, |file| {
-        file::read_configuration(&file.documents, file.text, words)
+        file::read_configuration(&file.documents, file.text, parsers)
     });
-    let errors = problems.into_iter().map(|problem| Fault {
-        field: problem.field,
-        message: problem.message,
-        help: problem.help,
-        span: problem.span,
-    });
-    (Some(file), errors.collect())
+    (Some(file), problems)
 }
 
 fn parse_or_report(
@@ -166,15 +174,10 @@ fn parse_or_report(
     sources: &Sources,
     io: &mut Io<'_>,
 ) -> CliResult<Configuration> {
-    let options = FindingDisplayOptions {
-        color: io.color(io.stderr_terminal, None),
-        width: io.columns(),
-        ..FindingDisplayOptions::default()
-    };
     let name = sources.get(input.file).name();
     let (file, errors) = validate_config(input, sources);
     for error in &errors {
-        let what = match error.field.as_str() {
+        let title = match error.field.as_str() {
             "" => "error".to_owned(),
             field => format!("error: {field}"),
         };
@@ -182,15 +185,13 @@ fn parse_or_report(
             file: input.file,
             span: error.span,
         };
-        drop(findings::write_fatal_error(
-            &what,
+        io.print_excerpt(
+            &title,
             &error.message,
             error.help.as_deref(),
             place,
             sources,
-            options,
-            io.stderr,
-        ));
+        );
     }
     match file {
         None => Err(CliError::Config(format!(
@@ -233,29 +234,6 @@ pub(super) fn minimum_severity(args: &SettingsArgs, config: Option<&LoadedConfig
         .min(failing_severity(args, config))
 }
 
-/// Returns the `with` paths of the configuration file, relative to `cwd`.
-pub(super) fn context(config: Option<&LoadedConfig>, cwd: &Path) -> Vec<PathBuf> {
-    context_paths_with_locations(config, cwd)
-        .map(|(path, _)| path)
-        .collect()
-}
-
-/// Returns each `with` path with its location in the configuration file.
-pub(super) fn context_paths_with_locations<'f>(
-    config: Option<&'f LoadedConfig>,
-    cwd: &'f Path,
-) -> impl Iterator<Item = (PathBuf, String)> + 'f {
-    config.into_iter().flat_map(move |config| {
-        config.file.with.iter().map(move |path| {
-            let at = config.position(path.span);
-            (
-                relative_path(cwd, &config.dir.join(&path.value)),
-                format!("{}:{}:{}", config.name(), at.line, at.column),
-            )
-        })
-    })
-}
-
 /// Returns the patterns that directory searches skip.
 pub(super) fn exclude_patterns(config: Option<&LoadedConfig>) -> Gitignore {
     config.map_or_else(Gitignore::empty, |config| {
@@ -289,24 +267,6 @@ pub(super) fn mark_create_only(
     sources.deployment_mut().create_only_files = files;
 }
 
-/// Builds the lint settings: feature gates, rule selection, level and provider validation.
-pub(super) fn build_lint_settings(
-    args: &SettingsArgs,
-    config: Option<&LoadedConfig>,
-    gates: Gates,
-    (inputs, sources): (&[InputFile], &Sources),
-    (cwd, now): (&Path, Time),
-) -> Settings {
-    Settings {
-        gates,
-        provider_rules: provider_rules(&args.provider, config),
-        choice: build_rule_selection(args, config, inputs, sources, cwd),
-        level: minimum_severity(args, config),
-        silences: true,
-        ..Settings::at(now)
-    }
-}
-
 /// Builds the rule selection from the configuration file, its overrides and the flags.
 pub(super) fn build_rule_selection(
     args: &SettingsArgs,
@@ -320,19 +280,11 @@ pub(super) fn build_rule_selection(
         layers.push(build_layer(&config.file.rules, None));
         for path_override in &config.file.overrides {
             let patterns = compile_patterns(&config.dir, &path_override.paths);
-            let matched = |input: &&InputFile| {
+            let is_matched = |input: &&InputFile| {
                 matches_patterns(&patterns, &cwd.join(sources.get(input.file).name()))
             };
-            layers.push(build_layer(
-                &path_override.rules,
-                Some(
-                    inputs
-                        .iter()
-                        .filter(matched)
-                        .map(|input| input.file)
-                        .collect(),
-                ),
-            ));
+            let files = inputs.iter().filter(is_matched).map(|input| input.file);
+            layers.push(build_layer(&path_override.rules, Some(files.collect())));
         }
     }
     layers.push(SelectionLayer {

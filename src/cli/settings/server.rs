@@ -38,13 +38,7 @@ pub(in crate::cli) fn configure_server(
             let (name, enabled) = &gate.value;
             chosen.push((name, *enabled));
             if let Err(reason) = known_gate(name) {
-                let at = config.position(gate.span);
-                warnings.push(format!(
-                    "{}:{}:{}: {reason}",
-                    config.name(),
-                    at.line,
-                    at.column
-                ));
+                warnings.push(format!("{}: {reason}", config.format_location(gate.span)));
             }
         }
     }

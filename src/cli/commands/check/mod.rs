@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::base::config::Gates;
 use crate::base::config::file::{Configuration, NAME};
-use crate::base::source::{GapEffect, Sources};
+use crate::base::source::GapEffect;
 use crate::cli::destination::resolve_destinations;
 use crate::cli::landscapes::Workspace;
 use crate::cli::paths::normalize_path;
@@ -15,7 +15,7 @@ use crate::cli::reader::InputReader;
 use crate::cli::repository::{Confinement, FileTree, Repository, find_base};
 use crate::cli::runner::{InputRequest, LoadedInputs, Loader, RevisionManifests, StoredRole};
 use crate::cli::settings::server::{configure_server, selected_release};
-use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, memory, settings};
+use crate::cli::{CliError, CliResult, Exit, Io, baseline, memory, settings};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::check::policy::describe_config_changes;
 use crate::ops::check::{CheckRequest, check_change};
@@ -59,7 +59,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
     let mut landscapes = loader.load_revisions(revisions, io)?;
     if let Some(failure) = landscapes[0].failures.first() {
-        return Err(CliError::input(input_errors::describe_failure(failure)));
+        return Err(CliError::input(failure.to_string()));
     }
     let now = landscapes[0].settings.now;
 
@@ -106,9 +106,14 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         report.add_policy_change(&change.file, change.description, &mut sources);
     }
     if let Some((_, old_text)) = &base_config {
-        report_config_changes(old_text, reader, &mut report, &mut sources);
+        let (name, new_text) = reader
+            .config()
+            .map_or((NAME, ""), |config| (config.name(), config.text()));
+        for change in describe_config_changes(old_text, new_text) {
+            report.add_policy_change(name, change, &mut sources);
+        }
     }
-    let in_tree = |path: &Path| new.relative_path(&normalize_path(&cwd.join(path)));
+    let in_tree = |path: &Path| new.locate(path, &cwd);
     if let Some(path) = baseline::configured_path(&args.settings, reader.config(), &cwd)
         && in_tree(&path).is_some_and(|path| !old.is_unchanged(&new, &path))
     {
@@ -123,11 +128,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         }
     }
     output::write_report(args, &destinations, (&report, &sources), now, io)?;
-    Ok(if report.summary.exit_code() == 0 {
-        Exit::Success
-    } else {
-        Exit::Findings
-    })
+    Ok(Exit::from_findings(report.summary.exit_code() != 0))
 }
 
 /// Returns the feature gates of the base revision, and records its release if that differs.
@@ -160,25 +161,6 @@ fn nothing_to_check(landscape: Option<&str>) -> CliError {
     ))
 }
 
-fn report_config_changes(
-    old_text: &str,
-    reader: &InputReader<'_>,
-    report: &mut CheckReport,
-    sources: &mut Sources,
-) {
-    let new_text = reader
-        .config()
-        .and_then(|config| config.sources.iter().next())
-        .map_or("", |(_, source)| source.text());
-    for change in describe_config_changes(old_text, new_text) {
-        report.add_policy_change(
-            reader.config().map_or(NAME, |config| config.name()),
-            change,
-            sources,
-        );
-    }
-}
-
 /// A pull request controls the configuration file, so it must not pull outside files into a report.
 fn reject_external_paths(reader: &InputReader<'_>, root: &Path) -> CliResult<()> {
     let Some(config) = reader
@@ -188,16 +170,11 @@ fn reject_external_paths(reader: &InputReader<'_>, root: &Path) -> CliResult<()>
         return Ok(());
     };
     let file = &config.file;
-    let exports = file
-        .landscapes
-        .iter()
-        .flat_map(|landscape| &landscape.stored);
     for path in file
         .with
         .iter()
         .chain(&file.baseline)
-        .chain(&file.stored)
-        .chain(exports)
+        .chain(config.stored_paths())
     {
         Confinement::at(root)
             .require_inside(&config.dir.join(&path.value))

@@ -49,14 +49,8 @@ pub(super) fn write_report(
 ) -> CliResult<()> {
     let mut stdout = Vec::new();
     for Destination { format, file } in destinations {
-        let bytes = format_report(
-            args,
-            *format,
-            result,
-            now,
-            file.is_none() && io.stdout_terminal,
-            io,
-        )?;
+        let is_terminal = file.is_none() && io.stdout_terminal;
+        let bytes = format_report(args, *format, result, now, is_terminal, io)?;
         match file {
             Some(file) => disk::write_output(&io.cwd.join(file), &bytes)
                 .map_err(|error| CliError::write(file.display(), error))?,

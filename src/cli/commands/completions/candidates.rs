@@ -142,7 +142,7 @@ fn fixed_candidates(words: Vec<(String, String)>) -> ArgValueCandidates {
 /// Completes `RULE=LEVEL`, one side at a time.
 fn complete_severities(current: &OsStr) -> Vec<CompletionCandidate> {
     let current = current.to_string_lossy();
-    let all: Vec<CompletionCandidate> = match current.split_once('=') {
+    let candidates: Vec<CompletionCandidate> = match current.split_once('=') {
         Some((rule, _)) => Severity::ALL
             .iter()
             .map(|level| candidate(format!("{rule}={level}"), ""))
@@ -159,7 +159,7 @@ fn complete_severities(current: &OsStr) -> Vec<CompletionCandidate> {
                 .collect()
         }
     };
-    filter_by_prefix(all, &current)
+    filter_by_prefix(candidates, &current)
 }
 
 /// Completes `BASE`, `BASE..HEAD` and `BASE...HEAD` with branches and tags.
@@ -201,9 +201,12 @@ fn destination_completer(cwd: PathBuf) -> impl Fn(&OsStr) -> Vec<CompletionCandi
     }
 }
 
-fn filter_by_prefix(mut all: Vec<CompletionCandidate>, current: &str) -> Vec<CompletionCandidate> {
-    all.retain(|candidate| candidate.get_value().to_string_lossy().starts_with(current));
-    all
+fn filter_by_prefix(
+    mut candidates: Vec<CompletionCandidate>,
+    current: &str,
+) -> Vec<CompletionCandidate> {
+    candidates.retain(|candidate| candidate.get_value().to_string_lossy().starts_with(current));
+    candidates
 }
 
 fn complete_providers() -> Vec<CompletionCandidate> {

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use clap::{Args, Command, FromArgMatches};
 use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
 
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, parse_files};
+use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::Sources;
 use crate::cli::Io;
@@ -160,13 +160,11 @@ pub(super) fn complete_shoots(line: &CommandLine) -> Vec<CompletionCandidate> {
             .filter_map(|value| value.rsplit('=').next());
         paths.extend(exports.map(PathBuf::from));
         if let Some(config) = reader.config() {
-            let landscapes = config
-                .file
-                .landscapes
-                .iter()
-                .flat_map(|landscape| &landscape.stored);
-            let exports = config.file.stored.iter().chain(landscapes);
-            paths.extend(exports.map(|path| config.dir.join(&path.value)));
+            paths.extend(
+                config
+                    .stored_paths()
+                    .map(|path| config.dir.join(&path.value)),
+            );
         }
         let mut sources = Sources::default();
         let (inputs, _) = reader.read(&paths, &mut sources, io);
@@ -182,10 +180,7 @@ pub(super) fn complete_shoots(line: &CommandLine) -> Vec<CompletionCandidate> {
 
 pub(super) fn complete_landscapes(line: &CommandLine) -> Vec<CompletionCandidate> {
     with_reader(line, MAX_FILE_SIZE, |reader, _| {
-        let landscapes = reader
-            .config()
-            .into_iter()
-            .flat_map(|config| &config.file.landscapes);
+        let landscapes = reader.landscapes().iter();
         to_candidates(landscapes.map(|landscape| landscape.name.clone()).collect())
     })
 }
@@ -255,12 +250,10 @@ fn list_names(
         .iter()
         .filter(|item| !by_name || is_selected(item))
     {
-        let names = match &item.body {
-            ObjectSpec::CloudProfile(profile) => list.names(profile),
-            ObjectSpec::NamespacedCloudProfile(child) => list.names(&child.spec),
-            ObjectSpec::Shoot(_) => continue,
+        let Some(profile) = item.body.profile() else {
+            continue;
         };
-        for (name, description) in names {
+        for (name, description) in list.names(profile) {
             if is_insertable(name) && seen.insert(name) {
                 let is_safe = !description.is_empty() && description.chars().all(is_plain);
                 candidates.push(

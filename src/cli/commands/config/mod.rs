@@ -9,7 +9,7 @@ use crate::base::config::{GATES, Gates};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::sanitize;
-use crate::base::source::Span;
+use crate::base::source::{Sources, Span};
 use crate::base::yaml::{self, AnnotationStep};
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::settings::server::{configure_server, selected_release};
@@ -23,12 +23,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     let (args, file, format, quiet) = (&args.settings, &args.file, args.format, args.quiet);
     let config = settings::load_config(file, io)?;
     let config = config.as_ref();
-    let (gates, warnings) = configure_server(
-        &args.gates,
-        config,
-        &[],
-        &mut crate::base::source::Sources::default(),
-    )?;
+    let (gates, warnings) = configure_server(&args.gates, config, &[], &mut Sources::default())?;
     for warning in warnings {
         io.complain(&format!("warning: {warning}"));
     }
@@ -40,14 +35,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     };
     let file = config.map(|config| &config.file);
     let rules = file.map_or_else(RuleChoice::default, |file| file.rules.clone());
-    effective.add_selectors("select", &rules.select, &args.select, "--select", true);
-    effective.add_selectors(
-        "ignore",
-        &rules.ignore,
-        &args.ignore,
-        "--ignore",
-        !args.select.is_empty(),
-    );
+    effective.add_selectors(&rules, args);
     effective.add_severities(&rules.severity, &args.severity);
     let deny = settings::failing_severity(args, config);
     effective.add_value(
@@ -152,10 +140,7 @@ impl EffectiveSettings<'_> {
                 })
                 .map(|setting| setting.span);
             self.map["feature-gates"][gate.name] = json!(gates.is_on(gate.name));
-            self.record_origin(
-                vec![key("feature-gates"), key(gate.name)],
-                self.origin(flag, setting),
-            );
+            self.record_origin(vec![key("feature-gates"), key(gate.name)], flag, setting);
         }
         // The gates that affect only single Shoot fields are listed if they are set.
         let configured = file
@@ -173,10 +158,7 @@ impl EffectiveSettings<'_> {
                 chosen.clone().rfind(|(gate, ..)| gate.0 == name)
             {
                 self.map["feature-gates"][name] = json!(enabled);
-                self.record_origin(
-                    vec![key("feature-gates"), key(name)],
-                    self.origin(flag, span),
-                );
+                self.record_origin(vec![key("feature-gates"), key(name)], flag, span);
             }
         }
         let flag = args.provider.rules().map(|_| "--provider-rules");
@@ -198,18 +180,10 @@ impl EffectiveSettings<'_> {
 
     fn add_input_settings(&mut self, args: &SettingsArgs) {
         let file = self.config.map(|config| &config.file);
-        let with: Vec<(String, String)> = args
-            .context
-            .with
-            .iter()
-            .map(|path| (path.display().to_string(), "--with".to_owned()))
-            .collect();
-        self.add_list("with", file.map_or(&[], |file| &file.with), with);
-        self.add_list(
-            "exclude",
-            file.map_or(&[], |file| &file.exclude),
-            Vec::new(),
-        );
+        let with = args.context.with.iter();
+        let with: Vec<String> = with.map(|path| path.display().to_string()).collect();
+        self.add_list("with", file.map_or(&[], |file| &file.with), &with);
+        self.add_list("exclude", file.map_or(&[], |file| &file.exclude), &[]);
         let baseline = file.and_then(|file| file.baseline.as_ref());
         let flag = args
             .baseline
@@ -228,9 +202,9 @@ impl EffectiveSettings<'_> {
         }
     }
 
-    /// Returns the source of a value. A flag overrides the file, which overrides the default.
-    fn origin(&self, flag: Option<&str>, span: Option<Span>) -> Origin {
-        match (flag, span, self.config) {
+    /// Records the source of a value. A flag overrides the file, which overrides the default.
+    fn record_origin(&mut self, path: Vec<AnnotationStep>, flag: Option<&str>, span: Option<Span>) {
+        let origin = match (flag, span, self.config) {
             (Some(flag), ..) => Origin::Flag {
                 flag: flag.to_owned(),
             },
@@ -242,7 +216,8 @@ impl EffectiveSettings<'_> {
                 }
             }
             _ => Origin::Default,
-        }
+        };
+        self.origins.push((path, origin));
     }
 
     fn comment(&self, path: &[AnnotationStep], origin: &Origin) -> String {
@@ -259,24 +234,15 @@ impl EffectiveSettings<'_> {
         }
     }
 
-    fn record_origin(&mut self, path: Vec<AnnotationStep>, origin: Origin) {
-        self.origins.push((path, origin));
-    }
-
     fn add_value(&mut self, name: &str, value: Json, flag: Option<&str>, span: Option<Span>) {
-        let origin = self.origin(flag, span);
         self.map.insert(name.to_owned(), value);
-        self.record_origin(vec![key(name)], origin);
+        self.record_origin(vec![key(name)], flag, span);
     }
 
     /// Adds `stored`, `landscapes` and `check` as they are written.
     fn add_landscapes_and_policy(&mut self) {
         let Some(config) = self.config else { return };
-        for document in config
-            .sources
-            .iter()
-            .flat_map(|(_, source)| yaml::read(source.text()))
-        {
+        for document in yaml::read(config.text()) {
             let tree = &document.tree;
             for name in ["stored", "landscapes", "check"] {
                 if let Some(entry) = tree.root().and_then(|root| tree.get(root, name)) {
@@ -291,66 +257,50 @@ impl EffectiveSettings<'_> {
         }
         // As a number, an unquoted 1.150 would lose its last digit.
         for (index, landscape) in config.file.landscapes.iter().enumerate() {
-            let shown = &mut self.map["landscapes"][index];
+            let settings = &mut self.map["landscapes"][index];
             if let Some(release) = landscape.gardener_release {
-                shown["gardener-version"] = json!(release.value.to_string());
+                settings["gardener-version"] = json!(release.value.to_string());
             }
             for (name, value) in landscape.variables.iter().flatten() {
-                shown["variables"][name] = json!(value);
+                settings["variables"][name] = json!(value);
             }
         }
     }
 
-    /// Adds a list with the values from the file, followed by `(value, flag)` pairs.
-    fn add_list(
-        &mut self,
-        name: &str,
-        from_file: &[Spanned<String>],
-        from_flags: Vec<(String, String)>,
-    ) {
+    /// Adds a list with the values from the file, followed by those of the flag with the same name.
+    fn add_list(&mut self, name: &str, from_file: &[Spanned<String>], from_flags: &[String]) {
+        if from_file.is_empty() && from_flags.is_empty() {
+            return self.add_value(name, json!([]), None, None);
+        }
+        let flag = format!("--{name}");
         let from_file = from_file
             .iter()
-            .map(|text| (text.value.clone(), self.origin(None, Some(text.span))));
+            .map(|text| (&text.value, None, Some(text.span)));
         let from_flags = from_flags
-            .into_iter()
-            .map(|(text, flag)| (text, Origin::Flag { flag }));
-        let all: Vec<(String, Origin)> = from_file.chain(from_flags).collect();
-        if all.is_empty() {
-            self.add_value(name, json!([]), None, None);
-            return;
+            .iter()
+            .map(|text| (text, Some(flag.as_str()), None));
+        let mut list = Vec::new();
+        for (index, (text, flag, span)) in from_file.chain(from_flags).enumerate() {
+            self.record_origin(vec![key(name), AnnotationStep::Item(index)], flag, span);
+            list.push(json!(text));
         }
-        for (index, (_, origin)) in all.iter().enumerate() {
-            self.record_origin(vec![key(name), AnnotationStep::Item(index)], origin.clone());
-        }
-        self.map.insert(
-            name.to_owned(),
-            all.into_iter().map(|(text, _)| text).collect(),
-        );
+        self.map.insert(name.to_owned(), list.into());
     }
 
-    /// Adds `select` or `ignore`. With `replaced`, flags override the file instead of extending it.
-    fn add_selectors(
-        &mut self,
-        name: &str,
-        from_file: &[Spanned<String>],
-        from_flags: &[String],
-        flag: &str,
-        replaced: bool,
-    ) {
-        let flags: Vec<(String, String)> = from_flags
-            .iter()
-            .map(|rule| (rule.clone(), flag.to_owned()))
-            .collect();
-        let kept = if replaced && (name == "ignore" || !flags.is_empty()) {
-            &[]
+    /// Adds `select` and `ignore`. `--select` replaces both lists of the file, and `--ignore` extends.
+    fn add_selectors(&mut self, rules: &RuleChoice, args: &SettingsArgs) {
+        let no_rules = RuleChoice::default();
+        let rules = if args.select.is_empty() {
+            rules
         } else {
-            from_file
+            &no_rules
         };
-        if name == "select" && kept.is_empty() && flags.is_empty() {
-            self.add_value(name, json!(["all"]), None, None);
+        if rules.select.is_empty() && args.select.is_empty() {
+            self.add_value("select", json!(["all"]), None, None);
         } else {
-            self.add_list(name, kept, flags);
+            self.add_list("select", &rules.select, &args.select);
         }
+        self.add_list("ignore", &rules.ignore, &args.ignore);
     }
 
     fn add_severities(
@@ -366,18 +316,16 @@ impl EffectiveSettings<'_> {
             map.insert(setting.value.0.clone(), json!(setting.value.1.as_str()));
             self.record_origin(
                 vec![key("severity"), key(&setting.value.0)],
-                self.origin(None, Some(setting.span)),
+                None,
+                Some(setting.span),
             );
         }
         for (rule, severity) in from_flags {
             map.insert(rule.clone(), json!(severity.as_str()));
-            self.record_origin(
-                vec![key("severity"), key(rule)],
-                self.origin(Some("--severity"), None),
-            );
+            self.record_origin(vec![key("severity"), key(rule)], Some("--severity"), None);
         }
         if map.is_empty() {
-            self.record_origin(vec![key("severity")], Origin::Default);
+            self.record_origin(vec![key("severity")], None, None);
         }
         self.map.insert("severity".to_owned(), Json::Object(map));
     }
@@ -418,7 +366,8 @@ impl EffectiveSettings<'_> {
             if let Some(first) = path_override.paths.first() {
                 self.record_origin(
                     vec![key("overrides"), AnnotationStep::Item(index)],
-                    self.origin(None, Some(first.span)),
+                    None,
+                    Some(first.span),
                 );
             }
             list.push(Json::Object(map));

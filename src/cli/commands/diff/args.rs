@@ -100,13 +100,8 @@ impl DiffArgs {
 
     /// Describes the two sides and the reference time for the HTML report.
     pub(crate) fn compared(&self, now: Time) -> ComparisonInfo {
-        let names = |paths: &[PathBuf]| -> Vec<String> {
-            paths
-                .iter()
-                .map(|path| path.display().to_string())
-                .collect()
-        };
-        let paths = names(&self.paths);
+        let paths = self.paths.iter().map(|path| path.display().to_string());
+        let paths = paths.collect();
         ComparisonInfo {
             sides: match &self.git {
                 Some(range) => ComparedInputs::Git(range.clone(), paths),
@@ -123,7 +118,7 @@ impl DiffArgs {
         ReportExtent {
             max_impacts: match self.max_impacts.unwrap_or(default) {
                 0 => usize::MAX,
-                most => most,
+                limit => limit,
             },
             only_impacts: false,
         }
@@ -162,9 +157,9 @@ Exit codes:
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
 The API server lets you remove a region, zone, volume type or machine type that is in use. Existing \
-worker pools keep running, but you cannot create a new pool with the same settings. `--deny-impact impossible` fails the run in this case. In \
-a profile with capabilities, removing a machine type that is in use gives the verdict Rejected, \
-because Shoots \
+worker pools keep running, but you cannot create a new pool with the same settings. \
+`--deny-impact impossible` fails the run in this case. In a profile with capabilities, removing a \
+machine type that is in use gives the verdict Rejected, because Shoots \
 with that machine type can no longer be updated.
 
 Examples:

@@ -8,8 +8,10 @@ use std::io;
 use crate::analysis::landscape::parse_files;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::cli::landscapes::{LandscapeManifests, for_each_landscape, require_one_landscape};
-use crate::cli::runner::{InputRequest, LoadedInputs, Loader, StoredRole};
+use crate::cli::landscapes::LandscapeManifests;
+use crate::cli::runner::{
+    InputRequest, Loader, StoredRole, for_each_landscape, require_one_landscape,
+};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, memory};
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{ChangeState, Revisions, compare};
@@ -44,36 +46,30 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
     if let Some(loaded) = landscapes.first() {
         input_errors::print_failures(&loaded.failures, io);
     }
-    for_each_landscape(
-        &landscapes,
-        LoadedInputs::landscape,
-        io,
-        &mut |loaded, io| {
-            let (sources, settings) = (&loaded.sources, &loaded.settings);
-            let revisions = Revisions {
-                sources,
-                old: parse_files(sources, &loaded.old),
-                new: parse_files(sources, &loaded.primary),
-                context: parse_files(sources, &loaded.context),
-                are_files: args.compares_files(&io.cwd),
-                asked: selected.clone(),
-            };
-            let lacks_separator =
-                input_errors::print_syntax_problems(&revisions.texts(), sources, io);
-            let is_complete = loaded.failures.is_empty() && !lacks_separator;
-            let policy = loaded.reader.config().map(|config| &config.file.policy);
-            let policy = LandscapePolicy::new(policy, loaded.landscape(), settings.now);
-            let exit = ExitPolicy::Report {
-                denied: &args.deny_impact,
-                deny_unknown: args.deny_unchecked,
-                is_complete,
-            };
-            compare(revisions, settings, |comparison| {
-                let assessment = Assessment::new(comparison, policy, exit);
-                report(args, &assessment, sources, io)
-            })
-        },
-    )
+    for_each_landscape(&landscapes, io, &mut |loaded, io| {
+        let (sources, settings) = (&loaded.sources, &loaded.settings);
+        let revisions = Revisions {
+            sources,
+            old: parse_files(sources, &loaded.old),
+            new: parse_files(sources, &loaded.primary),
+            context: parse_files(sources, &loaded.context),
+            are_files: args.compares_files(&io.cwd),
+            asked: selected.clone(),
+        };
+        let lacks_separator = input_errors::print_syntax_problems(&revisions.texts(), sources, io);
+        let is_complete = loaded.failures.is_empty() && !lacks_separator;
+        let policy = loaded.reader.config().map(|config| &config.file.policy);
+        let policy = LandscapePolicy::new(policy, loaded.landscape(), settings.now);
+        let exit = ExitPolicy::Report {
+            denied: &args.deny_impact,
+            deny_unknown: args.deny_unchecked,
+            is_complete,
+        };
+        compare(revisions, settings, |comparison| {
+            let assessment = Assessment::new(comparison, policy, exit);
+            report(args, &assessment, sources, io)
+        })
+    })
 }
 
 /// Prints the result and returns the exit code.

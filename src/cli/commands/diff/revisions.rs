@@ -11,7 +11,7 @@ use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::{Commit, FileTree, Repository};
 use crate::cli::runner::{Loader, RevisionManifests};
-use crate::cli::{CliError, CliResult, Io, input_errors};
+use crate::cli::{CliError, CliResult, Io};
 
 #[derive(Default)]
 pub(super) struct DiffInputs {
@@ -57,21 +57,19 @@ impl DiffInputs {
         );
         let mut selected = Vec::new();
         for path in paths {
-            let shown = path.display().to_string();
-            let Some(path) = new.relative_path(&normalize_path(&io.cwd.join(path))) else {
-                return Err(CliError::usage(format!(
-                    "{shown} is outside the repository"
-                )));
+            let name = path.display().to_string();
+            let Some(path) = new.locate(path, &io.cwd) else {
+                return Err(CliError::usage(format!("{name} is outside the repository")));
             };
-            if old.files_in(&path).is_empty() && new.files_in(&path).is_empty() {
-                let is_revision = head.is_none() && repository.resolve(&shown).is_ok();
+            if !old.has_files_in(&path) && !new.has_files_in(&path) {
+                let is_revision = head.is_none() && repository.resolve(&name).is_ok();
                 let hint = if is_revision {
-                    format!("; did you mean `{range}..{shown}`?")
+                    format!("; did you mean `{range}..{name}`?")
                 } else {
                     String::new()
                 };
                 return Err(CliError::input(format!(
-                    "{shown} does not exist in {revisions}{hint}"
+                    "{name} does not exist in {revisions}{hint}"
                 )));
             }
             selected.push(path);
@@ -152,7 +150,7 @@ impl DiffInputs {
         (manifests.old, old_failures) = reader.read_old(std::slice::from_ref(old), sources, io);
         (manifests.new, new_failures) = reader.read(std::slice::from_ref(new), sources, io);
         if let Some(failure) = old_failures.first().or(new_failures.first()) {
-            return Err(CliError::input(input_errors::describe_failure(failure)));
+            return Err(CliError::input(failure.to_string()));
         }
         self.revisions.landscapes = vec![manifests];
         Ok(())

@@ -55,10 +55,10 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         for remark in proposal.remarks.iter().take(MAX_REMARKS) {
             io.complain(&format!("note: {remark}"));
         }
-        if let Some(more @ 1..) = proposal.remarks.len().checked_sub(MAX_REMARKS) {
+        if let Some(omitted @ 1..) = proposal.remarks.len().checked_sub(MAX_REMARKS) {
             io.complain(&format!(
                 "note: the same applies to {}",
-                pluralize(more, "more source")
+                pluralize(omitted, "more source")
             ));
         }
     }

@@ -17,10 +17,8 @@ use crate::check::fix::FixJob;
 use crate::check::lint::LintOutcome;
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::flags::OperationArg;
-
-use crate::cli::landscapes::require_one_landscape;
 use crate::cli::progress;
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
+use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole, require_one_landscape};
 use crate::cli::{
     CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, memory, settings,
 };
@@ -60,14 +58,13 @@ fn execute(
     }
     let loaded = &landscapes[0];
     let sources = &loaded.sources;
-    let (rule_args, found) = (&args.settings, loaded.reader.config());
     reject_overwriting_inputs(args, loaded, destinations, &io.cwd)?;
     if args.fix {
         loaded.selection.require_whole_files()?;
     }
     loaded.selection.warn_about_shared_file(io);
 
-    let deny = settings::failing_severity(rule_args, found);
+    let deny = settings::failing_severity(&args.settings, loaded.reader.config());
     let mut outcome = lint_landscapes(args, landscapes, io)?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
@@ -78,14 +75,8 @@ fn execute(
         apply_fixes(args, destinations, loaded, outcome, io)?
     } else {
         outcome.trace_rendered(sources);
-        match write_findings(
-            args,
-            deny,
-            destinations,
-            (&outcome, sources),
-            FindingsStream::Output,
-            io,
-        ) {
+        let stream = FindingsStream::Output;
+        match write_findings(args, deny, destinations, (&outcome, sources), stream, io) {
             Ok(false) => Exit::Failure,
             Err(error) if error.kind() != io::ErrorKind::BrokenPipe => return Err(error.into()),
             _ => exit_code(&outcome, deny),
@@ -94,16 +85,9 @@ fn execute(
     Ok(if is_ambiguous { Exit::Failure } else { exit })
 }
 
-fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {
-    if outcome
-        .findings
-        .iter()
-        .any(|finding| finding.severity >= deny)
-    {
-        Exit::Findings
-    } else {
-        Exit::Success
-    }
+pub(super) fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {
+    let mut findings = outcome.findings.iter();
+    Exit::from_findings(findings.any(|finding| finding.severity >= deny))
 }
 
 /// Implements `--fix` and `--diff`.
@@ -263,16 +247,16 @@ fn reject_overwriting_inputs(
     destinations: &[Destination],
     cwd: &Path,
 ) -> CliResult<()> {
-    let (rule_args, found) = (&args.settings, loaded.reader.config());
-    let baseline = baseline::configured_path(rule_args, found, cwd);
-    let config = found.map(|found| PathBuf::from(found.name()));
-    let read: Vec<&PathBuf> = args
+    let (rule_args, config) = (&args.settings, loaded.reader.config());
+    let baseline = baseline::configured_path(rule_args, config, cwd);
+    let config_path = config.map(|config| PathBuf::from(config.name()));
+    let input_paths: Vec<&PathBuf> = args
         .paths
         .iter()
         .chain(&args.old)
         .chain(&args.profile.profiles)
         .chain(&rule_args.context.with)
-        .chain(&config)
+        .chain(&config_path)
         .chain(loaded.reader.exports().paths())
         .collect();
     let baseline_output = baseline
@@ -293,7 +277,7 @@ fn reject_overwriting_inputs(
         .map(|file| (file, flag(file), baseline.as_ref()))
         .chain(baseline_output)
     {
-        if read
+        if input_paths
             .iter()
             .copied()
             .chain(extra_input)
@@ -346,15 +330,10 @@ fn write_findings(
     } else {
         io.stderr_terminal
     };
-    let (color, color_in_files) = (
-        io.color(terminal, args.display.color),
-        io.color(false, args.display.color),
-    );
-    let width = io.columns();
     let checkout = find_checkout(&io.cwd);
-    let options = |terminal: bool, color: bool| FindingDisplayOptions {
-        color,
-        width,
+    let build_options = |terminal: bool| FindingDisplayOptions {
+        color: io.color(terminal, args.display.color),
+        width: io.columns(),
         max_findings: if args.max_findings == 0 {
             usize::MAX
         } else {
@@ -367,6 +346,7 @@ fn write_findings(
         failing: deny,
         checkout: checkout.as_ref(),
     };
+    let (options, plain) = (build_options(terminal), build_options(false));
     if destinations
         .iter()
         .any(|destination| destination.format == FindingFormat::Sarif)
@@ -380,19 +360,12 @@ fn write_findings(
         .iter()
         .filter_map(|destination| Some((destination.format, destination.file.as_ref()?)))
     {
-        if let Err(error) = write_file(
-            format,
-            outcome,
-            sources,
-            options(false, color_in_files),
-            &io.cwd.join(path),
-        ) {
+        let (absolute, mut bytes) = (io.cwd.join(path), Vec::new());
+        let result = findings::write(format, outcome, sources, plain, &mut bytes)
+            .and_then(|()| disk::write_output(&absolute, &bytes));
+        if let Err(error) = result {
             let name = path.display().to_string();
-            io.complain(&disk::describe_write_error(
-                &name,
-                &io.cwd.join(path),
-                &error,
-            ));
+            io.complain(&disk::describe_write_error(&name, &absolute, &error));
             written = false;
         }
     }
@@ -405,25 +378,13 @@ fn write_findings(
         .iter()
         .filter(|destination| destination.file.is_none())
     {
-        findings::write(
-            destination.format,
-            outcome,
-            sources,
-            options(terminal, color),
-            out,
-        )?;
+        findings::write(destination.format, outcome, sources, options, out)?;
     }
     // In GitHub Actions, also annotate the changed lines unless a format was specified.
     if args.format.is_empty()
         && (io.env)("GITHUB_ACTIONS").is_some_and(|value| !value.is_empty() && value != "false")
     {
-        findings::write(
-            FindingFormat::Github,
-            outcome,
-            sources,
-            options(false, color_in_files),
-            out,
-        )?;
+        findings::write(FindingFormat::Github, outcome, sources, plain, out)?;
     }
     if args.verbose {
         drop(findings::write_details(outcome, sources, io.stderr));
@@ -441,16 +402,4 @@ fn write_findings(
         ));
     }
     Ok(written)
-}
-
-fn write_file(
-    format: FindingFormat,
-    outcome: &LintOutcome,
-    sources: &Sources,
-    options: FindingDisplayOptions<'_>,
-    path: &Path,
-) -> io::Result<()> {
-    let mut bytes = Vec::new();
-    findings::write(format, outcome, sources, options, &mut bytes)?;
-    disk::write_output(path, &bytes)
 }

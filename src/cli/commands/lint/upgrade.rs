@@ -20,7 +20,7 @@ pub(super) fn add_upgrade_findings(
     settings: &Settings,
     io: &mut Io<'_>,
 ) -> CliResult<LintOutcome> {
-    let inputs = [&loaded.primary[..], &loaded.context[..]].concat();
+    let inputs = loaded.current_files();
     let mut stored = find_stored_upgrade_blockers(&loaded.sources, &inputs, settings);
     if let Some(target) = args.target_gardener {
         let (sources, upgraded) = configure_target(target, args, loaded, settings, io)?;
@@ -67,22 +67,10 @@ fn configure_target(
     let (mut flags, mut sources) = (args.settings.gates.clone(), loaded.sources.clone());
     flags.release.gardener_version = Some(target);
     sources.deployment_mut().previous_release = Some(current);
-    let inputs = [&loaded.primary[..], &loaded.context[..]].concat();
-    let gates = loaded
-        .reader
-        .server_settings(
-            &flags,
-            &args.settings.provider,
-            settings.now,
-            (&inputs, &mut sources),
-            io,
-        )?
-        .gates;
-    Ok((
-        sources,
-        Settings {
-            gates,
-            ..settings.clone()
-        },
-    ))
+    let (reader, inputs) = (&loaded.reader, loaded.current_files());
+    let settings = Settings {
+        gates: reader.configure_server(&flags, &inputs, &mut sources, io)?,
+        ..settings.clone()
+    };
+    Ok((sources, settings))
 }

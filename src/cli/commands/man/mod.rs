@@ -4,7 +4,8 @@ pub(in crate::cli) mod args;
 
 use clap::Command;
 
-use crate::cli::{CliError, CliResult, Exit, Io, values};
+use crate::base::model::spelling;
+use crate::cli::{CliError, CliResult, Exit, Io};
 
 use args::ManArgs;
 
@@ -12,20 +13,18 @@ use args::ManArgs;
 pub(in crate::cli) fn run(args: &ManArgs, mut command: Command, io: &mut Io<'_>) -> CliResult {
     command.build();
     let page = match &args.command {
-        None => Some(command.clone()),
-        Some(name) => command.find_subcommand(name).cloned(),
-    };
-    let Some(page) = page else {
-        let name = args.command.as_deref().unwrap_or_default();
-        let names = command.get_subcommands().map(Command::get_name);
-        let hint = values::closest_name(name, names).map_or_else(
-            || "run `cpcap --help` for a list".to_owned(),
-            |near| format!("did you mean `{near}`?"),
-        );
-        return Err(CliError::usage(format!("unknown command `{name}`; {hint}")));
+        None => &command,
+        Some(name) => command.find_subcommand(name).ok_or_else(|| {
+            let names = command.get_subcommands().map(Command::get_name);
+            let hint = spelling::near(name, names).map_or_else(
+                || "run `cpcap --help` for a list".to_owned(),
+                |closest| format!("did you mean `{closest}`?"),
+            );
+            CliError::usage(format!("unknown command `{name}`; {hint}"))
+        })?,
     };
     let mut text = Vec::new();
-    clap_mangen::Man::new(page)
+    clap_mangen::Man::new(page.clone())
         .source(concat!("cpcap ", env!("CARGO_PKG_VERSION")))
         .manual("cpcap")
         .render(&mut text)?;

@@ -18,8 +18,8 @@ use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
+use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::capability::WorkerRequirements;
@@ -40,7 +40,7 @@ const COMPATIBILITY_FIELDS: &[&str] = &[
 
 pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
     let source = profiles::ProfileSource::new(args, io);
-    let demand = worker_demand(args)?.filter(|_| !args.bastion);
+    let requirements = worker_demand(args)?.filter(|_| !args.bastion);
     let gates = args.release.into();
     let request = InputRequest {
         gates: Some(&gates),
@@ -52,21 +52,16 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         stored: StoredRole::Profiles,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| {
-        with_snapshot(
-            AnalysisCommand::Match,
-            loaded,
-            args.preview.enabled(),
-            io,
-            |snapshot, problems, io| execute(args, &source, demand, loaded, snapshot, problems, io),
-        )
+    let command = (AnalysisCommand::Match, args.preview.enabled());
+    run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
+        execute(args, &source, requirements, loaded, snapshot, problems, io)
     })
 }
 
 fn execute(
     args: &MatchArgs,
     source: &profiles::ProfileSource,
-    demand: Option<WorkerRequirements>,
+    requirements: Option<WorkerRequirements>,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
     problems: &mut ProblemReporter<'_>,
@@ -89,7 +84,7 @@ fn execute(
     selected.iter_mut().for_each(|profile| profile.add(preview));
     let matchers: Vec<Matcher<'_, '_>> = selected
         .iter()
-        .map(|profile| Matcher::new(&profile.profile).with_requirements(demand))
+        .map(|profile| Matcher::new(&profile.profile).with_requirements(requirements))
         .collect();
     let query = args.query();
     let resolve_query = |matcher| {
@@ -99,8 +94,8 @@ fn execute(
             query.look_up(matcher)
         }
     };
-    let named: Vec<ResolvedQuery> = matchers.iter().map(resolve_query).collect();
-    let missing = missing_everywhere(&named);
+    let resolved: Vec<ResolvedQuery> = matchers.iter().map(resolve_query).collect();
+    let missing = missing_everywhere(&resolved);
     if !missing.is_empty() {
         for missing in &missing {
             io.complain(&describe_unknown_name(missing, &query, &matchers));
@@ -110,7 +105,7 @@ fn execute(
 
     let catalogs: Vec<Option<Catalog<'_, '_>>> = selected
         .iter()
-        .map(|profile| image_catalog(profile, demand, args.bastion))
+        .map(|profile| image_catalog(profile, requirements, args.bastion))
         .collect();
     let regions: Vec<Vec<&str>> = selected
         .iter()
@@ -128,14 +123,14 @@ fn execute(
         .map(|profile| profile.written(parents, sources))
         .collect();
     let mut views = Vec::new();
-    for (((named, matcher), (profile, written)), (catalog, regions)) in named
+    for (((resolved, matcher), (profile, written)), (catalog, regions)) in resolved
         .into_iter()
         .zip(&matchers)
         .zip(selected.iter().zip(&written))
         .zip(catalogs.iter().zip(&regions))
     {
         // Skip profiles that lack one of the requested names.
-        if !named.missing.is_empty() {
+        if !resolved.missing.is_empty() {
             continue;
         }
         let match_query = MatchQuery {
@@ -146,10 +141,10 @@ fn execute(
             bastion: args.bastion,
             now: loaded.settings.now,
         };
-        let about = (matcher, catalog.as_ref());
+        let lookup = (matcher, catalog.as_ref());
         let file = sources.get(profile.item.file).name();
         let profile = (profile, written);
-        views.push(MatchView::new(profile, about, named, match_query, file));
+        views.push(MatchView::new(profile, lookup, resolved, match_query, file));
     }
     if views.is_empty() {
         io.complain(
@@ -160,23 +155,20 @@ fn execute(
         }
     }
     print(args, &query, &views, selected.len() > 1, io)?;
-    Ok(if views.iter().any(MatchView::any_compatible) {
-        Exit::Success
-    } else {
-        Exit::Findings
-    })
+    let is_compatible = views.iter().any(MatchView::any_compatible);
+    Ok(Exit::from_findings(!is_compatible))
 }
 
 /// Returns the provider's image references as a bastion or a worker pool sees them.
 fn image_catalog<'p, 'a>(
     profile: &'p EffectiveProfile<'a>,
-    demand: Option<WorkerRequirements>,
+    requirements: Option<WorkerRequirements>,
     bastion: bool,
 ) -> Option<Catalog<'p, 'a>> {
     let catalog = profile.catalog()?;
-    Some(match demand {
+    Some(match requirements {
         _ if bastion => catalog.for_bastion(),
-        Some(demand) => catalog.for_worker(demand),
+        Some(requirements) => catalog.for_worker(requirements),
         None => catalog,
     })
 }
@@ -222,7 +214,7 @@ fn find_unreadable_field<'a>(
 
 /// Returns the worker pool requirements, or `None` if the preview is disabled.
 fn worker_demand(args: &MatchArgs) -> CliResult<Option<WorkerRequirements>> {
-    let requirements = [
+    let flags = [
         (args.secure_boot, "--secure-boot"),
         (args.in_place, "--in-place"),
         (args.gpu.is_some(), "--gpu"),
@@ -236,9 +228,12 @@ fn worker_demand(args: &MatchArgs) -> CliResult<Option<WorkerRequirements>> {
             trusted_launch: false,
         }));
     }
-    requirements.into_iter()
-        .find(|(given, _)| *given)
-        .map_or(Ok(None), |(_, flag)| Err(CliError::usage(format!("{flag} is a proposed Gardener feature; enable it with --preview worker-capabilities"))))
+    match flags.into_iter().find(|(is_given, _)| *is_given) {
+        Some((_, flag)) => Err(CliError::usage(format!(
+            "{flag} is a proposed Gardener feature; enable it with --preview worker-capabilities"
+        ))),
+        None => Ok(None),
+    }
 }
 
 fn print(
@@ -292,11 +287,11 @@ fn describe_unknown_region(region: &str, profiles: &[EffectiveProfile<'_>]) -> S
 }
 
 /// Returns the requested names that none of the profiles has.
-fn missing_everywhere(named: &[ResolvedQuery]) -> BTreeSet<UnmatchedName> {
-    let mut sets = named.iter().map(|named| named.missing.clone());
+fn missing_everywhere(resolved: &[ResolvedQuery]) -> BTreeSet<UnmatchedName> {
+    let mut sets = resolved.iter().map(|resolved| resolved.missing.clone());
     let first = sets.next().unwrap_or_default();
-    sets.fold(first, |all, next| {
-        all.intersection(&next).cloned().collect()
+    sets.fold(first, |common, next| {
+        common.intersection(&next).cloned().collect()
     })
 }
 
@@ -305,16 +300,16 @@ fn describe_unknown_name(
     query: &Query,
     matchers: &[Matcher<'_, '_>],
 ) -> String {
-    let UnmatchedName { what, text } = missing;
-    let kind = match what {
+    let UnmatchedName { what: kind, text } = missing;
+    let label = match kind {
         QueriedKind::MachineType => "machine type",
         QueriedKind::Image => "image",
         QueriedKind::Version => "version",
     };
     let mut names: Vec<&str> = Vec::new();
     for matcher in matchers {
-        if *what != QueriedKind::Version {
-            names.extend(matcher.names(*what));
+        if *kind != QueriedKind::Version {
+            names.extend(matcher.names(*kind));
             continue;
         }
         for image in matcher.profile().machine_images.iter() {
@@ -340,9 +335,9 @@ fn describe_unknown_name(
     }
 
     let lead = if text.contains(['*', '?', '[']) {
-        format!("no {kind} matches `{text}`")
+        format!("no {label} matches `{text}`")
     } else {
-        format!("unknown {kind} `{text}`")
+        format!("unknown {label} `{text}`")
     };
     lead + &values::format_suggestion(text, names.into_iter())
 }
@@ -362,14 +357,14 @@ fn select_profiles<'a>(
         ..Settings::at(io.now)
     };
     let decoded = (snapshot, Landscape::empty());
-    let picked = source.select(snapshot.input, parents, sources, &loaded.selection);
+    let selection = source.select(snapshot.input, parents, sources, &loaded.selection);
     let is_cloud_profile =
         |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::CloudProfile(_));
-    if picked.is_err() && !snapshot.input.items.iter().any(is_cloud_profile) {
+    if selection.is_err() && !snapshot.input.items.iter().any(is_cloud_profile) {
         problems.explained_files =
             input_errors::print_decoding_errors(decoded, &settings, None, false, io);
     }
-    let (mut selected, orphans) = picked?;
+    let (mut selected, orphans) = selection?;
     if source.is_implicit() && selected.len() > 1 {
         selected = profiles::narrow_by_query(selected, args, io)?;
     }
@@ -383,11 +378,11 @@ fn select_profiles<'a>(
     let files: Vec<FileId> = objects.iter().map(|item| item.file).collect();
     // A profile with a syntax error is still usable if the relevant lists end before the error.
     selected.retain(|profile| {
-        let usable = match find_unreadable_field(profile, args, parents, sources) {
+        let result = match find_unreadable_field(profile, args, parents, sources) {
             Some((item, path)) => Err(Uncertainty::UnreadableField(item, path)),
             None => snapshot.require_unambiguous(profile.item),
         };
-        usable.inspect_err(|reason| problems.report(reason)).is_ok()
+        result.inspect_err(|reason| problems.report(reason)).is_ok()
     });
     problems.explained_files = input_errors::print_decoding_errors(
         decoded,

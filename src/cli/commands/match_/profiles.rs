@@ -77,20 +77,20 @@ impl ProfileSource {
         // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
         let children = (!self.is_implicit() || by_kind(ObjectKind::CloudProfile).next().is_none())
             .then(|| by_kind(ObjectKind::NamespacedCloudProfile));
-        let (mut found, mut orphans) = (Vec::new(), Vec::new());
+        let (mut profiles, mut orphans) = (Vec::new(), Vec::new());
         for item in by_kind(ObjectKind::CloudProfile).chain(children.into_iter().flatten()) {
             match EffectiveProfile::new(item, parents, sources) {
-                Some(Ok(profile)) => found.push(profile),
+                Some(Ok(profile)) => profiles.push(profile),
                 Some(Err(orphan)) => orphans.push(orphan),
                 None => {}
             }
         }
         // Restore the input order.
-        found.sort_by_key(|profile| (profile.item.file, profile.item.document.index));
-        if found.is_empty() && orphans.is_empty() {
+        profiles.sort_by_key(|profile| (profile.item.file, profile.item.document.index));
+        if profiles.is_empty() && orphans.is_empty() {
             return Err(CliError::input(self.describe_no_profile(landscape)));
         }
-        Ok((found, orphans))
+        Ok((profiles, orphans))
     }
 
     fn describe_no_profile(&self, landscape: &Landscape<'_>) -> String {

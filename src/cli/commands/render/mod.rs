@@ -5,9 +5,9 @@ pub(in crate::cli) mod args;
 use std::collections::BTreeMap;
 
 use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
+use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::messages;
-use crate::analysis::resolution::parents::{ParentIndex, as_namespaced};
+use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::resolution::rendered::{
     ProviderConfigMerge, RenderError, RenderedProfile, render,
 };
@@ -17,11 +17,12 @@ use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileId, Sources};
+use crate::base::model::spelling;
+use crate::base::source::FileId;
 use crate::check::lint::{LintOutcome, LintRequest, describe_uncertainty};
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
+use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
 use crate::gardener::merge::DroppedVersions;
 use crate::output::findings::rendered::{self as report, RenderOutput};
 use crate::output::views::render;
@@ -44,14 +45,9 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> CliResult {
         stored: StoredRole::Profiles,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| {
-        with_snapshot(
-            AnalysisCommand::Render,
-            loaded,
-            Preview::default(),
-            io,
-            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
-        )
+    let command = (AnalysisCommand::Render, Preview::default());
+    run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
+        execute(args, loaded, snapshot, problems, io)
     })
 }
 
@@ -66,16 +62,8 @@ fn execute(
 
     let old_files = parse_files(sources, &loaded.old);
     let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
-    problems.input.append(&mut stored.input_problems());
     // A broken context file matters only if it hides a parent, which is reported separately.
-    problems.required_files = Some(
-        loaded
-            .primary
-            .iter()
-            .chain(&loaded.old)
-            .map(|input| input.file)
-            .collect(),
-    );
+    problems.add_old_objects(&stored, loaded);
 
     let settings = Settings {
         operation: args.operation.into(),
@@ -90,15 +78,7 @@ fn execute(
     )
     .updating(stored.files())
     .run();
-    let context = RenderContext {
-        landscape,
-        context: snapshot.context,
-        pairs: &pairs,
-        parents: snapshot.parents(),
-        sources,
-        rejection_counts: rejection_counts(&outcome),
-        settings,
-    };
+    let rejection_counts = rejection_counts(&outcome);
     let mut has_ambiguous_parent = false;
     let (mut rendered, mut missing_parents) = (Vec::new(), Vec::new());
     // An unparsable file may contain a NamespacedCloudProfile.
@@ -115,15 +95,22 @@ fn execute(
             has_ambiguous_parent = true;
             continue;
         }
-        match context.render(item, child) {
-            Ok(object) => rendered.push(object),
+        let old = pairs.of(item).and_then(as_namespaced);
+        match render(item, child, old, snapshot.parents(), sources, &settings) {
+            Ok(profile) => {
+                let errors = rejection_counts.get(&(item.file, (**item.subject()).clone()));
+                rendered.push(RenderedObject {
+                    rendered: profile,
+                    errors: errors.copied().unwrap_or_default(),
+                });
+            }
             Err(RenderError::BreaksOff(file)) => unreadable.push(file),
             Err(RenderError::NoParent) => {
-                missing_parents.push(context.describe_missing_parent(item, child));
+                missing_parents.push(describe_missing_parent(item, child, snapshot));
             }
         }
     }
-    let exit = print(args, &rendered, &context, io)?;
+    let exit = print(args, &rendered, loaded, io)?;
     let ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
     let mut failed = ambiguous
         || has_ambiguous_parent
@@ -138,7 +125,7 @@ fn execute(
     }
     problems.explained_files = input_errors::print_decoding_errors(
         (snapshot, &stored),
-        &context.settings,
+        &settings,
         Some(&unreadable),
         false,
         io,
@@ -178,87 +165,42 @@ fn rejection_counts(outcome: &LintOutcome) -> BTreeMap<(FileId, Subject), usize>
     rejection_counts
 }
 
-/// The inputs and settings that all rendered objects share.
-struct RenderContext<'a> {
-    landscape: &'a Landscape<'a>,
-    context: &'a Landscape<'a>,
-    pairs: &'a StoredObjects<'a>,
-    parents: &'a ParentIndex<'a>,
-    sources: &'a Sources,
-    rejection_counts: BTreeMap<(FileId, Subject), usize>,
-    settings: Settings,
-}
-
 struct RenderedObject<'a> {
     rendered: RenderedProfile<'a, 'a>,
     /// The number of errors that the API server would report.
     errors: usize,
 }
 
-impl<'a> RenderContext<'a> {
-    fn render(
-        &'a self,
-        item: &'a DecodedObject<'a>,
-        child: &'a NamespacedCloudProfile<'a>,
-    ) -> Result<RenderedObject<'a>, RenderError> {
-        let stored = self.pairs.of(item).and_then(as_namespaced);
-        let rendered = render(
-            item,
-            child,
-            stored,
-            self.parents,
-            self.sources,
-            &self.settings,
-        )?;
-        Ok(RenderedObject {
-            rendered,
-            errors: self
-                .rejection_counts
-                .get(&(item.file, (**item.subject()).clone()))
-                .copied()
-                .unwrap_or_default(),
-        })
-    }
-
-    fn name(&self, item: &DecodedObject<'_>) -> String {
-        report::name(item, self.sources)
-    }
-
-    fn describe_missing_parent(
-        &self,
-        item: &DecodedObject<'_>,
-        child: &NamespacedCloudProfile<'_>,
-    ) -> String {
-        let wanted = *child.parent.name;
-
-        let profiles = self
-            .landscape
-            .items
-            .iter()
-            .chain(&self.context.items)
-            .filter(|item| item.object.kind == ObjectKind::CloudProfile);
-        let near = values::closest_name(wanted, profiles.map(|item| *item.object.meta.name));
-        let hint = near.map_or_else(String::new, |near| format!("; did you mean `{near}`?"));
-        describe_uncertainty(&Uncertainty::MissingProfile(item), self.sources) + &hint
-    }
+fn describe_missing_parent(
+    item: &DecodedObject<'_>,
+    child: &NamespacedCloudProfile<'_>,
+    snapshot: &Snapshot<'_>,
+) -> String {
+    let objects = snapshot.input.items.iter().chain(&snapshot.context.items);
+    let names = objects
+        .filter(|item| item.object.kind == ObjectKind::CloudProfile)
+        .map(|item| *item.object.meta.name);
+    let hint = spelling::near(*child.parent.name, names)
+        .map_or_else(String::new, |name| format!("; did you mean `{name}`?"));
+    describe_uncertainty(&Uncertainty::MissingProfile(item), snapshot.sources) + &hint
 }
 
 fn print(
     args: &RenderArgs,
-    all: &[RenderedObject<'_>],
-    context: &RenderContext<'_>,
+    objects: &[RenderedObject<'_>],
+    loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
     let mut exit = Exit::Success;
-    for (index, object) in all.iter().enumerate() {
+    for (index, object) in objects.iter().enumerate() {
         let printed = RenderOutput {
             rendered: &object.rendered,
-            sources: context.sources,
+            sources: &loaded.sources,
             shape: args.shape.into(),
             provenance: args.provenance,
         };
         let text = match args.format {
-            _ if args.diff => render::document(&object.rendered, context.sources)
+            _ if args.diff => render::document(&object.rendered, &loaded.sources)
                 .text(io.render_options(io.color(io.stdout_terminal, args.display.color))),
             RenderFormat::Yaml => report::yaml(&printed)?,
             RenderFormat::Json => report::json(&printed)?,
@@ -273,11 +215,11 @@ fn print(
         io.stdout.write_all(text.as_bytes())?;
     }
     io.stdout.flush()?;
-    for object in all {
+    for object in objects {
         if object.errors > 0 || !object.rendered.parent.item.shape.is_empty() {
             exit = Exit::Findings;
         }
-        print_diagnostics(object, context, args, io);
+        print_diagnostics(object, loaded, args, io);
     }
     Ok(exit)
 }
@@ -285,18 +227,21 @@ fn print(
 /// Prints the notes and errors of an object to stderr.
 fn print_diagnostics(
     object: &RenderedObject<'_>,
-    context: &RenderContext<'_>,
+    loaded: &LoadedInputs<'_>,
     args: &RenderArgs,
     io: &mut Io<'_>,
 ) {
-    let (rendered, name) = (&object.rendered, context.name(object.rendered.item));
+    let (rendered, name) = (
+        &object.rendered,
+        report::name(object.rendered.item, &loaded.sources),
+    );
     if !args.display.quiet {
-        print_notes(rendered, &name, context, args.diff, io);
+        print_notes(rendered, &name, loaded, args.diff, io);
     }
     let objects = [rendered.item, rendered.parent.item];
     objects
         .into_iter()
-        .for_each(|item| input_errors::print_decoding_error(item, context.sources, io));
+        .for_each(|item| input_errors::print_decoding_error(item, &loaded.sources, io));
     if object.errors > 0 {
         let errors = messages::pluralize(object.errors, "error");
         io.complain(&format!(
@@ -310,14 +255,14 @@ fn print_diagnostics(
 fn print_notes(
     rendered: &RenderedProfile<'_, '_>,
     name: &str,
-    context: &RenderContext<'_>,
+    loaded: &LoadedInputs<'_>,
     diff: bool,
     io: &mut Io<'_>,
 ) {
     if rendered.namesakes > 0 {
         let (parent, file) = (
             *rendered.parent.item.object.meta.name,
-            context.sources.get(rendered.parent.item.file).name(),
+            loaded.sources.get(rendered.parent.item.file).name(),
         );
         io.complain(&format!(
             "{name}: {} CloudProfiles are named `{parent}`; using the nearest one, in {file}",
@@ -332,13 +277,13 @@ fn print_notes(
     if let Some(dropped) = describe_dropped(&rendered.dropped) {
         io.complain(&format!(
             "{name}: the API server drops {dropped} at {}",
-            context.settings.now
+            loaded.settings.now
         ));
     }
 }
 
 fn describe_dropped(dropped: &DroppedVersions) -> Option<String> {
-    let count = |number: usize, what: &str| (number > 0).then(|| messages::pluralize(number, what));
+    let count = |number: usize, noun: &str| (number > 0).then(|| messages::pluralize(number, noun));
     let parts = [
         count(dropped.kubernetes.len(), "Kubernetes version"),
         count(dropped.versions.len(), "image version"),

@@ -15,10 +15,10 @@ use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::check::lint::{describe_uncertainty, lint_snapshot};
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::cli::repository::Confinement;
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors, progress, settings};
+use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
+use crate::cli::{CliError, CliResult, Exit, Io, progress, settings};
 use crate::ops::maintain::build_calendar;
 use crate::ops::table::{self, TableFilters, TableKind, TableSubject};
 use crate::output::findings::summary;
@@ -40,14 +40,9 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.quiet,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
-    runner::run(&request, io, |loaded, io| {
-        with_snapshot(
-            AnalysisCommand::Report,
-            loaded,
-            Preview::default(),
-            io,
-            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
-        )
+    let command = (AnalysisCommand::Report, Preview::default());
+    run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
+        execute(args, loaded, snapshot, problems, io)
     })
 }
 
@@ -117,10 +112,7 @@ fn execute(
 
         return Ok(Exit::Failure);
     }
-    unread.splice(
-        0..0,
-        loaded.failures.iter().map(input_errors::describe_failure),
-    );
+    unread.splice(0..0, loaded.failures.iter().map(ToString::to_string));
     let contents = SiteContents {
         entries,
         outcome: &outcome,
@@ -144,17 +136,7 @@ fn execute(
         ));
     }
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
-    Ok(
-        if outcome
-            .findings
-            .iter()
-            .any(|finding| finding.severity >= deny)
-        {
-            Exit::Findings
-        } else {
-            Exit::Success
-        },
-    )
+    Ok(super::lint::exit_code(&outcome, deny))
 }
 
 /// Builds the page of a profile. If the profile is unusable, the page explains why.
@@ -171,7 +153,7 @@ fn build_entry<'a>(
         document: item.document.index,
         name,
     };
-    let (page, calendar) = match (gaps.unusable_reason(), profile) {
+    let (page, calendar) = match (gaps.unusable_reason.as_deref(), profile) {
         (None, Ok(profile)) => {
             let subject = subject(profile.name());
             let written = profile.written(parents, sources);
@@ -182,15 +164,8 @@ fn build_entry<'a>(
             };
             let matrix = table::build_table(profile, subject, options.filters, table_options);
             let page = ProfilePage::new(profile, &written, subject, matrix, options);
-            (
-                page,
-                Some(build_calendar(
-                    profile,
-                    options.now,
-                    (Time::MIN, Time::MAX),
-                    sources,
-                )),
-            )
+            let calendar = build_calendar(profile, options.now, (Time::MIN, Time::MAX), sources);
+            (page, Some(calendar))
         }
         (reason, _) => {
             let name = ProfileName {

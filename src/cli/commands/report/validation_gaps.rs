@@ -15,15 +15,11 @@ use crate::gardener::provider;
 #[derive(Debug, Default)]
 pub(super) struct ValidationGaps {
     /// Set if no tables can be shown either.
-    unusable_reason: Option<String>,
+    pub unusable_reason: Option<String>,
     others: Vec<String>,
 }
 
 impl ValidationGaps {
-    pub(super) fn unusable_reason(&self) -> Option<&str> {
-        self.unusable_reason.as_deref()
-    }
-
     pub(super) fn into_messages(self) -> Vec<String> {
         self.unusable_reason
             .into_iter()

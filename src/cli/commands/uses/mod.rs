@@ -67,15 +67,15 @@ fn execute(
             problems.report(&Uncertainty::UnreadableField(item, path));
         }
     }
-    let selected = uses.profiles.iter().any(|profile| profile.asked);
+    let has_selection = uses.profiles.iter().any(|profile| profile.asked);
     if items
         .iter()
         .any(|item| first_unreadable_field(item).is_some())
     {
         drop_incomplete_results(&mut uses, snapshot);
     }
-    let found = uses.profiles.iter().any(|profile| profile.asked);
-    if found {
+    let has_results = uses.profiles.iter().any(|profile| profile.asked);
+    if has_results {
         print(
             args,
             UsesView {
@@ -86,14 +86,14 @@ fn execute(
             },
             io,
         )?;
-    } else if loaded.failures.is_empty() && !selected {
+    } else if loaded.failures.is_empty() && !has_selection {
         io.complain(if args.shoots.is_set() {
             "the input has no profile that the selected Shoots use"
         } else {
             "the input has no CloudProfile or NamespacedCloudProfile"
         });
     }
-    Ok(if found && is_unambiguous {
+    Ok(if has_results && is_unambiguous {
         Exit::Success
     } else {
         Exit::Failure
@@ -123,8 +123,8 @@ fn report_ambiguities(
     let selected = || uses.profiles.iter().filter(|profile| profile.asked);
     let is_shown = |item: &DecodedObject<'_>| {
         selected().any(|profile| {
-            let mut all = std::iter::once(profile.item).chain(profile.children.iter().copied());
-            all.any(|known| known.object_id() == item.object_id())
+            let mut objects = std::iter::once(profile.item).chain(profile.children.iter().copied());
+            objects.any(|object| object.object_id() == item.object_id())
         })
     };
     for tie in snapshot

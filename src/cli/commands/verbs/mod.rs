@@ -7,8 +7,8 @@ use crate::analysis::landscape::parse_files;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::cli::runner::{self, InputRequest, LoadedInputs, StoredRole};
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
+use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliResult, Exit, Io, input_errors, memory};
 use crate::gardener::merge;
 use crate::output::json;
@@ -27,14 +27,9 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
         stored: StoredRole::Profiles,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| {
-        with_snapshot(
-            AnalysisCommand::Verbs,
-            loaded,
-            Preview::default(),
-            io,
-            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
-        )
+    let command = (AnalysisCommand::Verbs, Preview::default());
+    run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
+        execute(args, loaded, snapshot, problems, io)
     })
 }
 
@@ -49,23 +44,15 @@ fn execute(
 
     let old_files = parse_files(sources, &loaded.old);
     let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
-    problems.input.append(&mut stored.input_problems());
     // The verbs do not depend on the context.
-    problems.required_files = Some(
-        loaded
-            .primary
-            .iter()
-            .chain(&loaded.old)
-            .map(|input| input.file)
-            .collect(),
-    );
+    problems.add_old_objects(&stored, loaded);
 
     let pairs = StoredObjects::new(landscape, &stored);
     let broken = input_errors::files_with_syntax_problems(&[landscape, &stored]);
     let objects = landscape.items.iter().filter(|item| {
         as_namespaced(item).is_some() && item.document.readable() && loaded.selection.includes(item)
     });
-    let needs: Vec<RequiredVerbs<'_>> = objects
+    let requirements: Vec<RequiredVerbs<'_>> = objects
         .map(|item| {
             if let Err(reason) = snapshot.require_unambiguous(item) {
                 problems.report(&reason);
@@ -94,15 +81,15 @@ fn execute(
             .chain(&args.groups)
             .chain(&args.service_accounts)
             .collect();
-        table::rbac(&needs, &args.role_name, &subjects)?
+        table::rbac(&requirements, &args.role_name, &subjects)?
     } else {
         match args.format {
             VerbsFormat::Table => io.render(
-                table::document(&needs),
+                table::document(&requirements),
                 args.display.quiet,
                 args.display.color,
             ),
-            VerbsFormat::Json => json::text(&table::json(&needs))?,
+            VerbsFormat::Json => json::text(&table::json(&requirements))?,
         }
     };
     io.stdout.write_all(text.as_bytes())?;
@@ -117,12 +104,12 @@ fn execute(
     let pairing: Vec<AmbiguousPairing> =
         pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
     let ambiguous = input_errors::print_ambiguous_pairings(&pairing, sources, io);
-    if needs.is_empty() && loaded.failures.is_empty() && broken.is_empty() {
+    if requirements.is_empty() && loaded.failures.is_empty() && broken.is_empty() {
         input_errors::print_missing_namespaced_profile(landscape, io);
-    } else if args.rbac && !needs.is_empty() && text.is_empty() {
+    } else if args.rbac && !requirements.is_empty() && text.is_empty() {
         io.complain("no custom verbs are required, so there is nothing to grant");
     }
-    Ok(if ambiguous || needs.is_empty() {
+    Ok(if ambiguous || requirements.is_empty() {
         Exit::Failure
     } else {
         Exit::Success

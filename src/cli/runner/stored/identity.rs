@@ -73,7 +73,7 @@ impl ManifestIndex {
 
     pub(crate) fn new(loaded: &LoadedInputs<'_>, role: StoredRole) -> Self {
         let mut index = Self::default();
-        let current = [&loaded.primary[..], &loaded.context].concat();
+        let current = loaded.current_files();
         for file in parse_files(&loaded.sources, &current) {
             let landscape = Landscape::new(std::slice::from_ref(&file));
             let keys = landscape.items.iter().map(|item| item.object.owned_key());
@@ -172,9 +172,9 @@ impl ManifestIndex {
         let mut first: HashMap<&OwnedObjectKey, (Precedence, u64, FileId)> = HashMap::new();
         let inline = self.exports.iter();
         let inline = inline.map(|export| (Precedence::OtherArgument, export));
-        let mut all: Vec<_> = exports.iter().copied().chain(inline).collect();
-        all.sort_by_key(|(precedence, _)| *precedence);
-        for (precedence, export) in all {
+        let mut ordered: Vec<_> = exports.iter().copied().chain(inline).collect();
+        ordered.sort_by_key(|(precedence, _)| *precedence);
+        for (precedence, export) in ordered {
             let mut summary = ExportSummary::new(&export.name, export.namespaces.clone());
             for ExportedObject { key, identity } in &export.objects {
                 let is_shoot = key.is_shoot();
@@ -189,7 +189,9 @@ impl ManifestIndex {
                 };
                 match first.get(key) {
                     Some(&(_, _, earlier)) if earlier == file => continue,
-                    Some(&(earlier, same, _)) if earlier < precedence || same == *identity => {
+                    Some(&(earlier, earlier_identity, _))
+                        if earlier < precedence || earlier_identity == *identity =>
+                    {
                         supersede(file);
                         summary.count(is_shoot, false);
                         continue;

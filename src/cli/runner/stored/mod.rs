@@ -5,7 +5,7 @@ mod live;
 
 use std::fs::File;
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::coverage::Coverage;
@@ -14,11 +14,10 @@ use crate::base::config::file::{ManifestSource, NAME};
 use crate::base::deployment::OwnedObjectKey;
 use crate::cli::disk::describe_io_error;
 use crate::cli::exports::{ExportOrigin, ExportRequest, Precedence};
-use crate::cli::landscapes::require_one_landscape;
 use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
 use crate::cli::repository::Confinement;
-use crate::cli::runner::LoadedInputs;
+use crate::cli::runner::{LoadedInputs, require_one_landscape};
 use crate::cli::{CliError, CliResult, Io, inputs, memory, progress};
 
 pub(in crate::cli) use identity::StoredRole;
@@ -53,7 +52,7 @@ pub(super) fn load_stored_objects(
         .iter()
         .map(|loaded| ManifestIndex::new(loaded, role))
         .collect();
-    let mut read: Vec<(&ExportOrigin, Vec<LoadedExport>)> = Vec::new();
+    let mut loaded_exports: Vec<(&ExportOrigin, Vec<LoadedExport>)> = Vec::new();
     let mut selected: Vec<Vec<(Precedence, usize)>> = Vec::new();
     for name in &names {
         let mut exports: Vec<(Precedence, usize)> = Vec::new();
@@ -64,8 +63,7 @@ pub(super) fn load_stored_objects(
             if request.setting.is_some() && has(Precedence::Live) {
                 continue;
             }
-            if is_missing_setting(request, &io.cwd) {
-                let message = describe_missing_setting(request);
+            if let Some(message) = describe_missing_setting(request, &io.cwd) {
                 if has(Precedence::StoredFlag) {
                     continue;
                 } else if role != StoredRole::Profiles {
@@ -74,17 +72,17 @@ pub(super) fn load_stored_objects(
                 io.complain(&format!("warning: {message}"));
                 continue;
             }
-            let known = read
+            let known = loaded_exports
                 .iter()
                 .position(|(origin, _)| **origin == request.origin);
-            let position = known.unwrap_or(read.len());
+            let position = known.unwrap_or(loaded_exports.len());
             if known.is_none() {
                 let mut source = ExportSource {
                     reader,
                     indexes: &indexes,
                     landscapes,
                 };
-                read.push((&request.origin, source.read(&request.origin, io)?));
+                loaded_exports.push((&request.origin, source.read(&request.origin, io)?));
             }
             if exports.iter().all(|(_, other)| *other != position) {
                 exports.push((request.precedence, position));
@@ -95,7 +93,12 @@ pub(super) fn load_stored_objects(
     for ((loaded, index), exports) in landscapes.iter_mut().zip(&indexes).zip(selected) {
         let exports: Vec<_> = exports
             .into_iter()
-            .flat_map(|(precedence, at)| read[at].1.iter().map(move |export| (precedence, export)))
+            .flat_map(|(precedence, position)| {
+                loaded_exports[position]
+                    .1
+                    .iter()
+                    .map(move |export| (precedence, export))
+            })
             .collect();
         index.add_exports(loaded, &exports, role, names_files);
         let summaries = loaded.sources.deployment().exports.iter();
@@ -158,7 +161,7 @@ fn find_landscape(
             .map(|input| loaded.sources.get(input.file));
         files.any(|file| Path::new(file.path()).starts_with(&directory))
     };
-    let all = &config.file.landscapes;
+    let landscapes = &config.file.landscapes;
     let mut candidates: Vec<&String> = requests
         .iter()
         .filter(|request| request.setting.is_none())
@@ -166,9 +169,9 @@ fn find_landscape(
         .collect();
     candidates.dedup();
     if candidates.len() != 1 {
-        let containing = all
-            .iter()
-            .filter(|landscape| all.len() == 1 || landscape.sources.iter().any(contains_input));
+        let containing = landscapes.iter().filter(|landscape| {
+            landscapes.len() == 1 || landscape.sources.iter().any(contains_input)
+        });
         candidates = containing.map(|landscape| &landscape.name).collect();
     }
     if let [only] = candidates[..] {
@@ -183,22 +186,18 @@ fn find_landscape(
     None
 }
 
-fn is_missing_setting(request: &ExportRequest, cwd: &Path) -> bool {
-    let is_missing = |path: &PathBuf| inputs::find_files(path, cwd).is_err();
-    request.setting.is_some()
-        && matches!(&request.origin, ExportOrigin::Path(path) if is_missing(path))
-}
-
-fn describe_missing_setting(request: &ExportRequest) -> String {
-    let path = match &request.origin {
-        ExportOrigin::Path(path) => inputs::name(path),
-        ExportOrigin::Stdin | ExportOrigin::Cluster => String::new(),
+/// Returns a message if a setting names an export that does not exist.
+fn describe_missing_setting(request: &ExportRequest, cwd: &Path) -> Option<String> {
+    let (Some(setting), ExportOrigin::Path(path)) = (&request.setting, &request.origin) else {
+        return None;
     };
-    format!(
-        "the export {path} does not exist (`stored` at {}); use --live, or create it with \
-         `{EXPORT_COMMAND}`",
-        request.setting.as_deref().unwrap_or(NAME)
-    )
+    inputs::find_files(path, cwd).is_err().then(|| {
+        format!(
+            "the export {} does not exist (`stored` at {setting}); use --live, or create it with \
+             `{EXPORT_COMMAND}`",
+            inputs::name(path)
+        )
+    })
 }
 
 /// Reads exports into the sources of all landscapes, which share their file IDs.
@@ -235,7 +234,7 @@ impl ExportSource<'_, '_> {
                 let namespaces = kubectl
                     .read(&namespaces, &mut reader)
                     .map_err(CliError::operation)?;
-                let export = self.add(kubectl.cluster_name(), "<live>", reader.export);
+                let export = self.add(kubectl.cluster_name(), "<live>", "<live>", reader.export);
                 exports.push(LoadedExport {
                     namespaces,
                     ..export
@@ -244,21 +243,16 @@ impl ExportSource<'_, '_> {
             ExportOrigin::Stdin => {
                 let name = &self.reader.options().stdin_filename;
                 read_export(name, Ok(&mut *io.stdin), &mut reader)?;
-                exports.push(self.add(name.clone(), name, reader.export));
+                exports.push(self.add(name.clone(), name, name, reader.export));
             }
             ExportOrigin::Path(path) => {
-                let files = inputs::find_files(path, &io.cwd).map_err(|failure| {
-                    CliError::input(format!("cannot read {}: {}", failure.path, failure.reason))
-                })?;
+                let files = inputs::find_files(path, &io.cwd)
+                    .map_err(|failure| CliError::input(failure.to_string()))?;
                 for (name, path) in files {
                     read_export(&name, open_export(&path, &io.cwd), &mut reader)?;
                     let export = std::mem::take(&mut reader.export);
-                    exports.push(self.add_at(
-                        name.clone(),
-                        &name,
-                        &inputs::absolute_name(&path),
-                        export,
-                    ));
+                    let path = inputs::absolute_name(&path);
+                    exports.push(self.add(name.clone(), &name, &path, export));
                 }
             }
         }
@@ -273,17 +267,7 @@ impl ExportSource<'_, '_> {
         Ok(exports)
     }
 
-    fn add(&mut self, name: String, file_name: &str, export: Export) -> LoadedExport {
-        self.add_at(name, file_name, file_name, export)
-    }
-
-    fn add_at(
-        &mut self,
-        name: String,
-        file_name: &str,
-        path: &str,
-        export: Export,
-    ) -> LoadedExport {
+    fn add(&mut self, name: String, file_name: &str, path: &str, export: Export) -> LoadedExport {
         let sections = [(false, export.profiles), (true, export.shoots)];
         let [profiles, shoots] = sections.map(|(has_shoots, section)| {
             let label = if has_shoots { "shoots" } else { "profiles" };

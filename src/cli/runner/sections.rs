@@ -1,5 +1,6 @@
 //! Runs a command once for each landscape.
 
+use super::LoadedInputs;
 use crate::cli::{CliError, CliResult, Exit, Io};
 
 /// Fails if there are several landscapes, because `subject` applies to only one.
@@ -21,25 +22,21 @@ pub(in crate::cli) fn require_one_landscape<'n>(
 }
 
 /// Runs `command` under a heading for each landscape, and returns the highest exit code.
-pub(in crate::cli) fn for_each_landscape<T>(
-    landscapes: &[T],
-    name: fn(&T) -> Option<&str>,
+pub(in crate::cli) fn for_each_landscape(
+    landscapes: &[LoadedInputs<'_>],
     io: &mut Io<'_>,
-    command: &mut dyn FnMut(&T, &mut Io<'_>) -> CliResult,
+    command: &mut dyn FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
 ) -> CliResult {
     if let [only] = landscapes {
         return command(only, io);
     }
     let mut worst = Exit::Success;
-    for (index, landscape) in landscapes.iter().enumerate() {
+    for (index, loaded) in landscapes.iter().enumerate() {
         let separator = if index == 0 { "" } else { "\n" };
-        writeln!(
-            io.stdout,
-            "{separator}# Landscape {}\n",
-            name(landscape).unwrap_or_default()
-        )?;
+        let name = loaded.landscape().unwrap_or_default();
+        writeln!(io.stdout, "{separator}# Landscape {name}\n")?;
         io.stdout.flush()?;
-        let exit = match command(landscape, io) {
+        let exit = match command(loaded, io) {
             Ok(exit) => exit,
             Err(error @ CliError::Output(_)) => return Err(error),
             Err(error) => {
