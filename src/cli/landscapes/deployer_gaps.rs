@@ -4,17 +4,20 @@ use crate::base::yaml::{self, YamlDocument};
 use crate::cli::landscapes::deployers::{Deployer, DeployerKind};
 use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
 use crate::cli::landscapes::inventory::{SourceInventory, has_file_in, values_files};
-use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
+use crate::cli::landscapes::loader::{ManifestLoader, Revision};
 use crate::cli::repository::{FileTree, is_within, split_path};
 
 impl ManifestLoader<'_> {
     /// `skips_flux` is set if a landscape that was not loaded may have followed Flux.
     pub(crate) fn find_deployer_gaps(&mut self, search: GapSearch<'_>, skips_flux: bool) {
-        let trees = self.trees();
-        let inventories: Vec<_> = trees.iter().map(|tree| self.inventory(tree, "")).collect();
-        for (side, (tree, inventory)) in trees.iter().zip(&inventories).enumerate() {
-            let other = trees.get(1 - side).zip(inventories.get(1 - side));
-            let other = other.map(|(tree, inventory)| (*tree, &**inventory));
+        let revisions = self.revisions();
+        let inventories: Vec<_> = revisions
+            .iter()
+            .map(|revision| self.inventory(*revision, ""))
+            .collect();
+        for (side, (&revision, inventory)) in revisions.iter().zip(&inventories).enumerate() {
+            let other = revisions.get(1 - side).zip(inventories.get(1 - side));
+            let other = other.map(|(other, inventory)| (other.tree, &**inventory));
             for deployer in &inventory.deployers {
                 let is_read = self.cache.flux_paths.contains(&deployer.file);
                 let has_inputs = |target: &String| {
@@ -28,11 +31,11 @@ impl ManifestLoader<'_> {
                 if !is_in_scope || !is_within(&deployer.file, search.directory) {
                     continue;
                 }
-                if side == 1 && !deployer.targets.is_empty() {
+                if !revision.is_head && !deployer.targets.is_empty() {
                     self.find_lost_target(deployer, &inventories[0], search);
                 }
                 if !(is_read && deployer.kind.is_flux() && !deployer.targets.is_empty()) {
-                    self.add_deployer_gaps(deployer, (tree, inventory), other, search);
+                    self.add_deployer_gaps(deployer, (revision, inventory), other, search);
                 } else if search.mode != LoadMode::Selected {
                     self.find_unread_values(deployer, inventory, search);
                 }
@@ -55,12 +58,11 @@ impl ManifestLoader<'_> {
                     && self.has_changed_data(file)
                 {
                     let problem = format!(
-                        "may have values for the {} `{}`, but Flux does not deploy it",
-                        deployer.kind.label(),
-                        deployer.name
+                        "may have values for {}, but Flux does not deploy it",
+                        deployer.describe()
                     );
                     let help = "include it in a Flux Kustomization of that cluster";
-                    self.add_gap(file, UNRENDERED, &problem, help, search.selects(file));
+                    self.add_gap(file, &problem, help, search.selects(file));
                 }
             }
         }
@@ -74,6 +76,7 @@ impl ManifestLoader<'_> {
         search: GapSearch<'_>,
     ) {
         let text = self.head.read_lossy(&previous.file);
+        let (subject, is_selected) = (previous.describe(), search.selects(&previous.file));
         if self.is_changed(&previous.file)
             && head
                 .deployers_named(previous.kind, &previous.name)
@@ -81,45 +84,24 @@ impl ManifestLoader<'_> {
                 .is_none()
             && !yaml::read(&text).iter().all(YamlDocument::readable)
         {
-            let problem = format!(
-                "had the {} `{}`, and is not valid YAML",
-                previous.kind.label(),
-                previous.name
-            );
-            let is_selected = search.selects(&previous.file);
-            self.add_gap(
-                &previous.file,
-                UNRENDERED,
-                &problem,
-                "correct the syntax",
-                is_selected,
-            );
+            let problem = format!("had {subject}, and is not valid YAML");
+            self.add_gap(&previous.file, &problem, "correct the syntax", is_selected);
         }
         let key = (previous.kind, previous.name.clone(), previous.file.clone());
         if let Some(target) = head.missing_targets.get(&key) {
-            let problem = format!(
-                "has the {} `{}`, whose path `{target}` is not in the repository",
-                previous.kind.label(),
-                previous.name
-            );
-            self.add_gap(
-                &previous.file,
-                UNRENDERED,
-                &problem,
-                "correct the path",
-                search.selects(&previous.file),
-            );
+            let problem = format!("has {subject}, whose path `{target}` is not in the repository");
+            self.add_gap(&previous.file, &problem, "correct the path", is_selected);
         }
     }
 
     fn add_deployer_gaps(
         &mut self,
         deployer: &Deployer,
-        (tree, inventory): (&FileTree, &SourceInventory),
+        (Revision { tree, is_head }, inventory): (Revision<'_>, &SourceInventory),
         other: Option<(&FileTree, &SourceInventory)>,
         search: GapSearch<'_>,
     ) {
-        let subject = format!("the {} `{}`", deployer.kind.label(), deployer.name);
+        let subject = deployer.describe();
         let help = advice(deployer, tree, inventory, search);
         let is_chart = deployer
             .targets
@@ -130,18 +112,21 @@ impl ManifestLoader<'_> {
             // A definition may move to another file.
             let counterparts: Vec<&Deployer> = other
                 .deployers_named(deployer.kind, &deployer.name)
-                .filter(|known| known.file == deployer.file || !other_tree.contains(&deployer.file))
+                .filter(|counterpart| {
+                    counterpart.file == deployer.file || !other_tree.contains(&deployer.file)
+                })
                 .collect();
             let only_points = !modifies && !is_chart && deployer.settings["postBuild"].is_null();
             let is_removed = |target: &String| !other_tree.has_files_in(target);
             match counterparts.is_empty() && only_points {
-                true => !self.is_head(tree) && !deployer.targets.iter().all(is_removed),
-                false => !counterparts.iter().any(|known| {
-                    known.overrides == deployer.overrides && known.settings == deployer.settings
+                true => !is_head && !deployer.targets.iter().all(is_removed),
+                false => !counterparts.iter().any(|counterpart| {
+                    counterpart.overrides == deployer.overrides
+                        && counterpart.settings == deployer.settings
                 }),
             }
         }) && self.is_changed(&deployer.file);
-        if is_changed || modifies && self.is_head(tree) {
+        if is_changed || modifies && is_head {
             let problem = match deployer.targets.first() {
                 Some(target) => format!(
                     "deploys `{}` with {subject}, which was not rendered",
@@ -151,13 +136,8 @@ impl ManifestLoader<'_> {
                     "may deploy Gardener objects from outside the repository with {subject}"
                 ),
             };
-            self.add_gap(
-                &deployer.file,
-                UNRENDERED,
-                &problem,
-                &help,
-                is_changed && search.selects(&deployer.file),
-            );
+            let is_blocking = is_changed && search.selects(&deployer.file);
+            self.add_gap(&deployer.file, &problem, &help, is_blocking);
         }
         let mut files = values_files(tree, deployer);
         files.retain(|file| {
@@ -169,13 +149,7 @@ impl ManifestLoader<'_> {
             let is_changed = self.base.is_some() && self.has_changed_data(file);
             if !self.is_excluded(file) && (is_changed || index < count) {
                 let problem = format!("has values for {subject}, which was not rendered");
-                self.add_gap(
-                    file,
-                    UNRENDERED,
-                    &problem,
-                    &help,
-                    is_changed && search.selects(file),
-                );
+                self.add_gap(file, &problem, &help, is_changed && search.selects(file));
             }
         }
     }

@@ -36,7 +36,7 @@ impl DeployerKind {
         matches!(self, Self::FluxKustomization | Self::FluxHelmRelease)
     }
 
-    pub(crate) fn label(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
             Self::FluxKustomization => "Flux Kustomization",
             Self::FluxHelmRelease => "HelmRelease",
@@ -339,6 +339,11 @@ impl Deployer {
     fn add_value_objects(&mut self, references: &[Value]) {
         let names = references.iter().map(|item| string_at(item, "/name"));
         self.value_objects.extend(names.map(str::to_owned));
+    }
+
+    /// Names the deployer in a message.
+    pub(crate) fn describe(&self) -> String {
+        format!("the {} `{}`", self.kind.label(), self.name)
     }
 
     /// Returns whether the definition only patches another one of the same name.

@@ -3,15 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
-use crate::base::config::file::LandscapeConfig;
 use crate::cli::landscapes::content::{ObjectIdentity, object_identities};
 use crate::cli::landscapes::deployers::DeployerKind;
-use crate::cli::landscapes::error::{RenderError, SourceError};
+use crate::cli::landscapes::error::SourceError;
 use crate::cli::landscapes::flux::{FluxWalk, LoadedSources};
 use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::kustomize::Kustomization;
-use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader};
-use crate::cli::landscapes::render::RenderJob;
+use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader, Revision};
 use crate::cli::repository::{FileTree, is_within, split_path};
 
 /// Returns where Flux starts: by directory, either that directory or some of its files.
@@ -84,17 +82,17 @@ impl ManifestLoader<'_> {
         &mut self,
         directories: &[String],
     ) -> Result<Vec<LandscapeManifests>, SourceError> {
-        let trees = self.trees();
+        let revisions = self.revisions();
         let mut roots: BTreeMap<String, [LoadedSources; 2]> = BTreeMap::new();
         let mut flux_paths = [BTreeSet::new(), BTreeSet::new()];
-        for (side, tree) in trees.iter().enumerate() {
-            for (root, entries) in find_flux_roots(tree, &self.inventory(tree, "")) {
+        for (side, &revision) in revisions.iter().enumerate() {
+            for (root, entries) in find_flux_roots(revision.tree, &self.inventory(revision, "")) {
                 if directories
                     .iter()
                     .any(|directory| is_within(&root, directory))
                 {
                     self.cache.landscape = landscape_name(split_path(&root).1);
-                    let loaded = FluxWalk::load(self, tree, &entries, None);
+                    let loaded = FluxWalk::load(self, revision, &entries, None);
                     flux_paths[side].extend(loaded.flux_paths.iter().cloned());
                     roots.entry(root).or_default()[side] = loaded;
                 }
@@ -103,7 +101,7 @@ impl ManifestLoader<'_> {
         self.cache.landscape.clear();
         self.pair_renamed_roots(&mut roots);
         let mut shared = [LoadedSources::default(), LoadedSources::default()];
-        for (side, tree) in trees.iter().enumerate() {
+        for (side, &revision) in revisions.iter().enumerate() {
             let mut skipped: HashSet<String> = flux_paths[side].iter().cloned().collect();
             // What Flux stops reading is removed. What it starts reading may have been applied by
             // other means, unless Flux had those objects from other files.
@@ -116,14 +114,14 @@ impl ManifestLoader<'_> {
                 let deployed = self.identities(&deployed);
                 let mut objects = dropped
                     .clone()
-                    .flat_map(|path| object_identities(&tree.read_lossy(path)));
+                    .flat_map(|path| object_identities(&revision.tree.read_lossy(path)));
                 objects.any(|object| deployed.contains(&object))
             };
-            if !skipped.is_empty() && (self.is_head(tree) || is_replaced()) {
+            if !skipped.is_empty() && (revision.is_head || is_replaced()) {
                 skipped.extend(dropped.cloned());
             }
             for directory in directories {
-                let manifests = self.discover_manifests(tree, directory, skipped.clone());
+                let manifests = self.discover_manifests(revision, directory, skipped.clone());
                 shared[side].manifests.extend(manifests);
             }
         }
@@ -136,7 +134,7 @@ impl ManifestLoader<'_> {
             shared
                 .iter_mut()
                 .zip(loaded)
-                .for_each(|(all, part)| all.extend(part));
+                .for_each(|(combined, part)| combined.extend(part));
         }
         if clusters.is_empty() {
             return Ok(vec![self.assemble(None, shared)]);
@@ -155,11 +153,7 @@ impl ManifestLoader<'_> {
                 });
                 side.manifests.extend(others);
             }
-            let config = LandscapeConfig {
-                name: name.clone(),
-                ..LandscapeConfig::default()
-            };
-            landscapes.push(self.assemble(Some(config), sides));
+            landscapes.push(self.assemble(Some(name.clone()), sides));
         }
         Ok(landscapes)
     }
@@ -230,34 +224,38 @@ impl ManifestLoader<'_> {
 
     fn discover_manifests(
         &mut self,
-        tree: &FileTree,
+        revision: Revision<'_>,
         directory: &str,
         mut skipped: HashSet<String>,
     ) -> Vec<InputFile> {
-        let trees = self.trees();
-        let inventories: Vec<_> = trees
+        let revisions = self.revisions();
+        let inventories: Vec<_> = revisions
             .iter()
-            .map(|tree| self.inventory(tree, directory))
+            .map(|other| self.inventory(*other, directory))
             .collect();
-        let inventory = self.inventory(tree, directory);
+        let inventory = self.inventory(revision, directory);
         // A kustomization that had Gardener objects in either revision is built in both.
+        let has_objects = |directory: &str| {
+            revisions
+                .iter()
+                .zip(&inventories)
+                .any(|(other, inventory)| {
+                    let root = inventory.kustomizations.get(directory);
+                    root.is_some_and(|root| inventory.builds_gardener_objects(other.tree, root))
+                })
+        };
         let is_built = |root: &&Kustomization| {
-            let is_remote = |problem: &RenderError| matches!(problem, RenderError::Remote(_));
             !skipped.contains(&root.file)
-                && (self.options.allow_remote && root.problems.iter().any(is_remote)
-                    || trees.iter().zip(&inventories).any(|(tree, inventory)| {
-                        let root = inventory.kustomizations.get(root.directory());
-                        root.is_some_and(|root| inventory.builds_gardener_objects(tree, root))
-                    }))
+                && (self.options.allow_remote && root.has_remote_reference()
+                    || has_objects(root.directory()))
         };
         let roots: Vec<&Kustomization> = inventory.root_kustomizations().filter(is_built).collect();
         let mut manifests = Vec::new();
         for root in roots {
-            let job = RenderJob::kustomize(tree, root.directory(), BTreeMap::new(), &self.options);
-            manifests.extend(self.render(tree, job));
+            manifests.extend(self.render_kustomization(revision, root.directory()));
             skipped.extend(root.inputs.iter().cloned());
             // A file that was dropped from a kustomization is no longer deployed, even if it still exists.
-            let previous = inventories.get(1).filter(|_| self.is_head(tree));
+            let previous = inventories.get(1).filter(|_| revision.is_head);
             let previous = previous.and_then(|base| base.kustomizations.get(root.directory()));
             skipped.extend(
                 previous
@@ -266,7 +264,7 @@ impl ManifestLoader<'_> {
             );
         }
         skipped.extend(inventory.fragments.iter().cloned());
-        manifests.extend(self.load_plain(tree, directory, &skipped));
+        manifests.extend(self.load_plain(revision, directory, &skipped));
         manifests
     }
 }

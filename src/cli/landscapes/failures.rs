@@ -38,13 +38,8 @@ impl ManifestLoader<'_> {
                 return Err(fatal(failure, self.head.label.as_ref()));
             }
             let problem = format!("is unchanged and was not rendered: {}", failure.error);
-            self.add_gap(
-                &failure.file,
-                UNRENDERED,
-                &problem,
-                "make it render from the files in git",
-                false,
-            );
+            let help = "make it render from the files in git";
+            self.add_gap(&failure.file, &problem, help, false);
         }
         let label = self.base.and_then(|base| base.label.as_ref());
         let revision = label.map_or("the base", String::as_str);
@@ -60,18 +55,13 @@ impl ManifestLoader<'_> {
                 self.cache.is_repair = true;
                 let message = format!(
                     "{} does not render at {revision}, so its objects were validated as new: {error}",
-                    self.display_name(self.head, file)
+                    self.display_name(file)
                 );
                 self.add_note(file, UNRENDERED, message, "");
             } else if matches!(error, RenderError::MissingDependency(_)) {
                 let problem = format!("was not rendered at {revision}: {error}");
-                self.add_gap(
-                    file,
-                    UNRENDERED,
-                    &problem,
-                    "put the archives of both versions into `charts/`",
-                    true,
-                );
+                let help = "put the archives of both versions into `charts/`";
+                self.add_gap(file, &problem, help, true);
             } else {
                 return Err(fatal(failure, label));
             }

@@ -12,10 +12,10 @@ use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::flux_jobs::{helm_job, kustomize_job};
 use crate::cli::landscapes::flux_values::{ValueObject, ValueObjects, references};
 use crate::cli::landscapes::inventory::SourceInventory;
-use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
+use crate::cli::landscapes::loader::{ManifestLoader, Revision};
 use crate::cli::landscapes::render::RenderJob;
 use crate::cli::landscapes::variables::Variables;
-use crate::cli::repository::{FileTree, is_within, split_path};
+use crate::cli::repository::{is_within, split_path};
 
 const MAX_FLUX_OBJECTS: usize = 10_000;
 
@@ -53,14 +53,25 @@ struct FluxObject {
     deployer: Deployer,
 }
 
+/// The kind, namespace, name and targets of a [`FluxObject`].
+type FluxObjectId = (DeployerKind, String, String, Vec<String>);
+
+impl FluxObject {
+    fn id(&self) -> FluxObjectId {
+        let namespace = string_at(&self.object, "/metadata/namespace").to_owned();
+        let (name, targets) = (self.deployer.name.clone(), self.deployer.targets.clone());
+        (self.deployer.kind, namespace, name, targets)
+    }
+}
+
 pub(super) struct FluxWalk<'w, 'a> {
     loader: &'w mut ManifestLoader<'a>,
-    tree: &'w FileTree,
+    revision: Revision<'w>,
     inventory: &'w SourceInventory,
     /// The landscape's `variables`, which stand in for those that are not in the repository.
     configured: Option<&'w [(String, String)]>,
     pending: Vec<FluxObject>,
-    seen: HashSet<String>,
+    seen: HashSet<FluxObjectId>,
     value_objects: ValueObjects,
     result: LoadedSources,
 }
@@ -69,14 +80,14 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
     /// Loads everything that Flux deploys from `entries`, which are directories or files.
     pub(crate) fn load(
         loader: &mut ManifestLoader<'a>,
-        tree: &FileTree,
+        revision: Revision<'_>,
         entries: &[String],
         configured: Option<&[(String, String)]>,
     ) -> LoadedSources {
-        let inventory = loader.inventory(tree, "");
+        let inventory = loader.inventory(revision, "");
         let mut walk = FluxWalk {
             loader,
-            tree,
+            revision,
             inventory: &inventory,
             configured,
             pending: Vec::new(),
@@ -110,7 +121,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             }
             if walk.seen.len() > MAX_FLUX_OBJECTS {
                 walk.loader
-                    .add_failure(tree, &entries[0], RenderError::TooManyFluxObjects);
+                    .add_failure(revision, &entries[0], RenderError::TooManyFluxObjects);
                 break;
             }
         }
@@ -125,7 +136,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
     fn supplies_values(&self, flux: &FluxObject, waiting: &[FluxObject]) -> bool {
         let inputs = self
             .inventory
-            .inputs_of(self.tree, &flux.deployer.targets[0]);
+            .inputs_of(self.revision.tree, &flux.deployer.targets[0]);
         let mut files = waiting
             .iter()
             .flat_map(|other| self.inventory.value_object_files(&other.deployer));
@@ -151,7 +162,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             });
             if let [file] = files[..] {
                 self.result.flux_paths.insert(file.to_owned());
-                for object in parse_documents(&self.tree.read_lossy(file)) {
+                for object in parse_documents(&self.revision.tree.read_lossy(file)) {
                     self.value_objects.insert(object, vec![file.to_owned()]);
                 }
             }
@@ -172,7 +183,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             self.pending.len(),
             self.result.units.clone(),
         );
-        if self.tree.contains(entry) {
+        if self.revision.tree.contains(entry) {
             let manifests = self.read_files(&[entry]);
             self.collect(manifests, variables, &[entry]);
             return;
@@ -181,7 +192,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         self.collect(
             manifests,
             variables,
-            &self.inventory.inputs_of(self.tree, entry),
+            &self.inventory.inputs_of(self.revision.tree, entry),
         );
         // The Kustomization of `flux bootstrap` applies the directory, with its own patches.
         let is_bootstrap = |flux: &FluxObject| {
@@ -192,7 +203,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             for flux in self.pending.split_off(pending) {
                 match is_bootstrap(&flux) {
                     true => self.pending.push(flux),
-                    false => drop(self.seen.remove(&identity(&flux))),
+                    false => drop(self.seen.remove(&flux.id())),
                 }
             }
             self.result.manifests.truncate(count);
@@ -205,7 +216,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         for file in files {
             if !self.loader.is_excluded(file) {
                 self.result.flux_paths.insert((*file).to_owned());
-                manifests.extend(self.loader.read_or_skip(self.tree, file));
+                manifests.extend(self.loader.read_or_skip(self.revision, file));
             }
         }
         manifests
@@ -219,28 +230,34 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             .map(|input| &input.path)
             .chain(&job.definitions);
         self.result.flux_paths.extend(paths.cloned());
-        self.loader.render(self.tree, job)
+        self.loader.render(self.revision, job)
+    }
+
+    fn run_kustomize(
+        &mut self,
+        directory: &str,
+        transforms: &Value,
+        definitions: &[String],
+    ) -> Vec<InputFile> {
+        let tree = self.revision.tree;
+        let job = kustomize_job(self.loader, tree, self.inventory, directory, transforms);
+        self.run(job, definitions)
     }
 
     /// Loads a directory that Flux does not modify. Plain files keep their locations and comments.
     fn build_directory(&mut self, directory: &str, definitions: &[String]) -> Vec<InputFile> {
         let (files, directories) = match self.inventory.kustomizations.contains_key(directory) {
             true => (Vec::new(), BTreeSet::from([directory])),
-            false => self.inventory.generated_resources(self.tree, directory),
+            false => self
+                .inventory
+                .generated_resources(self.revision.tree, directory),
         };
         let mut manifests = self.read_files(&files);
         for directory in directories
             .into_iter()
             .filter(|path| self.inventory.is_needed(path))
         {
-            let job = kustomize_job(
-                self.loader,
-                self.tree,
-                self.inventory,
-                directory,
-                &Value::Null,
-            );
-            manifests.extend(self.run(job, definitions));
+            manifests.extend(self.run_kustomize(directory, &Value::Null, definitions));
         }
         manifests
     }
@@ -257,18 +274,11 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         let manifests = if transforms.is_null() {
             self.build_directory(directory, &definitions)
         } else {
-            let job = kustomize_job(
-                self.loader,
-                self.tree,
-                self.inventory,
-                directory,
-                &transforms,
-            );
-            self.run(job, &definitions)
+            self.run_kustomize(directory, &transforms, &definitions)
         };
         let targets = flux.deployer.targets.iter();
         let inputs: Vec<&str> = targets
-            .flat_map(|target| self.inventory.inputs_of(self.tree, target))
+            .flat_map(|target| self.inventory.inputs_of(self.revision.tree, target))
             .collect();
         let withheld = self.collect(manifests, variables.as_ref(), &inputs);
         let mut secrets = Vec::new();
@@ -286,13 +296,13 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
                 );
                 let help =
                     "move the variable to a ConfigMap, or set it in the landscape's `variables`";
-                self.loader.add_gap(&file, UNRENDERED, &problem, help, true);
+                self.loader.add_gap(&file, &problem, help, true);
             }
         }
     }
 
     fn install_release(&mut self, flux: &FluxObject) {
-        let mut job = helm_job(self.tree, &flux.object, &flux.deployer);
+        let mut job = helm_job(self.revision.tree, &flux.object, &flux.deployer);
         let (mut definitions, mut gaps) = (vec![flux.deployer.file.clone()], Vec::new());
         for reference in references(&flux.object) {
             let values = self.value_objects.find(&flux.object, reference);
@@ -325,8 +335,7 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
             );
             let help = "keep the values of Gardener objects in the HelmRelease or in a ConfigMap";
             let file = file.as_ref().unwrap_or(&flux.deployer.file);
-            self.loader
-                .add_gap(file, UNRENDERED, &problem, help, is_changed);
+            self.loader.add_gap(file, &problem, help, is_changed);
         }
         let manifests = self.run(job, &definitions);
         self.collect(manifests, None, &[&flux.deployer.file]);
@@ -400,20 +409,24 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         }
         let mut deployer =
             Deployer::from_object("", &object).filter(|deployer| deployer.kind.is_flux())?;
-        self.inventory.separate_remotes(self.tree, &mut deployer);
+        self.inventory
+            .separate_remotes(self.revision.tree, &mut deployer);
         let is_needed = deployer
             .targets
             .iter()
             .any(|target| self.inventory.is_needed(target));
         if deployer.targets.is_empty()
-            || !(is_needed || self.inventory.is_relevant_deployer(self.tree, &deployer))
+            || !(is_needed
+                || self
+                    .inventory
+                    .is_relevant_deployer(self.revision.tree, &deployer))
         {
             return None;
         }
         let definitions = self
             .inventory
             .deployers_named(deployer.kind, &name)
-            .map(|known| known.file.as_str());
+            .map(|definition| definition.file.as_str());
         let definition = definitions.filter(|file| inputs.contains(file)).last();
         definition
             .or(inputs.iter().copied().min())?
@@ -421,38 +434,20 @@ impl<'w, 'a> FluxWalk<'w, 'a> {
         let paths = ["/spec/path", "/spec/chart/spec/chart"].map(|key| string_at(&object, key));
         if paths.iter().any(|path| path.contains("${")) {
             let problem = format!(
-                "has the {} `{name}`, whose path depends on an unknown variable",
-                deployer.kind.label()
+                "has {}, whose path depends on an unknown variable",
+                deployer.describe()
             );
             let is_changed = self.loader.has_changed_data(&deployer.file);
             let help = "set it in the landscape's `variables`";
             self.loader
-                .add_gap(&deployer.file, UNRENDERED, &problem, help, is_changed);
+                .add_gap(&deployer.file, &problem, help, is_changed);
             return None;
         }
         let flux = FluxObject { object, deployer };
         let kind = flux.deployer.kind;
-        if self.seen.insert(identity(&flux)) {
+        if self.seen.insert(flux.id()) {
             self.pending.push(flux);
         }
         Some(kind)
     }
-}
-
-fn identity(flux: &FluxObject) -> String {
-    let Deployer {
-        kind,
-        name,
-        targets,
-        ..
-    } = &flux.deployer;
-    format!(
-        "{:?}",
-        (
-            kind,
-            string_at(&flux.object, "/metadata/namespace"),
-            name,
-            targets
-        )
-    )
 }

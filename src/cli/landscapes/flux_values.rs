@@ -55,7 +55,7 @@ impl ValueObjects {
             .push(ValueObject { object, files });
     }
 
-    /// Looks up one of the [`references`] of a Flux object.
+    /// Looks up an item of the `substituteFrom` or `valuesFrom` of a Flux object.
     pub(crate) fn find(&self, object: &Value, reference: &Value) -> Option<&ValueObject> {
         let [kind, name] = ["/kind", "/name"].map(|key| string_at(reference, key).to_owned());
         self.0.get(&(kind, name))?.iter().rfind(|values| {

@@ -7,11 +7,10 @@ use crate::cli::landscapes::content::{
     contains_gardener_objects, has_gardener_values, names_gardener_kind, object_identities,
     parse_documents, top_level_value,
 };
-use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::helm::GardenerChart;
 use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::kustomize::Kustomization;
-use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
+use crate::cli::landscapes::loader::{ManifestLoader, Revision, UNRENDERED};
 use crate::cli::repository::{FileTree, is_manifest_name, is_within, split_path};
 use crate::cli::settings::relative_path;
 
@@ -61,12 +60,13 @@ impl GapSearch<'_> {
 }
 
 impl ManifestLoader<'_> {
-    pub(crate) fn find_gaps(&mut self, tree: &FileTree, search: GapSearch<'_>) {
-        let inventory = self.inventory(tree, search.directory);
+    pub(crate) fn find_gaps(&mut self, revision: Revision<'_>, search: GapSearch<'_>) {
+        let tree = revision.tree;
+        let inventory = self.inventory(revision, search.directory);
         for kustomization in inventory.root_kustomizations() {
             if inventory.builds_gardener_objects(tree, kustomization) {
                 self.find_kustomize_gaps(tree, kustomization, search);
-            } else if self.is_head(tree) {
+            } else if revision.is_head {
                 self.note_remote_base(kustomization);
             }
         }
@@ -83,13 +83,8 @@ impl ManifestLoader<'_> {
                     && (is_changed || may_use_profiles(&tree.read_lossy(path)))
                 {
                     let problem = "contains Gardener objects, but belongs to no landscape";
-                    self.add_gap(
-                        path,
-                        UNRENDERED,
-                        problem,
-                        "add it to the sources of a landscape",
-                        is_changed,
-                    );
+                    let help = "add it to the sources of a landscape";
+                    self.add_gap(path, problem, help, is_changed);
                 }
             }
         }
@@ -101,7 +96,7 @@ impl ManifestLoader<'_> {
             if self.is_unrendered(path) && !self.cache.loaded_paths.contains(path) {
                 let problem = "is a template for Gardener objects that cpcap cannot render";
                 let help = "commit the rendered manifests so that they are checked";
-                self.add_gap(path, UNRENDERED, problem, help, self.is_changed(path));
+                self.add_gap(path, problem, help, self.is_changed(path));
             }
         }
         for checkout in &tree.nested_checkouts {
@@ -116,7 +111,7 @@ impl ManifestLoader<'_> {
             {
                 let problem =
                     "contains Gardener objects, but is a separate git repository and was not read";
-                self.add_gap(checkout, UNRENDERED, problem, "pass it with --with", false);
+                self.add_gap(checkout, problem, "pass it with --with", false);
             }
         }
     }
@@ -143,15 +138,14 @@ impl ManifestLoader<'_> {
     }
 
     fn note_remote_base(&mut self, kustomization: &Kustomization) {
-        let is_remote = |problem: &RenderError| matches!(problem, RenderError::Remote(_));
-        if kustomization.problems.iter().any(is_remote)
+        if kustomization.has_remote_reference()
             && self.is_unrendered(&kustomization.file)
             && self.base.is_some()
             && kustomization.fragments().any(|path| self.is_changed(path))
         {
             let message = format!(
                 "{} has a remote base and was not built. Nothing in it refers to Gardener objects",
-                self.display_name(self.head, &kustomization.file)
+                self.display_name(&kustomization.file)
             );
             self.add_note(&kustomization.file, UNRENDERED, message, "");
         }
@@ -184,13 +178,7 @@ impl ManifestLoader<'_> {
                 continue;
             }
             let root = &self.head.root;
-            let gap = self.add_gap(
-                path,
-                UNRENDERED,
-                NOT_RENDERED,
-                help,
-                is_changed && is_selected,
-            );
+            let gap = self.add_gap(path, NOT_RENDERED, help, is_changed && is_selected);
             if is_changed && text.contains("CloudProfile") {
                 let resources = kustomization.resources.iter();
                 gap.unreliable_paths
@@ -209,16 +197,10 @@ impl ManifestLoader<'_> {
         }
         if search.mode == LoadMode::Plain {
             if changed.is_empty() {
-                self.add_gap(&chart.file, UNRENDERED, NOT_RENDERED, CONFIGURE_HELM, false);
+                self.add_gap(&chart.file, NOT_RENDERED, CONFIGURE_HELM, false);
             }
             for path in changed {
-                self.add_gap(
-                    path,
-                    UNRENDERED,
-                    NOT_RENDERED,
-                    CONFIGURE_HELM,
-                    search.selects(path),
-                );
+                self.add_gap(path, NOT_RENDERED, CONFIGURE_HELM, search.selects(path));
             }
             return;
         }
@@ -228,7 +210,7 @@ impl ManifestLoader<'_> {
         );
         let problem =
             "defines a chart that may produce Gardener objects, but no landscape renders it";
-        self.add_gap(&chart.file, UNRENDERED, problem, &help, !changed.is_empty());
+        self.add_gap(&chart.file, problem, &help, !changed.is_empty());
         for path in changed.into_iter().filter(|path| **path != chart.file) {
             self.cache.unchecked.insert(
                 path.clone(),
@@ -279,7 +261,7 @@ impl ManifestLoader<'_> {
                 && top_level_value(&text, "kind").is_none()
                 && (has_gardener_values(&text) || names_gardener_kind(&text));
             if (chart.is_some() || is_unclaimed_values) && self.has_changed_data(path) {
-                self.add_gap(path, UNRENDERED, NOT_RENDERED, &help, search.selects(path));
+                self.add_gap(path, NOT_RENDERED, &help, search.selects(path));
             }
         }
     }

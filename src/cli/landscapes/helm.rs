@@ -288,8 +288,8 @@ impl GardenerChart {
                 return parent == "global" && self.value_keys.contains(&format!("global.{key}"));
             }
             parent = key;
-            let is_inline_global = |known: &String| {
-                known
+            let is_inline_global = |value_key: &String| {
+                value_key
                     .strip_prefix("global.")
                     .is_some_and(|name| line.contains(name))
             };

@@ -109,6 +109,11 @@ impl Kustomization {
         self.reads_outer_files && !self.has_ambiguous_reference && self.problems.is_empty()
     }
 
+    pub(crate) fn has_remote_reference(&self) -> bool {
+        let mut problems = self.problems.iter();
+        problems.any(|problem| matches!(problem, RenderError::Remote(_)))
+    }
+
     /// Returns the inputs that are not manifests on their own.
     pub(crate) fn fragments(&self) -> impl Iterator<Item = &String> {
         self.inputs.difference(&self.resources)

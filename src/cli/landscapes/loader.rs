@@ -1,6 +1,6 @@
 //! Reads and renders the sources of a landscape. Text that two revisions share is loaded once.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -10,10 +10,9 @@ use ignore::gitignore::Gitignore;
 use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
-use crate::base::config::file::{LandscapeConfig, NAME};
+use crate::base::config::file::NAME;
 use crate::base::deployment::ApplyMode;
 use crate::base::source::{FileId, GapEffect, InputGap, Source, Sources};
-use crate::cli::inputs;
 use crate::cli::landscapes::content::contains_gardener_objects;
 use crate::cli::landscapes::error::{RenderError, SourceFailure};
 use crate::cli::landscapes::inventory::SourceInventory;
@@ -27,6 +26,7 @@ use crate::cli::repository::{
     FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
 };
 use crate::cli::settings::relative_path;
+use crate::cli::{CliError, CliResult, inputs};
 
 pub(super) const UNRENDERED: &str = "input/not-rendered";
 pub(super) const SKIPPED: &str = "input/not-read";
@@ -35,7 +35,7 @@ pub(super) const SKIPPED: &str = "input/not-read";
 #[derive(Default)]
 pub(in crate::cli) struct LandscapeManifests {
     /// `None` if no landscapes are configured.
-    pub config: Option<LandscapeConfig>,
+    pub name: Option<String>,
     pub old: Vec<InputFile>,
     pub new: Vec<InputFile>,
     pub gaps: Vec<InputGap>,
@@ -45,7 +45,7 @@ pub(in crate::cli) struct LandscapeManifests {
 
 impl LandscapeManifests {
     pub(crate) fn name(&self) -> Option<&str> {
-        self.config.as_ref().map(|config| config.name.as_str())
+        self.name.as_deref()
     }
 
     /// Returns the files of `context` that are neither part of the landscape nor rendered into it.
@@ -57,6 +57,7 @@ impl LandscapeManifests {
         if context.is_empty() {
             return Vec::new();
         }
+        // The objects of a job share one list of origins, so its address is a cheap memoisation key.
         let (mut paths, mut jobs) = (HashSet::new(), HashSet::new());
         for input in self.old.iter().chain(&self.new) {
             let source = sources.get(input.file);
@@ -83,6 +84,7 @@ impl LandscapeManifests {
         let path = inputs::absolute_name(path);
         let is_inside =
             |file: &FileId| is_within(sources.get(*file).path(), path.trim_end_matches('/'));
+        // Memoised by address, as in `additional_context`.
         let mut jobs = HashMap::new();
         let files = self.old.iter().chain(&self.new).map(|input| input.file);
         let selected = files.filter(|file| {
@@ -133,6 +135,13 @@ pub(super) struct LoaderCache {
     gap_positions: HashMap<String, usize>,
 }
 
+/// The tree of the head or of the base.
+#[derive(Clone, Copy)]
+pub(super) struct Revision<'a> {
+    pub tree: &'a FileTree,
+    pub is_head: bool,
+}
+
 pub(super) struct ManifestLoader<'a> {
     pub head: &'a FileTree,
     pub base: Option<&'a FileTree>,
@@ -147,12 +156,25 @@ pub(super) struct ManifestLoader<'a> {
 }
 
 impl<'a> ManifestLoader<'a> {
-    pub(crate) fn trees(&self) -> Vec<&'a FileTree> {
-        std::iter::once(self.head).chain(self.base).collect()
+    pub(crate) fn head_revision(&self) -> Revision<'a> {
+        Revision {
+            tree: self.head,
+            is_head: true,
+        }
     }
 
-    pub(crate) fn is_head(&self, tree: &FileTree) -> bool {
-        std::ptr::eq(tree, self.head)
+    pub(crate) fn base_revision(&self) -> Option<Revision<'a>> {
+        self.base.map(|tree| Revision {
+            tree,
+            is_head: false,
+        })
+    }
+
+    /// Returns the head, followed by the base if there is one.
+    pub(crate) fn revisions(&self) -> Vec<Revision<'a>> {
+        std::iter::once(self.head_revision())
+            .chain(self.base_revision())
+            .collect()
     }
 
     /// Without a base revision, every file counts as changed.
@@ -168,15 +190,19 @@ impl<'a> ManifestLoader<'a> {
                 && matches_patterns(self.exclude, &self.head.root.join(path))
     }
 
-    pub(crate) fn inventory(&mut self, tree: &FileTree, directory: &str) -> Rc<SourceInventory> {
-        let key = (self.is_head(tree), directory.to_owned());
+    pub(crate) fn inventory(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+    ) -> Rc<SourceInventory> {
+        let key = (revision.is_head, directory.to_owned());
         if let Some(inventory) = self.cache.inventories.get(&key) {
             return Rc::clone(inventory);
         }
         let mut summaries = std::mem::take(&mut self.cache.summaries);
         let is_excluded = |path: &str| self.is_excluded(path);
         let inventory = Rc::new(SourceInventory::scan(
-            tree,
+            revision.tree,
             directory,
             &is_excluded,
             &mut summaries,
@@ -186,10 +212,14 @@ impl<'a> ManifestLoader<'a> {
         inventory
     }
 
-    pub(crate) fn display_name(&self, tree: &FileTree, path: &str) -> String {
+    pub(crate) fn display_name(&self, path: &str) -> String {
+        self.display_name_in(self.head_revision(), path)
+    }
+
+    fn display_name_in(&self, Revision { tree, is_head }: Revision<'_>, path: &str) -> String {
         let name = inputs::name(&relative_path(self.display_root, &tree.root.join(path)));
-        match tree.label.as_ref().filter(|_| !self.is_head(tree)) {
-            Some(revision) => format!("{revision}:{name}"),
+        match tree.label.as_ref().filter(|_| !is_head) {
+            Some(label) => format!("{label}:{name}"),
             None => name,
         }
     }
@@ -203,51 +233,72 @@ impl<'a> ManifestLoader<'a> {
             .found(true)
     }
 
-    pub(crate) fn read(
+    fn read(
         &mut self,
-        tree: &FileTree,
+        revision: Revision<'_>,
         path: &str,
         is_named: bool,
     ) -> Result<InputFile, SkipReason> {
-        let is_head = self.is_head(tree) || !self.is_changed(path);
-        let key = (is_head, path.to_owned());
+        let revision = match revision.is_head || self.is_changed(path) {
+            true => revision,
+            false => self.head_revision(),
+        };
+        let key = (revision.is_head, path.to_owned());
         if let Some(cached) = self.cache.files.get(&key) {
             return cached.clone();
         }
-        let tree = if is_head { self.head } else { tree };
         let source = self
-            .empty_source(self.display_name(tree, path), path)
+            .empty_source(self.display_name_in(revision, path), path)
             .found(!is_named);
-        let input = tree
+        let input = revision
+            .tree
             .read(path)
             .map(|bytes| inputs::add_source(bytes, |text| source.with_text(text), self.sources));
         self.cache.files.insert(key, input.clone());
         input
     }
 
+    /// Reads a file that the command cannot do without.
+    pub(crate) fn read_required(
+        &mut self,
+        revision: Revision<'_>,
+        path: &str,
+        is_named: bool,
+    ) -> CliResult<InputFile> {
+        self.read(revision, path, is_named).map_err(|reason| {
+            CliError::operation(RenderError::Unavailable(path.to_owned(), reason))
+        })
+    }
+
     /// Reads a manifest, or records why it was skipped.
-    pub(crate) fn read_or_skip(&mut self, tree: &FileTree, path: &str) -> Option<InputFile> {
+    pub(crate) fn read_or_skip(&mut self, revision: Revision<'_>, path: &str) -> Option<InputFile> {
         self.cache
             .loaded_paths
-            .extend([path, tree.real_path(path)].map(str::to_owned));
-        match self.read(tree, path, false) {
+            .extend([path, revision.tree.real_path(path)].map(str::to_owned));
+        match self.read(revision, path, false) {
             Ok(input) => (!is_baseline(self.sources.get(input.file).text())).then_some(input),
             Err(reason) => {
                 let problem = format!("was skipped: {reason}");
-                self.add_gap(
-                    path,
-                    SKIPPED,
-                    &problem,
-                    reason.help(),
-                    self.is_changed(path),
-                );
+                let is_changed = self.is_changed(path);
+                self.add_gap_with_code(path, SKIPPED, &problem, reason.help(), is_changed);
                 None
             }
         }
     }
 
-    /// Records a gap. Each path has at most one, and a blocking one replaces any other.
+    /// Records that `path` was not rendered.
     pub(crate) fn add_gap(
+        &mut self,
+        path: &str,
+        problem: &str,
+        help: &str,
+        is_blocking: bool,
+    ) -> &mut InputGap {
+        self.add_gap_with_code(path, UNRENDERED, problem, help, is_blocking)
+    }
+
+    /// Records a gap. Each path has at most one, and a blocking one replaces any other.
+    pub(crate) fn add_gap_with_code(
         &mut self,
         path: &str,
         code: &'static str,
@@ -264,7 +315,7 @@ impl<'a> ManifestLoader<'a> {
         if position == next {
             self.add_note(path, code, String::new(), "");
         }
-        let name = self.display_name(self.head, path);
+        let name = self.display_name(path);
         let gap = &mut self.cache.gaps[position];
         let effect = match is_blocking {
             true => GapEffect::Blocking,
@@ -285,7 +336,7 @@ impl<'a> ManifestLoader<'a> {
 
     /// Records a remark about `path` that does not affect the verdict.
     pub(crate) fn add_note(&mut self, path: &str, code: &'static str, message: String, help: &str) {
-        let source = self.empty_source(self.display_name(self.head, path), path);
+        let source = self.empty_source(self.display_name(path), path);
         self.cache.gaps.push(InputGap {
             file: self.sources.add(source),
             code,
@@ -307,11 +358,11 @@ impl<'a> ManifestLoader<'a> {
     }
 
     /// Records that a source which is not a job cannot be loaded.
-    pub(crate) fn add_failure(&mut self, tree: &FileTree, path: &str, error: RenderError) {
+    pub(crate) fn add_failure(&mut self, revision: Revision<'_>, path: &str, error: RenderError) {
         self.cache.failures.push(SourceFailure {
             fingerprint: path.to_owned(),
             file: path.to_owned(),
-            is_head: self.is_head(tree),
+            is_head: revision.is_head,
             is_changed: !matches!(error, RenderError::Missing(_)),
             error,
         });
@@ -344,42 +395,48 @@ impl<'a> ManifestLoader<'a> {
 
     pub(crate) fn load_plain(
         &mut self,
-        tree: &FileTree,
+        revision: Revision<'_>,
         directory: &str,
         skipped: &HashSet<String>,
     ) -> Vec<InputFile> {
-        let mut paths = tree.manifests_in(directory);
+        let mut paths = revision.tree.manifests_in(directory);
         paths.retain(|path| !skipped.contains(*path) && !self.is_excluded(path));
         paths
             .into_iter()
-            .filter_map(|path| self.read_or_skip(tree, path))
+            .filter_map(|path| self.read_or_skip(revision, path))
             .collect()
+    }
+
+    pub(crate) fn render_kustomization(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+    ) -> Vec<InputFile> {
+        let job = RenderJob::kustomize(revision.tree, directory, BTreeMap::new(), &self.options);
+        self.render(revision, job)
     }
 
     /// Runs a renderer, or records why it failed. Each object becomes a source of its own, so that
     /// both revisions share the objects that did not change.
-    pub(crate) fn render(&mut self, tree: &FileTree, mut job: RenderJob) -> Vec<InputFile> {
+    pub(crate) fn render(&mut self, revision: Revision<'_>, mut job: RenderJob) -> Vec<InputFile> {
+        let Revision { tree, is_head } = revision;
         let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
         for path in &paths {
-            let real_path = tree.real_path(path);
-            self.cache
-                .rendered_paths
-                .extend([path.as_str(), real_path].map(str::to_owned));
-            self.cache.consumers.extend(
-                [path.as_str(), real_path].map(|path| (path.to_owned(), job.target.clone())),
-            );
+            for path in [path.as_str(), tree.real_path(path)] {
+                self.cache.rendered_paths.insert(path.to_owned());
+                self.cache
+                    .consumers
+                    .insert(path.to_owned(), job.target.clone());
+            }
         }
         if job.renderer == Renderer::Helm {
-            self.cache
-                .values_paths
-                .extend(job.values_files.iter().cloned());
-            self.cache
-                .values_paths
-                .extend(join_path(&job.target, "values.yaml"));
+            let defaults = join_path(&job.target, "values.yaml");
+            let values = job.values_files.iter().cloned().chain(defaults);
+            self.cache.values_paths.extend(values);
         }
         // Archives that git ignores are in neither revision, and so count as unchanged.
         let is_changed = paths.iter().any(|path| self.is_changed(path));
-        let key = (self.is_head(tree) || !is_changed, job.fingerprint());
+        let key = (is_head || !is_changed, job.fingerprint());
         let cached = self
             .cache
             .outputs
@@ -391,7 +448,7 @@ impl<'a> ManifestLoader<'a> {
             Err(error) => {
                 self.cache.failures.push(SourceFailure {
                     fingerprint: key.1,
-                    is_head: self.is_head(tree),
+                    is_head,
                     is_changed: is_changed
                         || job
                             .definitions
@@ -405,7 +462,7 @@ impl<'a> ManifestLoader<'a> {
         };
         self.cache.outputs.insert(key, Rc::clone(&output));
         paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));
-        let files = self.read_origins(tree, &job, &paths);
+        let files = self.read_origins(revision, &job, &paths);
         let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
         let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
         let is_helm = job.renderer == Renderer::Helm;
@@ -416,7 +473,7 @@ impl<'a> ManifestLoader<'a> {
         } else {
             ""
         };
-        let (target, mut manifests) = (self.display_name(tree, &job.target), Vec::new());
+        let (target, mut manifests) = (self.display_name_in(revision, &job.target), Vec::new());
         for mut text in split_documents(&output) {
             if let Some(namespace) = &job.namespace {
                 text = with_default_namespace(&text, namespace);
@@ -436,16 +493,16 @@ impl<'a> ManifestLoader<'a> {
     /// Reads the files that rendered values can be traced to, starting with the job's entry file.
     fn read_origins(
         &mut self,
-        tree: &FileTree,
+        revision: Revision<'_>,
         job: &RenderJob,
         inputs: &[String],
     ) -> Arc<[FileId]> {
-        let entry = Some(&job.entry_file).filter(|path| tree.contains(path));
-        let (mut seen, has_secrets) = (HashSet::new(), job.may_hold_secrets(tree));
+        let entry = Some(&job.entry_file).filter(|path| revision.tree.contains(path));
+        let (mut seen, has_secrets) = (HashSet::new(), job.may_hold_secrets(revision.tree));
         let paths = entry.into_iter().chain(&job.definitions).chain(inputs);
         let mut files = Vec::new();
         for path in paths.filter(|path| seen.insert(*path)) {
-            let Ok(InputFile { file, .. }) = self.read(tree, path, false) else {
+            let Ok(InputFile { file, .. }) = self.read(revision, path, false) else {
                 continue;
             };
             let source = self.sources.get(file);
@@ -464,12 +521,12 @@ impl<'a> ManifestLoader<'a> {
     }
 
     fn add_generated(&mut self, source: Source) -> InputFile {
-        let known = self
+        let versions = self
             .cache
             .generated
             .entry(source.path().to_owned())
             .or_default();
-        if let Some(input) = known
+        if let Some(input) = versions
             .iter()
             .find(|input| self.sources.get(input.file).text() == source.text())
         {
@@ -479,7 +536,7 @@ impl<'a> ManifestLoader<'a> {
             file: self.sources.add(source),
             fault: None,
         };
-        known.push(input);
+        versions.push(input);
         input
     }
 }

@@ -9,9 +9,9 @@ use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::summary::SummaryCache;
 use crate::cli::landscapes::workspace::open_work_tree;
-use crate::cli::paths::matches_patterns;
-use crate::cli::paths::normalize_path;
+use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::reader::InputReader;
+use crate::cli::repository::is_hidden;
 
 /// Returns the hidden manifests, patches and chart files in `directory` that contain `name`.
 pub(in crate::cli) fn find_unevaluated_mentions(
@@ -41,17 +41,14 @@ pub(in crate::cli) fn find_unevaluated_mentions(
         .collect();
     let mut paths = tree.manifests_in(&directory);
     paths.retain(|path| {
-        let is_hidden = !options.no_ignore
-            && path[directory.len()..]
-                .split('/')
-                .any(|part| part.starts_with('.'));
+        let is_skipped = !options.no_ignore && is_hidden(&path[directory.len()..]);
         let is_rendered = inventory.is_in_gardener_chart(path)
             || patches.contains(path)
             || inventory
                 .deployers
                 .iter()
                 .any(|deployer| deployer.file == *path);
-        (is_rendered || is_hidden && names_gardener_kind(&tree.read_lossy(path)))
+        (is_rendered || is_skipped && names_gardener_kind(&tree.read_lossy(path)))
             && !is_excluded(path)
             && mentions_name(&tree.read_lossy(path))
     });

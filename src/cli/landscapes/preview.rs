@@ -54,13 +54,16 @@ impl<'a> LandscapePreview<'a> {
     pub(crate) fn names(&self, io: &Io<'_>) -> CliResult<Vec<Option<String>>> {
         Ok(match self.reader.landscapes() {
             [] => {
-                let found = self.discover(&self.tree, &mut Sources::default(), io)?;
-                found
-                    .iter()
-                    .map(|landscape| landscape.name().map(str::to_owned))
+                let landscapes = self.discover(&self.tree, &mut Sources::default(), io)?;
+                landscapes
+                    .into_iter()
+                    .map(|landscape| landscape.name)
                     .collect()
             }
-            all => all.iter().map(|config| Some(config.name.clone())).collect(),
+            configs => configs
+                .iter()
+                .map(|config| Some(config.name.clone()))
+                .collect(),
         })
     }
 

@@ -77,7 +77,8 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
         landscapes: Vec::new(),
         remarks: Vec::new(),
     };
-    let inventory = proposer.loader.inventory(&tree, "");
+    let head = proposer.loader.head_revision();
+    let inventory = proposer.loader.inventory(head, "");
     for (root, entries) in find_flux_roots(&tree, &inventory) {
         let name = landscape_name(split_path(&root).1);
         // Flux applies a whole directory, so name single files only if it has other sources too.
@@ -122,7 +123,7 @@ pub(in crate::cli) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Propo
     } = proposer;
     let mut manifests = plain
         .iter()
-        .filter_map(|path| loader.read_or_skip(&tree, path))
+        .filter_map(|path| loader.read_or_skip(head, path))
         .collect();
     loader.add_embedded(&mut manifests);
     let plain_objects = loader.identities(&manifests);
@@ -156,7 +157,7 @@ impl Proposer<'_> {
         };
         let mut manifests = self
             .loader
-            .load_landscape(self.loader.head, "", &landscape, false)
+            .load_landscape(self.loader.head_revision(), "", &landscape, false)
             .manifests;
         self.loader.add_embedded(&mut manifests);
         if let Some(failure) = self.loader.cache.failures.drain(..).next() {
@@ -184,19 +185,19 @@ impl Proposer<'_> {
     }
 
     fn record(&mut self, name: &str, source: ManifestSource, trial: Trial) {
-        let shown = format_source(&source);
+        let label = format_source(&source);
         let objects = match trial {
             Trial::Objects(objects, _) => objects,
             Trial::RendererMissing => {
                 self.remarks.push(format!(
-                    "`{shown}` was not tried, because its renderer is not installed"
+                    "`{label}` was not tried, because its renderer is not installed"
                 ));
                 BTreeSet::new()
             }
             Trial::Failed(error) => {
                 return self
                     .remarks
-                    .push(format!("`{shown}` was left out: {error}"));
+                    .push(format!("`{label}` was left out: {error}"));
             }
             Trial::Empty => {
                 let help = match source {
@@ -204,7 +205,7 @@ impl Proposer<'_> {
                     _ => "",
                 };
                 return self.remarks.push(format!(
-                    "`{shown}` was left out: it renders no Gardener objects{help}"
+                    "`{label}` was left out: it renders no Gardener objects{help}"
                 ));
             }
         };
@@ -312,19 +313,14 @@ impl Proposer<'_> {
 /// another defines, into the landscapes that lack `kind`.
 fn share_half(landscapes: &mut Vec<ProposedLandscape>, kind: ObjectKind, other: ObjectKind) {
     let is_receiver = |landscape: &ProposedLandscape| landscape.has(other) && !landscape.has(kind);
-    let receivers: HashSet<String> = landscapes
-        .iter()
-        .filter(|landscape| is_receiver(landscape))
-        .map(|landscape| landscape.name.clone())
-        .collect();
+    if !landscapes.iter().any(is_receiver) {
+        return;
+    }
     let is_shared = |landscape: &ProposedLandscape| {
         let overlaps = landscapes
             .iter()
-            .filter(|known| !known.objects.is_disjoint(&landscape.objects));
-        !receivers.is_empty()
-            && landscape.has(kind)
-            && !landscape.has(other)
-            && overlaps.count() == 1
+            .filter(|candidate| !candidate.objects.is_disjoint(&landscape.objects));
+        landscape.has(kind) && !landscape.has(other) && overlaps.count() == 1
     };
     let names: HashSet<String> = landscapes
         .iter()
@@ -336,7 +332,7 @@ fn share_half(landscapes: &mut Vec<ProposedLandscape>, kind: ObjectKind, other: 
         .collect();
     for landscape in landscapes
         .iter_mut()
-        .filter(|landscape| receivers.contains(&landscape.name))
+        .filter(|landscape| is_receiver(landscape))
     {
         for half in &halves {
             landscape.sources.extend_from_slice(&half.sources);
@@ -374,7 +370,7 @@ fn format_section(landscapes: &[ProposedLandscape], plain: &[&str]) -> String {
             // A path that names no landscape is shared by all of them.
             let owner = path
                 .split('/')
-                .find(|part| landscapes.iter().any(|known| known.name == *part));
+                .find(|part| landscapes.iter().any(|landscape| landscape.name == *part));
             if owner.is_none_or(|owner| owner == name)
                 && !proposed.iter().any(|parent| is_within(path, parent))
             {

@@ -45,14 +45,15 @@ impl RenderOptions {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Renderer {
+    #[default]
     Kustomize,
     Helm,
 }
 
 /// One invocation of a renderer.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct RenderJob {
     pub renderer: Renderer,
     /// The kustomization directory or the chart.
@@ -89,16 +90,7 @@ impl RenderJob {
             renderer,
             target: target.to_owned(),
             entry_file: target.to_owned(),
-            inputs: Vec::new(),
-            values_files: Vec::new(),
-            definitions: Vec::new(),
-            generated: BTreeMap::new(),
-            namespace: None,
-            post_renderers: Vec::new(),
-            has_secret_values: false,
-            problem: None,
-            missing_dependency: None,
-            flags: Vec::new(),
+            ..Self::default()
         }
     }
 

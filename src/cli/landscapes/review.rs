@@ -1,12 +1,14 @@
 //! Accounts for each changed file, and finds the changes that can weaken the check.
 
 use std::collections::{BTreeMap, HashSet};
+use std::rc::Rc;
 
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::NAME;
 use crate::base::source::{Place, Sources};
 use crate::check::suppress::{SuppressionIndex, SuppressionScope};
+use crate::cli::landscapes::inventory::SourceInventory;
 use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader};
 use crate::cli::repository::split_path;
 use crate::ops::changed_files::{ChangedFile, FileDecision, PolicyChange};
@@ -14,73 +16,57 @@ use crate::ops::changed_files::{ChangedFile, FileDecision, PolicyChange};
 impl ManifestLoader<'_> {
     /// `selected` is the landscape that was loaded, if there are others.
     pub(crate) fn account_for_files(&mut self, selected: Option<&str>) -> Vec<ChangedFile> {
-        let Some(base) = self.base else {
+        let Some(base) = self.base_revision() else {
             return Vec::new();
         };
-        let inventories = [self.inventory(self.head, ""), self.inventory(base, "")];
+        let inventories = [self.head_revision(), base].map(|revision| self.inventory(revision, ""));
         let account = |path: &str| {
-            let cache = &self.cache;
-            let has_objects = inventories
-                .iter()
-                .any(|inventory| inventory.object_files.contains(path));
-            let is_needed = inventories
-                .iter()
-                .any(|inventory| inventory.is_needed(path));
-            let (decision, reason) = if let Some(problem) = cache.unchecked.get(path) {
-                (FileDecision::Unchecked, problem.clone())
-            } else if split_path(path).1 == NAME
-                || path.ends_with(".json") && is_baseline(&self.head.read_lossy(path))
-            {
-                (FileDecision::Checked, "configures the check".to_owned())
-            } else if let Some(target) = cache.consumers.get(path) {
-                (
-                    FileDecision::Checked,
-                    format!("is an input of `{}`", self.display_name(self.head, target)),
-                )
-            } else if cache.flux_paths.contains(path) && is_needed && !has_objects {
-                (FileDecision::Checked, "is an input of Flux".to_owned())
-            } else if cache.loaded_paths.contains(path) && has_objects {
-                (
-                    FileDecision::Checked,
-                    "contains Gardener objects".to_owned(),
-                )
-            } else if self.is_excluded(path) {
-                (
-                    FileDecision::Unrelated,
-                    "is excluded, or is named on the command line".to_owned(),
-                )
-            } else if let Some(name) = selected {
-                (
-                    FileDecision::Unrelated,
-                    format!("is not an input of the landscape `{name}`"),
-                )
-            } else if has_objects {
-                (
-                    FileDecision::Unrelated,
-                    "belongs to no landscape".to_owned(),
-                )
-            } else if is_needed {
-                (
-                    FileDecision::Unrelated,
-                    "changes nothing that reaches a Gardener object".to_owned(),
-                )
-            } else {
-                (
-                    FileDecision::Unrelated,
-                    "is not an input of any Gardener object".to_owned(),
-                )
-            };
+            let (decision, reason) = self.classify_file(path, &inventories, selected);
             ChangedFile {
-                path: self.display_name(self.head, path),
+                path: self.display_name(path),
                 decision,
                 reason,
             }
         };
-        self.head
-            .changed_files(base)
-            .into_iter()
-            .map(account)
-            .collect()
+        let paths = self.head.changed_files(base.tree);
+        paths.into_iter().map(account).collect()
+    }
+
+    /// Decides whether a changed file was checked, and gives the reason.
+    fn classify_file(
+        &self,
+        path: &str,
+        [head, base]: &[Rc<SourceInventory>; 2],
+        selected: Option<&str>,
+    ) -> (FileDecision, String) {
+        let checked = |reason: &str| (FileDecision::Checked, reason.to_owned());
+        let unrelated = |reason: &str| (FileDecision::Unrelated, reason.to_owned());
+        let cache = &self.cache;
+        let has_objects = head.object_files.contains(path) || base.object_files.contains(path);
+        let is_needed = head.is_needed(path) || base.is_needed(path);
+        if let Some(problem) = cache.unchecked.get(path) {
+            (FileDecision::Unchecked, problem.clone())
+        } else if split_path(path).1 == NAME
+            || path.ends_with(".json") && is_baseline(&self.head.read_lossy(path))
+        {
+            checked("configures the check")
+        } else if let Some(target) = cache.consumers.get(path) {
+            checked(&format!("is an input of `{}`", self.display_name(target)))
+        } else if cache.flux_paths.contains(path) && is_needed && !has_objects {
+            checked("is an input of Flux")
+        } else if cache.loaded_paths.contains(path) && has_objects {
+            checked("contains Gardener objects")
+        } else if self.is_excluded(path) {
+            unrelated("is excluded, or is named on the command line")
+        } else if let Some(name) = selected {
+            unrelated(&format!("is not an input of the landscape `{name}`"))
+        } else if has_objects {
+            unrelated("belongs to no landscape")
+        } else if is_needed {
+            unrelated("changes nothing that reaches a Gardener object")
+        } else {
+            unrelated("is not an input of any Gardener object")
+        }
     }
 
     /// Reports the changed configuration files other than those that were compared, since each one
@@ -89,14 +75,13 @@ impl ManifestLoader<'_> {
         let Some(base) = self.base else {
             return Vec::new();
         };
-        let name = |path: &str| self.display_name(self.head, path);
         let mut changes = Vec::new();
         if let [Some(old), Some(new)] = compared
             && old != new
         {
-            let description = format!("applies in place of {}", name(old));
+            let description = format!("applies in place of {}", self.display_name(old));
             changes.push(PolicyChange {
-                file: name(new),
+                file: self.display_name(new),
                 description,
             });
         }
@@ -111,7 +96,7 @@ impl ManifestLoader<'_> {
                     "{verb} a configuration file, which applies when cpcap runs in its directory"
                 );
                 changes.push(PolicyChange {
-                    file: name(path),
+                    file: self.display_name(path),
                     description,
                 });
             }

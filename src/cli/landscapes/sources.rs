@@ -1,22 +1,22 @@
 //! Loads the sources that the `landscapes` section lists.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
 
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
 use crate::base::deployment::ApplyMode;
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::flux::{FluxWalk, LoadedSources};
-use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader, UNRENDERED};
+use crate::cli::landscapes::loader::{LandscapeManifests, ManifestLoader, Revision, UNRENDERED};
 use crate::cli::landscapes::render::{RenderJob, resolve_path};
 use crate::cli::landscapes::variables::Variables;
-use crate::cli::repository::{FileTree, join_path};
+use crate::cli::repository::join_path;
 
 impl ManifestLoader<'_> {
     /// Loads one revision of a configured landscape, and records the sources that fail. `directory`
     /// contains the configuration file. `is_adoption` is set for a base without landscapes.
     pub(crate) fn load_landscape(
         &mut self,
-        tree: &FileTree,
+        revision: Revision<'_>,
         directory: &str,
         landscape: &LandscapeConfig,
         is_adoption: bool,
@@ -28,32 +28,25 @@ impl ManifestLoader<'_> {
         for source in &landscape.sources {
             let manifests = match source {
                 ManifestSource::Helm(release) => {
-                    let job = self.helm_job(tree, directory, release, is_adoption);
-                    self.render(tree, job)
+                    let job = self.helm_job(revision, directory, release, is_adoption);
+                    self.render(revision, job)
                 }
                 ManifestSource::Path(path)
                 | ManifestSource::Kustomize(path)
                 | ManifestSource::Flux(path) => {
-                    let Some(path) = self.find_source(tree, directory, path) else {
+                    let Some(path) = self.find_source(revision, directory, path) else {
                         continue;
                     };
                     if let ManifestSource::Flux(_) = source {
-                        loaded.extend(&FluxWalk::load(
-                            self,
-                            tree,
-                            &[path],
-                            landscape.variables.as_deref(),
-                        ));
+                        let configured = landscape.variables.as_deref();
+                        loaded.extend(&FluxWalk::load(self, revision, &[path], configured));
                         continue;
                     }
                     if let ManifestSource::Kustomize(_) = source {
-                        self.render(
-                            tree,
-                            RenderJob::kustomize(tree, &path, BTreeMap::new(), &self.options),
-                        )
+                        self.render_kustomization(revision, &path)
                     } else {
-                        let inventory = self.inventory(tree, &path);
-                        self.load_plain(tree, &path, &inventory.fragments)
+                        let inventory = self.inventory(revision, &path);
+                        self.load_plain(revision, &path, &inventory.fragments)
                     }
                 }
             };
@@ -68,15 +61,20 @@ impl ManifestLoader<'_> {
     }
 
     /// Resolves the path of a source. git has no empty directories, so one revision may lack it.
-    fn find_source(&mut self, tree: &FileTree, directory: &str, path: &str) -> Option<String> {
+    fn find_source(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+        path: &str,
+    ) -> Option<String> {
+        let mut trees = std::iter::once(self.head).chain(self.base);
         let error = match resolve_path(directory, path) {
-            Ok(path) if self.trees().iter().any(|tree| tree.has_files_in(&path)) => {
-                return Some(path);
-            }
+            Ok(path) if trees.any(|tree| tree.has_files_in(&path)) => return Some(path),
             Ok(path) => RenderError::Missing(path),
             Err(error) => error,
         };
-        self.add_failure(tree, &join_path(directory, path).unwrap_or_default(), error);
+        let path = join_path(directory, path).unwrap_or_default();
+        self.add_failure(revision, &path, error);
         None
     }
 
@@ -84,11 +82,12 @@ impl ManifestLoader<'_> {
     /// deployed with, unless the base has others.
     fn helm_job(
         &mut self,
-        tree: &FileTree,
+        revision: Revision<'_>,
         directory: &str,
         release: &HelmRelease,
         is_adoption: bool,
     ) -> RenderJob {
+        let tree = revision.tree;
         if !is_adoption {
             return RenderJob::helm(tree, directory, release);
         }
@@ -103,7 +102,7 @@ impl ManifestLoader<'_> {
                 job.add_values(self.head.read_lossy(&path));
                 let message = format!(
                     "{} is new, and was also used to render the base",
-                    self.display_name(self.head, &path)
+                    self.display_name(&path)
                 );
                 self.add_note(&path, UNRENDERED, message, "");
             }
@@ -114,7 +113,7 @@ impl ManifestLoader<'_> {
     /// Combines the newer and the older revision of a landscape.
     pub(crate) fn assemble(
         &mut self,
-        config: Option<LandscapeConfig>,
+        name: Option<String>,
         sides: [LoadedSources; 2],
     ) -> LandscapeManifests {
         // Objects that only seem new are already there when Flux makes its dry run.
@@ -131,7 +130,7 @@ impl ManifestLoader<'_> {
             manifests
         });
         LandscapeManifests {
-            config,
+            name,
             old,
             new,
             gaps: Vec::new(),

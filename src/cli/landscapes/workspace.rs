@@ -9,15 +9,16 @@ use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource, 
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::cli::flags::InputArgs;
 use crate::cli::landscapes::content::{contains_gardener_objects, names_gardener_kind};
-use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::flux::LoadedSources;
 use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
-use crate::cli::landscapes::loader::{LandscapeManifests, LoaderCache, ManifestLoader, SKIPPED};
+use crate::cli::landscapes::loader::{
+    LandscapeManifests, LoaderCache, ManifestLoader, Revision, SKIPPED,
+};
 use crate::cli::landscapes::render::RenderOptions;
 use crate::cli::landscapes::review::find_added_suppressions;
 use crate::cli::paths::normalize_path;
 use crate::cli::reader::InputReader;
-use crate::cli::repository::{FileTree, Repository, is_within, join_path, split_path};
+use crate::cli::repository::{FileTree, Repository, is_hidden, is_within, join_path, split_path};
 use crate::cli::{CliError, CliResult, Io, settings};
 use crate::ops::changed_files::{ChangeReview, PolicyChange};
 
@@ -30,7 +31,7 @@ pub(in crate::cli) fn open_work_tree(directory: &Path, max_file_size: u64) -> Cl
         // The directory itself may be ignored.
         if tree
             .relative_path(&directory)
-            .is_some_and(|path| !tree.files_in(&path).is_empty())
+            .is_some_and(|path| tree.has_files_in(&path))
         {
             return Ok(tree);
         }
@@ -64,7 +65,7 @@ impl<'a> Workspace<'a> {
     ) -> Self {
         let (args, config) = (reader.options(), reader.config());
         let config_file = match config {
-            Some(config) => head.relative_path(&normalize_path(&io.cwd.join(config.name()))),
+            Some(config) => head.locate(config.name(), &io.cwd),
             None => (!args.file.no_config).then(|| NAME.to_owned()),
         };
         let exports = reader.exports().paths().iter();
@@ -162,9 +163,7 @@ impl<'a> Workspace<'a> {
         let mut policy_changes = self
             .loader
             .find_nested_configs([old.as_deref(), new.as_deref()]);
-        let file = self
-            .loader
-            .display_name(self.loader.head, new.as_deref().unwrap_or(NAME));
+        let file = self.loader.display_name(new.as_deref().unwrap_or(NAME));
         policy_changes.extend(self.renames.iter().map(|[old, new]| PolicyChange {
             file: file.clone(),
             description: format!(
@@ -223,13 +222,13 @@ impl<'a> Workspace<'a> {
     }
 
     fn load_landscape(&mut self, landscape: &LandscapeConfig) -> CliResult<LandscapeManifests> {
-        let head = self.loader.head;
+        let head = self.loader.head_revision();
         let new = self
             .loader
             .load_landscape(head, &self.config_directory, landscape, false);
         // The base is rendered as it was defined then, because a changed source list is a change too.
         let previous = self.find_previous(landscape, &new);
-        let old = self.loader.base.map(|base| match &previous {
+        let old = self.loader.base_revision().map(|base| match &previous {
             Some(previous) => self.load_previous(base, previous),
             None => {
                 let is_adoption = self.base_landscapes().is_empty();
@@ -242,7 +241,7 @@ impl<'a> Workspace<'a> {
             .resolve_failures(Some(&landscape.name), previous.is_none())
             .map_err(CliError::operation)?;
         let mut manifests =
-            loader.assemble(Some(landscape.clone()), [new, old.unwrap_or_default()]);
+            loader.assemble(Some(landscape.name.clone()), [new, old.unwrap_or_default()]);
         let mut texts = manifests
             .new
             .iter()
@@ -264,7 +263,7 @@ impl<'a> Workspace<'a> {
         Ok(manifests)
     }
 
-    fn load_previous(&mut self, base: &FileTree, landscape: &LandscapeConfig) -> LoadedSources {
+    fn load_previous(&mut self, base: Revision<'_>, landscape: &LandscapeConfig) -> LoadedSources {
         let directory = self.config_files[0]
             .as_deref()
             .map_or("", |file| split_path(file).0);
@@ -295,7 +294,7 @@ impl<'a> Workspace<'a> {
         landscape: &LandscapeConfig,
         new: &LoadedSources,
     ) -> Option<LandscapeConfig> {
-        let base = self.loader.base?;
+        let base = self.loader.base_revision()?;
         if let Some(previous) = self
             .base_landscapes()
             .iter()
@@ -328,7 +327,6 @@ impl<'a> Workspace<'a> {
 
     /// Reads all manifests without rendering. Hidden directories are read only if they are `selected`.
     pub(crate) fn load_plain(&mut self, selected: &[String]) -> CliResult<LandscapeManifests> {
-        let is_hidden = |path: &str| path.split('/').any(|part| part.starts_with('.'));
         let is_visible = |path: &str| {
             self.args.no_ignore
                 || !is_hidden(path)
@@ -337,12 +335,9 @@ impl<'a> Workspace<'a> {
                     .any(|parent| is_within(path, parent) && !is_hidden(&path[parent.len()..]))
         };
         let (loader, mut manifests) = (&mut self.loader, LandscapeManifests::default());
-        for (tree, inputs) in loader
-            .trees()
-            .into_iter()
-            .zip([&mut manifests.new, &mut manifests.old])
-        {
-            let inventory = loader.inventory(tree, "");
+        let sides = [&mut manifests.new, &mut manifests.old];
+        for (revision, inputs) in loader.revisions().into_iter().zip(sides) {
+            let (tree, inventory) = (revision.tree, loader.inventory(revision, ""));
             let mut paths = tree.manifests_in("");
             paths.extend(
                 selected
@@ -354,25 +349,17 @@ impl<'a> Workspace<'a> {
             paths.dedup();
             for path in paths {
                 if selected.iter().any(|named| named == path) {
-                    let input = loader.read(tree, path, true);
-                    inputs.push(input.map_err(|reason| {
-                        CliError::operation(RenderError::Unavailable(path.to_owned(), reason))
-                    })?);
+                    inputs.push(loader.read_required(revision, path, true)?);
                 } else if loader.is_excluded(path)
                     || inventory.is_in_gardener_chart(path) && tree.read_lossy(path).contains("{{")
                 {
                     // A template is reported with its chart.
                 } else if is_visible(path) {
-                    inputs.extend(loader.read_or_skip(tree, path));
+                    inputs.extend(loader.read_or_skip(revision, path));
                 } else if names_gardener_kind(&tree.read_lossy(path)) {
                     let is_blocking = selected.is_empty() && loader.is_changed(path);
-                    loader.add_gap(
-                        path,
-                        SKIPPED,
-                        "was skipped: it is hidden",
-                        "use --no-ignore",
-                        is_blocking,
-                    );
+                    let (problem, help) = ("was skipped: it is hidden", "use --no-ignore");
+                    loader.add_gap_with_code(path, SKIPPED, problem, help, is_blocking);
                 }
             }
             loader.add_embedded(inputs);
@@ -402,9 +389,9 @@ impl<'a> Workspace<'a> {
         // If the base has no landscapes, all of its files counted, including those that are now gone.
         let searches_base = mode != LoadMode::Configured || self.base_landscapes().is_empty();
         self.loader.find_deployer_gaps(search, has_flux);
-        for tree in self.loader.trees() {
-            if mode != LoadMode::Selected && (searches_base || self.loader.is_head(tree)) {
-                self.loader.find_gaps(tree, search);
+        for revision in self.loader.revisions() {
+            if mode != LoadMode::Selected && (searches_base || revision.is_head) {
+                self.loader.find_gaps(revision, search);
             }
         }
     }
@@ -429,10 +416,10 @@ impl<'a> Workspace<'a> {
         cwd: &Path,
     ) {
         let (head, base) = (self.loader.head, self.loader.base);
-        let paths = paths.filter_map(|path| head.relative_path(&normalize_path(&cwd.join(path))));
+        let paths = paths.filter_map(|path| head.locate(path, cwd));
         self.loader
             .ignored
-            .extend(paths.filter(|path| base.is_none_or(|base| base.files_in(path).is_empty())));
+            .extend(paths.filter(|path| base.is_none_or(|base| !base.has_files_in(path))));
     }
 
     /// Reads those `paths` that exist in the newer revision from both, and removes them from the list.
@@ -441,38 +428,30 @@ impl<'a> Workspace<'a> {
         paths: &mut Vec<PathBuf>,
         cwd: &Path,
     ) -> CliResult<LandscapeManifests> {
-        let (loader, mut found) = (&mut self.loader, Vec::new());
+        let (head, loader, mut tree_paths) = (self.loader.head, &mut self.loader, Vec::new());
         paths.retain(|path| {
-            let path = loader.head.relative_path(&normalize_path(&cwd.join(path)));
-            let path = path.filter(|path| !loader.head.manifests_in(path).is_empty());
-            path.map(|path| found.push(path)).is_none()
+            let path = head.locate(path, cwd);
+            let path = path.filter(|path| !head.manifests_in(path).is_empty());
+            path.map(|path| tree_paths.push(path)).is_none()
         });
         // The other paths are read from disk, and may be separate checkouts.
-        let others = paths.iter().map(|path| normalize_path(&cwd.join(path)));
-        let others: Vec<String> = others
-            .filter_map(|path| loader.head.relative_path(&path))
-            .collect();
+        let others = paths.iter().filter_map(|path| head.locate(path, cwd));
         loader
             .ignored
-            .extend(others.into_iter().filter(|path| !path.is_empty()));
+            .extend(others.filter(|path| !path.is_empty()));
         let mut context = LandscapeManifests::default();
-        for (tree, inputs) in loader
-            .trees()
-            .into_iter()
-            .zip([&mut context.new, &mut context.old])
-        {
-            let mut files: Vec<&str> = found
+        let sides = [&mut context.new, &mut context.old];
+        for (revision, inputs) in loader.revisions().into_iter().zip(sides) {
+            let mut files: Vec<&str> = tree_paths
                 .iter()
-                .flat_map(|path| tree.manifests_in(path))
+                .flat_map(|path| revision.tree.manifests_in(path))
                 .collect();
             files.sort_unstable();
             files.dedup();
             files.retain(|file| !loader.ignored.iter().any(|ignored| ignored == file));
             for path in files {
                 loader.cache.loaded_paths.insert(path.to_owned());
-                inputs.push(loader.read(tree, path, false).map_err(|reason| {
-                    CliError::operation(RenderError::Unavailable(path.to_owned(), reason))
-                })?);
+                inputs.push(loader.read_required(revision, path, false)?);
             }
         }
         Ok(context)
@@ -484,7 +463,7 @@ fn find_config(tree: &FileTree, mut directory: &str) -> Option<String> {
     loop {
         match join_path(directory, NAME).filter(|path| tree.contains(path)) {
             None if !directory.is_empty() => directory = split_path(directory).0,
-            found => return found,
+            file => return file,
         }
     }
 }
