@@ -46,40 +46,23 @@ pub(super) struct ClientSupport {
 }
 
 impl ClientSupport {
-    /// `raw` is the same data as JSON, for a field that `lsp-types` names differently from the
-    /// protocol.
+    /// `raw` is the same data as JSON. The flags are read from it, because `lsp-types` names one of
+    /// them differently from the protocol.
     pub(crate) fn new(client: &ClientCapabilities, raw: &Json) -> Self {
         let available = client.general.as_ref();
         let available = available.and_then(|general| general.position_encodings.as_deref());
         let text = client.text_document.as_ref();
-        let workspace = client.workspace.as_ref();
-        let files = workspace.and_then(|workspace| workspace.did_change_watched_files);
+        let is_set = |pointer| raw.pointer(pointer) == Some(&Json::Bool(true));
         Self {
             encoding: PositionEncoding::of(available.unwrap_or_default()),
             pulls: text.is_some_and(|text| text.diagnostic.is_some()),
-            refreshes: raw
-                .pointer("/workspace/diagnostics/refreshSupport")
-                .and_then(Json::as_bool)
-                .unwrap_or_default(),
-            refreshes_hints: workspace
-                .and_then(|workspace| workspace.inlay_hint.as_ref()?.refresh_support)
-                .unwrap_or_default(),
-            refreshes_lenses: workspace
-                .and_then(|workspace| workspace.code_lens.as_ref()?.refresh_support)
-                .unwrap_or_default(),
-            versioned: workspace
-                .and_then(|workspace| workspace.workspace_edit.as_ref()?.document_changes)
-                .unwrap_or_default(),
-            watches: files
-                .and_then(|files| files.dynamic_registration)
-                .unwrap_or_default(),
-            watches_anywhere: files
-                .and_then(|files| files.relative_pattern_support)
-                .unwrap_or_default(),
-            snippets: text
-                .and_then(|text| text.completion.as_ref()?.completion_item.as_ref())
-                .and_then(|item| item.snippet_support)
-                .unwrap_or_default(),
+            refreshes: is_set("/workspace/diagnostics/refreshSupport"),
+            refreshes_hints: is_set("/workspace/inlayHint/refreshSupport"),
+            refreshes_lenses: is_set("/workspace/codeLens/refreshSupport"),
+            versioned: is_set("/workspace/workspaceEdit/documentChanges"),
+            watches: is_set("/workspace/didChangeWatchedFiles/dynamicRegistration"),
+            watches_anywhere: is_set("/workspace/didChangeWatchedFiles/relativePatternSupport"),
+            snippets: is_set("/textDocument/completion/completionItem/snippetSupport"),
             plain_hovers: plain_text::is_preferred(
                 text.and_then(|text| text.hover.as_ref()?.content_format.as_deref()),
             ),
@@ -87,22 +70,9 @@ impl ClientSupport {
                 text.and_then(|text| text.completion.as_ref()?.completion_item.as_ref())
                     .and_then(|item| item.documentation_format.as_deref()),
             ),
-            shows_documents: client
-                .window
-                .as_ref()
-                .and_then(|window| window.show_document.as_ref())
-                .is_some_and(|show| show.support),
-            configures: workspace
-                .and_then(|workspace| workspace.configuration)
-                .unwrap_or_default(),
-            registers_settings: workspace
-                .and_then(|workspace| {
-                    workspace
-                        .did_change_configuration
-                        .as_ref()?
-                        .dynamic_registration
-                })
-                .unwrap_or_default(),
+            shows_documents: is_set("/window/showDocument/support"),
+            configures: is_set("/workspace/configuration"),
+            registers_settings: is_set("/workspace/didChangeConfiguration/dynamicRegistration"),
         }
     }
 

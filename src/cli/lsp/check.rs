@@ -5,7 +5,7 @@ use std::io;
 
 use lsp_server::{Message, Notification, Request, Response};
 use lsp_types::notification::{self as notifications, Notification as _};
-use lsp_types::request::{self as ask, Request as _};
+use lsp_types::request::{self as requests, Request as _};
 use serde_json::{Value as Json, json};
 
 use super::folder::{LoadedFolder, ServerEnvironment};
@@ -38,7 +38,7 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     };
     let root = uris::from_path(&cwd);
     client.request(
-        ask::Initialize::METHOD,
+        requests::Initialize::METHOD,
         json!({"processId": null, "rootUri": root, "capabilities": {}}),
     );
     client.notify(notifications::Initialized::METHOD, json!({}));
@@ -46,9 +46,9 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         io.complain(&format!("the name of {} is not UTF-8", cwd.display()));
         return Ok(Exit::Failure);
     };
-    let (mut checked, samples, found) = summarize_folder(folder, args, io);
+    let (mut report, samples, is_complete) = summarize_folder(folder, args, io);
     for (uri, text) in samples {
-        checked.opened.all += 1;
+        report.opened.all += 1;
         let document = json!({"uri": uri, "languageId": "yaml", "version": 1, "text": text});
         client.notify(
             notifications::DidOpenTextDocument::METHOD,
@@ -57,19 +57,17 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     }
     client.server.publish_diagnostics();
     client.receive();
-    checked.opened.with = client.published.len();
-    client.request(ask::Shutdown::METHOD, Json::Null);
+    report.opened.with = client.published.len();
+    client.request(requests::Shutdown::METHOD, Json::Null);
     // Forward the server's log messages.
     io.stderr.write_all(client.faults.as_bytes())?;
-    checked.misses =
-        !found || !client.faults.is_empty() || checked.opened.with < checked.opened.all;
-    let page = io.render(checked.document(), args.quiet, None);
+    report.misses =
+        !is_complete || !client.faults.is_empty() || report.opened.with < report.opened.all;
+    let page = io.render(report.document(), args.quiet, None);
     io.stdout.write_all(page.as_bytes())?;
-    Ok(if checked.misses || checked.objects.is_empty() {
-        Exit::Findings
-    } else {
-        Exit::Success
-    })
+    Ok(Exit::from_findings(
+        report.misses || report.objects.is_empty(),
+    ))
 }
 
 /// An in-process LSP client.
@@ -85,21 +83,14 @@ struct ProbeClient<'a> {
 impl ProbeClient<'_> {
     fn request(&mut self, method: &str, params: Json) {
         self.asked += 1;
-        let request = Request {
-            id: self.asked.into(),
-            method: method.to_owned(),
-            params,
-        };
+        let request = Request::new(self.asked.into(), method.to_owned(), params);
         self.server
             .handle_message(Message::Request(request), |_| false);
         self.receive();
     }
 
     fn notify(&mut self, method: &str, params: Json) {
-        let notification = Notification {
-            method: method.to_owned(),
-            params,
-        };
+        let notification = Notification::new(method.to_owned(), params);
         self.server
             .handle_message(Message::Notification(notification), |_| false);
         self.receive();
@@ -146,7 +137,7 @@ fn summarize_folder(
         [inputs, context_inputs].map(|inputs| parse_files(sources, inputs));
     let preview = args.preview.enabled();
     let manifests = Manifests::with_preview(&files, &context_files, preview);
-    let snapshot = manifests.snapshot(sources, folder.provider_rules());
+    let snapshot = manifests.snapshot(sources, &folder.settings.provider_rules);
     let landscape = snapshot.input;
 
     let is_template =
@@ -169,8 +160,8 @@ fn summarize_folder(
     }
     let unreadable = unreadable.len();
 
-    let passed = files.iter().filter(|file| !file.strangers.is_empty());
-    let passed = passed.map(|file| file.source.name().to_owned()).collect();
+    let skipped = files.iter().filter(|file| !file.strangers.is_empty());
+    let skipped = skipped.map(|file| file.source.name().to_owned()).collect();
 
     let (mut shoots, mut children) = (SuccessCount::default(), SuccessCount::default());
     let mut missing = BTreeSet::new();
@@ -183,39 +174,39 @@ fn summarize_folder(
     {
         *count.entry(item.object.kind).or_default() += 1;
         samples.entry(item.object.kind).or_insert(item);
-        let share = match item.body {
+        let success = match item.body {
             ObjectSpec::Shoot(_) => &mut shoots,
             ObjectSpec::NamespacedCloudProfile(_) => &mut children,
             ObjectSpec::CloudProfile(_) => continue,
         };
-        share.all += 1;
+        success.all += 1;
         match snapshot.profile_for(item) {
-            Ok(_) => share.with += 1,
+            Ok(_) => success.with += 1,
             Err(reason) => {
                 missing.insert(describe_uncertainty(&reason, sources));
             }
         }
     }
-    for why in &missing {
-        io.complain(why);
+    for message in &missing {
+        io.complain(message);
     }
-    let text_of = |item: &DecodedObject<'_>| {
+    let read_sample = |item: &DecodedObject<'_>| {
         let source = sources.get(item.file);
         let uri = uris::from_path(source.path().as_ref())?;
         Some((uri, source.text().to_owned()))
     };
     let samples: BTreeMap<String, _> = samples
         .into_values()
-        .filter_map(text_of)
+        .filter_map(read_sample)
         .map(|(uri, text)| (uri.as_str().to_owned(), (uri, text)))
         .collect();
-    let checked = FolderReport {
+    let report = FolderReport {
         folder: folder.root.display().to_string(),
-        configuration: folder.config_file().map(|found| found.name().to_owned()),
-        faulty: folder.is_config_faulty(),
+        configuration: folder.found.as_ref().map(|config| config.name().to_owned()),
+        faulty: folder.faulty,
         files: inputs.len(),
         unreadable,
-        passed,
+        passed: skipped,
         templates: templates.len(),
         context: context_inputs.len(),
         objects: count.into_iter().collect(),
@@ -224,6 +215,6 @@ fn summarize_folder(
         opened: SuccessCount::default(),
         misses: false,
     };
-    let complete = missing.is_empty() && unreadable == 0;
-    (checked, samples.into_values().collect(), complete)
+    let is_complete = missing.is_empty() && unreadable == 0;
+    (report, samples.into_values().collect(), is_complete)
 }

@@ -3,9 +3,8 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
-use lsp_server::{Message, Notification};
-use lsp_types::notification::{self as notifications, Notification as _};
-use lsp_types::request as ask;
+use lsp_types::notification::PublishDiagnostics;
+use lsp_types::request as requests;
 use lsp_types::{
     CodeActionOrCommand, CodeActionParams, CodeActionTriggerKind, DidChangeTextDocumentParams,
     DocumentDiagnosticParams, DocumentDiagnosticReport, FullDocumentDiagnosticReport, MessageType,
@@ -33,9 +32,9 @@ impl LanguageServer<'_> {
         let name = path.clone().unwrap_or_else(|| uri.as_str().into());
         let file = self.folders[folder].file(&name, self.environment);
         let mut copies = Vec::new();
-        for (at, folder) in self.folders.iter().enumerate() {
-            let known = path.as_deref().and_then(|path| folder.find_file(path));
-            copies.extend(known.map(|file| (at, file)));
+        for (index, folder) in self.folders.iter().enumerate() {
+            let file = path.as_deref().and_then(|path| folder.find_file(path));
+            copies.extend(file.map(|file| (index, file)));
         }
         if !copies.contains(&(folder, file)) {
             copies.push((folder, file));
@@ -54,18 +53,19 @@ impl LanguageServer<'_> {
     /// The innermost workspace folder that contains a file. Otherwise creates an ad hoc folder for
     /// its directory, or for the buffer alone.
     fn folder_of(&mut self, path: Option<&Path>, uri: &Uri) -> usize {
-        let all = || self.folders.iter().enumerate();
-        let holds = |path: &Path| {
-            let searched = all().filter(|(_, folder)| folder.searched && folder.contains(path));
+        let folders = || self.folders.iter().enumerate();
+        let find_innermost = |path: &Path| {
+            let searched =
+                folders().filter(|(_, folder)| folder.searched && path.starts_with(&folder.root));
             searched.max_by_key(|(_, folder)| folder.depth())
         };
         let root = match path {
             Some(path) => path.parent().map_or_else(PathBuf::new, Into::into),
             None => self.environment.cwd.join(uri.as_str()),
         };
-        let same = || all().find(|(_, folder)| !folder.searched && folder.root == root);
-        match path.and_then(holds).or_else(same) {
-            Some((at, _)) => at,
+        let find_ad_hoc = || folders().find(|(_, folder)| !folder.searched && folder.root == root);
+        match path.and_then(find_innermost).or_else(find_ad_hoc) {
+            Some((index, _)) => index,
             None => self.add_folder(&root, false),
         }
     }
@@ -103,29 +103,36 @@ impl LanguageServer<'_> {
             self.invalidate(folder);
         }
         // Open context files do not keep an ad hoc folder alive.
-        let is_home = |other: &OpenDocument| other.folder == open.folder;
-        if !self.folders[open.folder].searched && !self.open.values().any(is_home) {
+        if !self.folders[open.folder].searched && self.documents_in(open.folder).next().is_none() {
             self.remove_folder(open.folder);
         }
     }
 
     /// Drops an ad hoc folder after its last document is closed.
     fn remove_folder(&mut self, folder: usize) {
-        let left = self.folders.remove(folder);
-        self.warnings.remove(&left.root);
+        let removed = self.folders.remove(folder);
+        self.warnings.remove(&removed.root);
         // Later folders shift down by one.
-        let moved = |at: usize| if at > folder { at - 1 } else { at };
-        let others = |at: &usize| *at != folder;
+        let moved = |index: usize| if index > folder { index - 1 } else { index };
+        let others = |index: &usize| *index != folder;
         let dirty_folders = std::mem::take(&mut self.dirty_folders).into_iter();
         self.dirty_folders = dirty_folders.filter(others).map(moved).collect();
-        let known = std::mem::take(&mut self.known).into_iter();
-        let known = known.filter(|(at, _)| others(at));
-        self.known = known.map(|(at, known)| (moved(at), known)).collect();
+        let cached = std::mem::take(&mut self.known).into_iter();
+        let cached = cached.filter(|(index, _)| others(index));
+        self.known = cached
+            .map(|(index, cached)| (moved(index), cached))
+            .collect();
         for open in self.open.values_mut() {
             open.folder = moved(open.folder);
-            open.copies.retain(|(at, _)| others(at));
-            open.copies.iter_mut().for_each(|(at, _)| *at = moved(*at));
+            open.copies.retain(|(index, _)| others(index));
+            open.copies
+                .iter_mut()
+                .for_each(|(index, _)| *index = moved(*index));
         }
+    }
+
+    fn documents_in(&self, folder: usize) -> impl Iterator<Item = &OpenDocument> {
+        self.open.values().filter(move |open| open.folder == folder)
     }
 
     fn invalidate(&mut self, folder: usize) {
@@ -135,30 +142,24 @@ impl LanguageServer<'_> {
 
     /// The findings in a folder's open documents. Cached.
     pub(super) fn outcome(&mut self, folder: usize) -> &LintOutcome {
-        let in_folder = |open: &&OpenDocument| open.folder == folder;
-        let files: Vec<FileId> = self
-            .open
-            .values()
-            .filter(in_folder)
-            .map(|open| open.file)
-            .collect();
+        let files: Vec<FileId> = self.documents_in(folder).map(|open| open.file).collect();
         let (folders, clock) = (&self.folders, self.environment.clock);
-        let known = self.known.entry(folder).or_insert_with(|| {
-            let at = clock();
+        let cached = self.known.entry(folder).or_insert_with(|| {
+            let now = clock();
             CachedFindings {
-                at,
-                outcome: folders[folder].lint_open_files(&files, at),
+                at: now,
+                outcome: folders[folder].lint_open_files(&files, now),
                 whole: None,
             }
         });
-        &known.outcome
+        &cached.outcome
     }
 
     /// The reference time for a folder, kept consistent with its cached findings.
     pub(super) fn now(&self, folder: usize) -> Time {
         let now = (self.environment.clock)();
         match self.known.get(&folder) {
-            Some(known) if known.at.day() == now.day() => known.at,
+            Some(cached) if cached.at.day() == now.day() => cached.at,
             _ => now,
         }
     }
@@ -169,8 +170,8 @@ impl LanguageServer<'_> {
             return;
         }
         let today = (self.environment.clock)().day();
-        let all = self.known.iter();
-        let old = all.filter(|(_, known)| known.at.day() != today);
+        let entries = self.known.iter();
+        let old = entries.filter(|(_, cached)| cached.at.day() != today);
         let old: Vec<usize> = old.map(|(folder, _)| *folder).collect();
         self.needs_refresh |= !old.is_empty();
         old.into_iter().for_each(|folder| self.invalidate(folder));
@@ -189,35 +190,30 @@ impl LanguageServer<'_> {
         if self.client.pulls {
             return;
         }
-        let mut all = Vec::new();
+        let mut reports = Vec::new();
         for folder in folders {
             let published = catch_unwind(AssertUnwindSafe(|| {
                 self.outcome(folder);
-                let in_folder = |open: &&OpenDocument| open.folder == folder;
                 let published = |open: &OpenDocument| {
-                    let found = self.diagnostics(open);
-                    (open.uri.clone(), Some(open.version), found)
+                    let diagnostics = self.diagnostics(open);
+                    (open.uri.clone(), Some(open.version), diagnostics)
                 };
-                self.open
-                    .values()
-                    .filter(in_folder)
-                    .map(published)
-                    .collect::<Vec<_>>()
+                self.documents_in(folder).map(published).collect::<Vec<_>>()
             }));
             match published {
-                Ok(published) => all.extend(published),
+                Ok(published) => reports.extend(published),
                 Err(_) => self.log(MessageType::ERROR, INTERNAL_ERROR),
             }
         }
-        for (uri, version, found) in all {
-            self.publish(uri, version, found);
+        for (uri, version, diagnostics) in reports {
+            self.publish(uri, version, diagnostics);
         }
     }
 
     /// Asks the client to refresh everything that depends on other files.
     fn refresh(&mut self) {
         if self.client.pulls && self.client.refreshes {
-            self.request::<ask::WorkspaceDiagnosticRefresh>(&Json::Null);
+            self.request::<requests::WorkspaceDiagnosticRefresh>(&Json::Null);
         }
         self.refresh_hints();
     }
@@ -228,10 +224,7 @@ impl LanguageServer<'_> {
             diagnostics,
             version,
         };
-        self.outgoing.push(Message::Notification(Notification::new(
-            notifications::PublishDiagnostics::METHOD.to_owned(),
-            params,
-        )));
+        self.notify::<PublishDiagnostics>(params);
     }
 
     /// The diagnostics of an open document, from its folder's cached findings.
@@ -240,23 +233,22 @@ impl LanguageServer<'_> {
             let source = self.folders[open.folder].sources.get(open.file);
             return config::diagnostics(&path, source, self.client.encoding);
         }
-        let Some(known) = self.known.get(&open.folder) else {
+        let Some(cached) = self.known.get(&open.folder) else {
             return Vec::new();
         };
         let sources = &self.folders[open.folder].sources;
-        let texts = self.texts(open.folder);
+        let uris = self.texts(open.folder);
         features::diagnostics(
-            &known.outcome.findings,
+            &cached.outcome.findings,
             open.file,
             sources,
-            &texts,
+            &uris,
             self.client.encoding,
         )
     }
 
     pub(super) fn texts(&self, folder: usize) -> ClientDocuments<'_> {
-        let in_folder = |open: &&OpenDocument| open.folder == folder;
-        let open = self.open.values().filter(in_folder);
+        let open = self.documents_in(folder);
         ClientDocuments {
             open: open
                 .map(|open| (open.file, (&open.uri, open.version)))
@@ -296,33 +288,33 @@ impl LanguageServer<'_> {
             return Vec::new();
         };
         self.outcome(folder);
-        let (Some(open), Some(known)) = (self.open.get(uri.as_str()), self.known.get(&folder))
+        let (Some(open), Some(cached)) = (self.open.get(uri.as_str()), self.known.get(&folder))
         else {
             return Vec::new();
         };
-        let outcome = &known.outcome;
-        let here = &self.folders[folder];
+        let outcome = &cached.outcome;
+        let loaded = &self.folders[folder];
         let findings = outcome
             .findings
             .iter()
             .filter(|finding| finding.place.file == open.file);
         let findings: Vec<_> = findings.zip(self.diagnostics(open)).collect();
-        let texts = self.texts(folder);
+        let uris = self.texts(folder);
         let request = ActionRequest {
             range: params.range,
             only: params.context.only.as_deref(),
             shown: &params.context.diagnostics,
-            names: &texts,
+            names: &uris,
             by_person: params.context.trigger_kind != Some(CodeActionTriggerKind::AUTOMATIC),
             shows_pages: self.client.shows_documents,
         };
         let now = self.now(folder);
-        let ask = FileRewrites {
-            fixed: &|| here.fixed(open.file, outcome.clone(), now),
-            migrated: &|| here.migrated(open.file, now),
+        let rewrites = FileRewrites {
+            fixed: &|| loaded.fixed(open.file, outcome.clone(), now),
+            migrated: &|| loaded.migrated(open.file, now),
         };
-        self.view(uri, false, |view| {
-            features::actions(&request, &findings, view, &ask)
+        self.view(uri, false, |analysis| {
+            features::actions(&request, &findings, analysis, &rewrites)
         })
         .unwrap_or_default()
         .into_iter()
@@ -336,7 +328,7 @@ impl LanguageServer<'_> {
             return;
         };
         let external = Some(!uri.as_str().starts_with("file:"));
-        self.request::<ask::ShowDocument>(&ShowDocumentParams {
+        self.request::<requests::ShowDocument>(&ShowDocumentParams {
             uri,
             external,
             take_focus: Some(true),
@@ -345,8 +337,8 @@ impl LanguageServer<'_> {
     }
 
     pub(super) fn links(&self, uri: &Uri) -> Option<Vec<lsp_types::DocumentLink>> {
-        let texts = self.texts(self.open.get(uri.as_str())?.folder);
-        self.view(uri, true, |view| features::links(view, &texts))
+        let uris = self.texts(self.open.get(uri.as_str())?.folder);
+        self.view(uri, true, |analysis| features::links(analysis, &uris))
     }
 
     /// Analyses an open document, together with the rest of its folder if `whole` is set.
@@ -354,7 +346,7 @@ impl LanguageServer<'_> {
         &self,
         uri: &Uri,
         whole: bool,
-        answer: impl FnOnce(&DocumentAnalysis<'_>) -> T,
+        consume: impl FnOnce(&DocumentAnalysis<'_>) -> T,
     ) -> Option<T> {
         let open = self.open.get(uri.as_str())?;
         let folder = &self.folders[open.folder];
@@ -363,20 +355,20 @@ impl LanguageServer<'_> {
             whole,
             self.client.encoding,
             self.now(open.folder),
-            answer,
+            consume,
         )
     }
 
     /// Analyses an open document and its folder, and converts a position to an offset.
     pub(super) fn at_position<T>(
         &self,
-        at: &TextDocumentPositionParams,
-        answer: impl FnOnce(&DocumentAnalysis<'_>, u32, &dyn DocumentUris) -> T,
+        params: &TextDocumentPositionParams,
+        consume: impl FnOnce(&DocumentAnalysis<'_>, u32, &dyn DocumentUris) -> T,
     ) -> Option<T> {
-        let uri = &at.text_document.uri;
-        let texts = self.texts(self.open.get(uri.as_str())?.folder);
-        self.view(uri, true, |view| {
-            answer(view, view.positions.byte(at.position), &texts)
+        let uri = &params.text_document.uri;
+        let uris = self.texts(self.open.get(uri.as_str())?.folder);
+        self.view(uri, true, |analysis| {
+            consume(analysis, analysis.positions.byte(params.position), &uris)
         })
     }
 }

@@ -69,14 +69,14 @@ fn request_id(id: NumberOrString) -> RequestId {
 ///
 /// # Errors
 /// Fails if the input cannot be read.
-pub(super) fn read(from: &mut impl BufRead) -> io::Result<Option<IncomingFrame>> {
-    let length = match read_headers(from)? {
+pub(super) fn read(reader: &mut impl BufRead) -> io::Result<Option<IncomingFrame>> {
+    let length = match read_headers(reader)? {
         None => return Ok(None),
-        Some(Err(why)) => return Ok(Some(IncomingFrame::Broken(why.to_string()))),
+        Some(Err(reason)) => return Ok(Some(IncomingFrame::Broken(reason.to_string()))),
         Some(Ok(length)) => length,
     };
     let mut body = Vec::new();
-    from.take(length).read_to_end(&mut body)?;
+    reader.take(length).read_to_end(&mut body)?;
     if (body.len() as u64) < length {
         return Ok(None);
     }
@@ -93,15 +93,15 @@ pub(super) fn read(from: &mut impl BufRead) -> io::Result<Option<IncomingFrame>>
 }
 
 /// Reads the headers and returns the body length.
-fn read_headers(from: &mut impl BufRead) -> io::Result<Option<Result<u64, HeaderError>>> {
+fn read_headers(reader: &mut impl BufRead) -> io::Result<Option<Result<u64, HeaderError>>> {
     let (mut length, mut is_empty) = (None, true);
     let mut line = Vec::new();
     loop {
-        let read = from.take(MAX_HEADER_BYTES).read_until(b'\n', &mut line)?;
-        if read == 0 {
+        let count = reader.take(MAX_HEADER_BYTES).read_until(b'\n', &mut line)?;
+        if count == 0 {
             return Ok(None);
         }
-        if read as u64 == MAX_HEADER_BYTES && !line.ends_with(b"\n") {
+        if count as u64 == MAX_HEADER_BYTES && !line.ends_with(b"\n") {
             // This is too long for a header, but one may start near its end.
             line.drain(..line.len() - LENGTH_HEADER_BYTES);
             continue;
@@ -115,8 +115,8 @@ fn read_headers(from: &mut impl BufRead) -> io::Result<Option<Result<u64, Header
         }
         is_empty &= text.is_empty();
         // The remainder of an overlong body may precede the header.
-        if let Some(at) = text.rfind(LENGTH_HEADER) {
-            let value = text[at + LENGTH_HEADER.len()..].trim();
+        if let Some(start) = text.rfind(LENGTH_HEADER) {
+            let value = text[start + LENGTH_HEADER.len()..].trim();
             length = Some(match value.parse() {
                 Ok(length) if length <= MAX_BODY_BYTES => Ok(length),
                 Ok(length) => Err(HeaderError::TooLong(length)),
@@ -130,16 +130,16 @@ fn read_headers(from: &mut impl BufRead) -> io::Result<Option<Result<u64, Header
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub(super) fn write_unreadable(why: &str, to: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write_unreadable(reason: &str, writer: &mut dyn Write) -> io::Result<()> {
     let body = json!({
         "jsonrpc": "2.0",
         "id": null,
         "error": {
             "code": ErrorCode::ParseError as i32,
-            "message": format!("malformed message: {why}"),
+            "message": format!("malformed message: {reason}"),
         },
     })
     .to_string();
-    write!(to, "Content-Length: {}\r\n\r\n{body}", body.len())?;
-    to.flush()
+    write!(writer, "Content-Length: {}\r\n\r\n{body}", body.len())?;
+    writer.flush()
 }

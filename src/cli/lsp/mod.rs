@@ -66,8 +66,8 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         }
     });
     if let Err(error) = reading {
-        let why = disk::describe_io_error(&error);
-        io.complain(&format!("cannot start a thread to read messages: {why}"));
+        let reason = disk::describe_io_error(&error);
+        io.complain(&format!("cannot start a thread to read messages: {reason}"));
         return Ok(Exit::Failure);
     }
     let mut queue: VecDeque<IncomingFrame> = VecDeque::new();
@@ -98,31 +98,27 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         let Some(received) = queue.pop_front() else {
             continue;
         };
-        let then = match received {
+        let control = match received {
             IncomingFrame::Message(message) => {
                 let is_cancelled = |id: &_| queue.iter().any(|next| next.cancels(id));
                 server.handle_message(message, is_cancelled)
             }
-            IncomingFrame::Broken(why) => {
-                framing::write_unreadable(&why, stdout)?;
+            IncomingFrame::Broken(reason) => {
+                framing::write_unreadable(&reason, stdout)?;
                 LoopControl::Next
             }
         };
         send(server.outgoing(), stdout)?;
-        if let LoopControl::End { in_order } = then {
-            return Ok(if in_order {
-                Exit::Success
-            } else {
-                Exit::Findings
-            });
+        if let LoopControl::End { in_order } = control {
+            return Ok(Exit::from_findings(!in_order));
         }
     }
 }
 
-fn send(messages: Vec<Message>, to: &mut dyn Write) -> io::Result<()> {
+fn send(messages: Vec<Message>, writer: &mut dyn Write) -> io::Result<()> {
     for message in messages {
-        let mut to = &mut *to;
-        message.write(&mut to)?;
+        let mut writer = &mut *writer;
+        message.write(&mut writer)?;
     }
-    to.flush()
+    writer.flush()
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use lsp_server::{ErrorCode, Message, Notification, Request, RequestId, Response};
 use lsp_types::notification::{self as notifications, Notification as _};
-use lsp_types::request::{self as ask, Request as _};
+use lsp_types::request::{self as requests, Request as _};
 use lsp_types::{
     CodeLens, CodeLensParams, CompletionParams, ConfigurationItem, ConfigurationParams,
     DidChangeConfigurationParams, DidChangeTextDocumentParams, DidChangeWatchedFilesParams,
@@ -75,8 +75,9 @@ pub(super) struct LanguageServer<'a> {
     pub environment: ServerEnvironment<'a>,
     phase: ServerPhase,
     pub client: ClientSupport,
-    /// The initial and the current client settings.
-    pub options: [HintOptions; 2],
+    /// The settings from `initialize`, on which later ones are applied.
+    pub initial_options: HintOptions,
+    pub options: HintOptions,
     /// The pending `workspace/configuration` request.
     settings_request: Option<RequestId>,
     /// The watched paths outside the workspace.
@@ -137,7 +138,8 @@ impl<'a> LanguageServer<'a> {
             environment,
             phase: ServerPhase::Uninitialized,
             client: ClientSupport::default(),
-            options: [HintOptions::default(); 2],
+            initial_options: HintOptions::default(),
+            options: HintOptions::default(),
             settings_request: None,
             watched: BTreeSet::new(),
             pages: RuleDocFiles::default(),
@@ -174,16 +176,16 @@ impl<'a> LanguageServer<'a> {
         match message {
             Message::Request(request) => {
                 let id = request.id.clone();
-                let answer = if is_cancelled(&id) {
+                let result = if is_cancelled(&id) {
                     Err((ErrorCode::RequestCanceled, "request cancelled".to_owned()))
                 } else {
                     catch_unwind(AssertUnwindSafe(|| self.handle_request(request))).unwrap_or_else(
                         |_| Err((ErrorCode::InternalError, INTERNAL_ERROR.to_owned())),
                     )
                 };
-                self.outgoing.push(Message::Response(match answer {
+                self.outgoing.push(Message::Response(match result {
                     Ok(value) => Response::new_ok(id, value),
-                    Err((code, why)) => Response::new_err(id, code as i32, why),
+                    Err((code, reason)) => Response::new_err(id, code as i32, reason),
                 }));
                 LoopControl::Next
             }
@@ -207,8 +209,10 @@ impl<'a> LanguageServer<'a> {
             Message::Response(response) => {
                 if self.settings_request.as_ref() == Some(&response.id) {
                     self.settings_request = None;
-                    if let Some(Json::Array(all)) = response.result {
-                        all.iter().for_each(|settings| self.configure(settings));
+                    if let Some(Json::Array(sections)) = response.result {
+                        sections
+                            .iter()
+                            .for_each(|settings| self.configure(settings));
                     }
                 }
                 LoopControl::Next
@@ -217,16 +221,16 @@ impl<'a> LanguageServer<'a> {
     }
 
     fn handle_request(&mut self, request: Request) -> RequestResult {
-        if self.phase == ServerPhase::Running && request.method != ask::Shutdown::METHOD {
+        if self.phase == ServerPhase::Running && request.method != requests::Shutdown::METHOD {
             self.reload_if_stale();
             self.invalidate_earlier_days();
         }
         match (self.phase, request.method.as_str()) {
-            (ServerPhase::Uninitialized, ask::Initialize::METHOD) => {
+            (ServerPhase::Uninitialized, requests::Initialize::METHOD) => {
                 let raw = request.params["capabilities"].clone();
-                let answer = self.initialize(parse_params(request.params)?, &raw);
+                let result = self.initialize(parse_params(request.params)?, &raw);
                 self.phase = ServerPhase::Running;
-                to_response(answer)
+                to_response(result)
             }
             (ServerPhase::Uninitialized, _) => Err((
                 ErrorCode::ServerNotInitialized,
@@ -236,24 +240,24 @@ impl<'a> LanguageServer<'a> {
                 ErrorCode::InvalidRequest,
                 "the server is shutting down".to_owned(),
             )),
-            (ServerPhase::Running, ask::Initialize::METHOD) => Err((
+            (ServerPhase::Running, requests::Initialize::METHOD) => Err((
                 ErrorCode::InvalidRequest,
                 "the server is already initialized".to_owned(),
             )),
-            (ServerPhase::Running, ask::Shutdown::METHOD) => {
+            (ServerPhase::Running, requests::Shutdown::METHOD) => {
                 self.phase = ServerPhase::Stopping;
                 Ok(Json::Null)
             }
-            (ServerPhase::Running, ask::DocumentDiagnosticRequest::METHOD) => {
+            (ServerPhase::Running, requests::DocumentDiagnosticRequest::METHOD) => {
                 to_response(self.document_report(&parse_params(request.params)?))
             }
-            (ServerPhase::Running, ask::WorkspaceDiagnosticRequest::METHOD) => {
+            (ServerPhase::Running, requests::WorkspaceDiagnosticRequest::METHOD) => {
                 to_response(self.workspace_report(&parse_params(request.params)?))
             }
-            (ServerPhase::Running, ask::CodeActionRequest::METHOD) => {
+            (ServerPhase::Running, requests::CodeActionRequest::METHOD) => {
                 to_response(self.actions(&parse_params(request.params)?))
             }
-            (ServerPhase::Running, ask::ExecuteCommand::METHOD) => {
+            (ServerPhase::Running, requests::ExecuteCommand::METHOD) => {
                 let params: ExecuteCommandParams = parse_params(request.params)?;
                 let rule = params.arguments.first().and_then(Json::as_str);
                 match rule.filter(|_| params.command == features::SHOW_PAGE) {
@@ -268,11 +272,13 @@ impl<'a> LanguageServer<'a> {
 
     fn handle_position_request(&mut self, request: Request) -> RequestResult {
         match request.method.as_str() {
-            ask::HoverRequest::METHOD => {
+            requests::HoverRequest::METHOD => {
                 let params: HoverParams = parse_params(request.params)?;
-                let at = params.text_document_position_params;
+                let position = params.text_document_position_params;
                 let mut hover = self
-                    .at_position(&at, |view, byte, _| features::hover(view, byte))
+                    .at_position(&position, |analysis, byte, _| {
+                        features::hover(analysis, byte)
+                    })
                     .flatten();
                 if self.client.plain_hovers
                     && let Some(hover) = &mut hover
@@ -282,12 +288,12 @@ impl<'a> LanguageServer<'a> {
                 }
                 to_response(hover)
             }
-            ask::Completion::METHOD => {
+            requests::Completion::METHOD => {
                 let params: CompletionParams = parse_params(request.params)?;
-                let at = params.text_document_position;
+                let position = params.text_document_position;
                 let with_placeholders = self.client.snippets;
-                let mut items = self.at_position(&at, |view, byte, _| {
-                    features::completions(view, byte, with_placeholders)
+                let mut items = self.at_position(&position, |analysis, byte, _| {
+                    features::completions(analysis, byte, with_placeholders)
                 });
                 for item in items.iter_mut().flatten() {
                     if self.client.plain_documentation
@@ -298,44 +304,49 @@ impl<'a> LanguageServer<'a> {
                 }
                 to_response(items)
             }
-            ask::GotoDefinition::METHOD => {
+            requests::GotoDefinition::METHOD => {
                 let params: GotoDefinitionParams = parse_params(request.params)?;
-                let at = params.text_document_position_params;
-                to_response(self.at_position(&at, features::definitions))
+                let position = params.text_document_position_params;
+                to_response(self.at_position(&position, features::definitions))
             }
-            ask::References::METHOD => {
+            requests::References::METHOD => {
                 let params: ReferenceParams = parse_params(request.params)?;
                 let declared = params.context.include_declaration;
                 to_response(
-                    self.at_position(&params.text_document_position, |view, byte, names| {
-                        features::references(view, byte, declared, names)
+                    self.at_position(&params.text_document_position, |analysis, byte, uris| {
+                        features::references(analysis, byte, declared, uris)
                     }),
                 )
             }
-            ask::PrepareRenameRequest::METHOD => {
-                let at: TextDocumentPositionParams = parse_params(request.params)?;
-                let found = self.at_position(&at, |view, byte, _| features::renamable(view, byte));
-                to_response(found.flatten().map(|(range, placeholder)| {
+            requests::PrepareRenameRequest::METHOD => {
+                let position: TextDocumentPositionParams = parse_params(request.params)?;
+                let result = self.at_position(&position, |analysis, byte, _| {
+                    features::renamable(analysis, byte)
+                });
+                to_response(result.flatten().map(|(range, placeholder)| {
                     PrepareRenameResponse::RangeWithPlaceholder { range, placeholder }
                 }))
             }
-            ask::Rename::METHOD => {
+            requests::Rename::METHOD => {
                 let params: RenameParams = parse_params(request.params)?;
-                let edit = self.at_position(&params.text_document_position, |view, byte, names| {
-                    features::rename(view, byte, &params.new_name, names)
-                });
+                let edit = self
+                    .at_position(&params.text_document_position, |analysis, byte, uris| {
+                        features::rename(analysis, byte, &params.new_name, uris)
+                    });
                 to_response(
                     edit.transpose()
                         .map_err(|error| (ErrorCode::RequestFailed, error.to_string()))?,
                 )
             }
-            ask::DocumentHighlightRequest::METHOD => {
+            requests::DocumentHighlightRequest::METHOD => {
                 let params: DocumentHighlightParams = parse_params(request.params)?;
-                let at = params.text_document_position_params;
+                let position = params.text_document_position_params;
                 let highlight = |range| DocumentHighlight { range, kind: None };
-                let found = self.at_position(&at, |view, byte, _| features::highlights(view, byte));
-                let found = found.unwrap_or_default().into_iter();
-                to_response(found.map(highlight).collect::<Vec<_>>())
+                let result = self.at_position(&position, |analysis, byte, _| {
+                    features::highlights(analysis, byte)
+                });
+                let result = result.unwrap_or_default().into_iter();
+                to_response(result.map(highlight).collect::<Vec<_>>())
             }
             _ => self.handle_document_request(request),
         }
@@ -343,47 +354,45 @@ impl<'a> LanguageServer<'a> {
 
     fn handle_document_request(&mut self, request: Request) -> RequestResult {
         match request.method.as_str() {
-            ask::DocumentSymbolRequest::METHOD => {
+            requests::DocumentSymbolRequest::METHOD => {
                 let params: DocumentSymbolParams = parse_params(request.params)?;
                 to_response(self.view(&params.text_document.uri, false, features::symbols))
             }
-            ask::FoldingRangeRequest::METHOD => {
+            requests::FoldingRangeRequest::METHOD => {
                 let params: FoldingRangeParams = parse_params(request.params)?;
                 to_response(self.view(&params.text_document.uri, false, features::folds))
             }
-            ask::DocumentLinkRequest::METHOD => {
+            requests::DocumentLinkRequest::METHOD => {
                 let params: DocumentLinkParams = parse_params(request.params)?;
                 to_response(self.links(&params.text_document.uri))
             }
-            ask::DocumentLinkResolve::METHOD => {
+            requests::DocumentLinkResolve::METHOD => {
                 let mut link: DocumentLink = parse_params(request.params)?;
                 if let Some(rule) = link.data.as_ref().and_then(Json::as_str) {
                     link.target = self.pages.uri(rule);
                 }
                 to_response(link)
             }
-            ask::InlayHintRequest::METHOD => {
+            requests::InlayHintRequest::METHOD => {
                 let params: InlayHintParams = parse_params(request.params)?;
                 let uri = params.text_document.uri;
-                let [_, options] = self.options;
                 // Hints for Shoots need their profiles from other files.
                 let has_shoots = self.view(&uri, false, features::has_shoots) == Some(true);
-                to_response(self.view(&uri, has_shoots, |view| {
-                    features::hints(view, params.range, options)
+                to_response(self.view(&uri, has_shoots, |analysis| {
+                    features::hints(analysis, params.range, self.options)
                 }))
             }
-            ask::CodeLensRequest::METHOD => {
+            requests::CodeLensRequest::METHOD => {
                 let params: CodeLensParams = parse_params(request.params)?;
-                let [_, options] = self.options;
-                if !options.uses {
+                if !self.options.uses {
                     return to_response(Vec::<CodeLens>::new());
                 }
                 to_response(self.view(&params.text_document.uri, true, features::lenses))
             }
-            ask::SelectionRangeRequest::METHOD => {
+            requests::SelectionRangeRequest::METHOD => {
                 let params: SelectionRangeParams = parse_params(request.params)?;
-                to_response(self.view(&params.text_document.uri, false, |view| {
-                    features::selections(view, &params.positions)
+                to_response(self.view(&params.text_document.uri, false, |analysis| {
+                    features::selections(analysis, &params.positions)
                 }))
             }
             method => Err((
@@ -426,10 +435,8 @@ impl<'a> LanguageServer<'a> {
                     parse_params::<DidChangeWorkspaceFoldersParams>(notification.params)
                 {
                     let removed: Vec<PathBuf> = paths(&params.event.removed);
-                    let kept = self.folders.iter().filter(|folder| folder.searched);
-                    let kept = kept.map(|folder| folder.root.clone());
-                    let mut roots: Vec<PathBuf> =
-                        kept.filter(|root| !removed.contains(root)).collect();
+                    let mut roots = self.workspace_roots();
+                    roots.retain(|root| !removed.contains(root));
                     roots.extend(paths(&params.event.added));
                     self.set_folders(&roots);
                 }
@@ -437,8 +444,8 @@ impl<'a> LanguageServer<'a> {
             notifications::DidChangeWatchedFiles::METHOD => {
                 let params = parse_params::<DidChangeWatchedFilesParams>(notification.params);
                 let is_known = |params: DidChangeWatchedFilesParams| {
-                    let all = &params.changes;
-                    !all.is_empty() && all.iter().all(|change| self.is_known(change))
+                    let changes = &params.changes;
+                    !changes.is_empty() && changes.iter().all(|change| self.is_known(change))
                 };
                 self.stale |= !params.is_ok_and(is_known);
             }
@@ -456,16 +463,17 @@ impl<'a> LanguageServer<'a> {
         }
     }
 
-    pub(super) fn request<R: ask::Request>(&mut self, params: &impl Serialize) -> RequestId {
+    pub(super) fn request<R: requests::Request>(&mut self, params: &impl Serialize) -> RequestId {
         self.requests += 1;
         let id: RequestId = self.requests.into();
-        let params = serde_json::to_value(params).unwrap_or_default();
-        self.outgoing.push(Message::Request(Request {
-            id: id.clone(),
-            method: R::METHOD.to_owned(),
-            params,
-        }));
+        let request = Request::new(id.clone(), R::METHOD.to_owned(), params);
+        self.outgoing.push(Message::Request(request));
         id
+    }
+
+    pub(super) fn notify<N: notifications::Notification>(&mut self, params: N::Params) {
+        let notification = Notification::new(N::METHOD.to_owned(), params);
+        self.outgoing.push(Message::Notification(notification));
     }
 
     /// Requests the client's settings, if it supports that.
@@ -476,7 +484,7 @@ impl<'a> LanguageServer<'a> {
                 section: Some(features::SECTION.to_owned()),
             };
             let params = ConfigurationParams { items: vec![item] };
-            self.settings_request = Some(self.request::<ask::WorkspaceConfiguration>(&params));
+            self.settings_request = Some(self.request::<requests::WorkspaceConfiguration>(&params));
         }
     }
 
@@ -485,45 +493,32 @@ impl<'a> LanguageServer<'a> {
             typ,
             message: message.to_owned(),
         };
-        self.outgoing.push(Message::Notification(Notification::new(
-            notifications::LogMessage::METHOD.to_owned(),
-            params,
-        )));
+        self.notify::<notifications::LogMessage>(params);
     }
 
     pub(super) fn add_folder(&mut self, path: &Path, searched: bool) -> usize {
         let (folder, warnings) = LoadedFolder::read(path, searched, self.environment);
         // Do not repeat the same warnings on every reload.
-        if self
-            .warnings
-            .insert(path.to_owned(), warnings.clone())
-            .as_ref()
-            != Some(&warnings)
-            && !warnings.is_empty()
-        {
+        let previous = self.warnings.insert(path.to_owned(), warnings.clone());
+        if previous.as_ref() != Some(&warnings) && !warnings.is_empty() {
             self.log(MessageType::WARNING, warnings.trim_end());
         }
         self.folders.push(folder);
         self.folders.len() - 1
     }
 
-    /// Reloads the folders if anything changed on disk.
+    /// Reloads the folders if anything changed on disk, keeping the open buffers.
     pub(super) fn reload_if_stale(&mut self) {
         if std::mem::take(&mut self.stale) {
-            self.reload();
+            self.needs_refresh = true;
+            self.set_folders(&self.workspace_roots());
         }
     }
 
-    /// Reloads all folders, keeping the open buffers.
-    fn reload(&mut self) {
-        let roots: Vec<PathBuf> = self
-            .folders
-            .iter()
-            .filter(|folder| folder.searched)
-            .map(|folder| folder.root.clone())
-            .collect();
-        self.needs_refresh = true;
-        self.set_folders(&roots);
+    /// The roots of all folders except the ad hoc ones.
+    fn workspace_roots(&self) -> Vec<PathBuf> {
+        let folders = self.folders.iter().filter(|folder| folder.searched);
+        folders.map(|folder| folder.root.clone()).collect()
     }
 
     /// Replaces the set of workspace folders.
@@ -561,15 +556,15 @@ const NO_COMMAND: &str = "unknown command";
 pub(super) const INTERNAL_ERROR: &str =
     "internal error in cpcap; please report it with the file and the server's stderr output";
 
-pub(super) fn parse_params<T: DeserializeOwned>(params: Json) -> Result<T, (ErrorCode, String)> {
+fn parse_params<T: DeserializeOwned>(params: Json) -> Result<T, (ErrorCode, String)> {
     serde_json::from_value(params).map_err(|error| (ErrorCode::InvalidParams, error.to_string()))
 }
 
-fn to_response(answer: impl Serialize) -> RequestResult {
-    serde_json::to_value(answer).map_err(|error| (ErrorCode::InternalError, error.to_string()))
+fn to_response(result: impl Serialize) -> RequestResult {
+    serde_json::to_value(result).map_err(|error| (ErrorCode::InternalError, error.to_string()))
 }
 
-pub(super) fn paths(folders: &[lsp_types::WorkspaceFolder]) -> Vec<PathBuf> {
+fn paths(folders: &[lsp_types::WorkspaceFolder]) -> Vec<PathBuf> {
     folders
         .iter()
         .filter_map(|folder| uris::to_path(&folder.uri))

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use lsp_types::notification::{self as notifications, Notification as _};
-use lsp_types::request as ask;
+use lsp_types::request as requests;
 use lsp_types::{
     DidChangeWatchedFilesRegistrationOptions, FileChangeType, FileEvent, FileSystemWatcher,
     GlobPattern, InitializeParams, MessageType, OneOf, Registration, RegistrationParams,
@@ -15,7 +15,6 @@ use serde_json::{Value as Json, json};
 use super::server::{LanguageServer, OpenDocument};
 use crate::analysis::garden::may_contain_garden;
 use crate::cli::lsp::capabilities::ClientSupport;
-use crate::cli::lsp::folder::LoadedFolder;
 use crate::cli::lsp::{config, uris};
 
 /// The files to watch.
@@ -29,7 +28,7 @@ impl LanguageServer<'_> {
         self.client = ClientSupport::new(&params.capabilities, raw);
         if let Some(settings) = &params.initialization_options {
             self.configure(settings);
-            self.options[0] = self.options[1];
+            self.initial_options = self.options;
         }
         #[allow(deprecated, reason = "older clients know no folders")]
         let roots: Vec<Uri> = match (params.workspace_folders, params.root_uri) {
@@ -52,13 +51,11 @@ impl LanguageServer<'_> {
 
     /// Applies client settings on top of the initialisation options.
     pub(super) fn configure(&mut self, settings: &Json) {
-        let before = self.options[1];
-        let (now, wrong) = self.options[0].with(settings);
-        self.options[1] = now;
-        for what in wrong {
-            self.log(MessageType::WARNING, &what);
+        let (options, warnings) = self.initial_options.with(settings);
+        for warning in warnings {
+            self.log(MessageType::WARNING, &warning);
         }
-        if now != before {
+        if std::mem::replace(&mut self.options, options) != options {
             self.refresh_hints();
         }
     }
@@ -66,10 +63,10 @@ impl LanguageServer<'_> {
     /// Asks the client to refresh inlay hints and code lenses.
     pub(super) fn refresh_hints(&mut self) {
         if self.client.refreshes_hints {
-            self.request::<ask::InlayHintRefreshRequest>(&Json::Null);
+            self.request::<requests::InlayHintRefreshRequest>(&Json::Null);
         }
         if self.client.refreshes_lenses {
-            self.request::<ask::CodeLensRefresh>(&Json::Null);
+            self.request::<requests::CodeLensRefresh>(&Json::Null);
         }
     }
 
@@ -81,13 +78,13 @@ impl LanguageServer<'_> {
         if change.typ != FileChangeType::CHANGED || config::is_config(&path) {
             return false;
         }
-        let mut known = false;
-        for (at, folder) in self.folders.iter().enumerate() {
+        let mut is_loaded = false;
+        for (index, folder) in self.folders.iter().enumerate() {
             let Some(file) = folder.find_file(&path) else {
                 continue;
             };
             // An open buffer takes precedence over the file.
-            let is_open = |document: &OpenDocument| document.copies.contains(&(at, file));
+            let is_open = |document: &OpenDocument| document.copies.contains(&(index, file));
             let is_open = self.open.values().any(is_open);
             if folder.has_embedded_manifests()
                 || may_contain_garden(folder.sources.get(file).text())
@@ -96,9 +93,9 @@ impl LanguageServer<'_> {
             {
                 return false;
             }
-            known = true;
+            is_loaded = true;
         }
-        known
+        is_loaded
     }
 
     /// Registers the file watchers.
@@ -117,9 +114,8 @@ impl LanguageServer<'_> {
             return;
         }
         let folders = self.folders.iter();
-        let context_inputs: BTreeSet<PathBuf> =
-            folders.flat_map(LoadedFolder::external_paths).collect();
-        if context_inputs == self.watched {
+        let paths: BTreeSet<PathBuf> = folders.flat_map(|folder| folder.with.clone()).collect();
+        if paths == self.watched {
             return;
         }
         if !self.watched.is_empty() {
@@ -127,7 +123,7 @@ impl LanguageServer<'_> {
                 id: EXTERNAL_WATCHER_ID.to_owned(),
                 method: notifications::DidChangeWatchedFiles::METHOD.to_owned(),
             };
-            self.request::<ask::UnregisterCapability>(&UnregistrationParams {
+            self.request::<requests::UnregisterCapability>(&UnregistrationParams {
                 unregisterations: vec![unregistration],
             });
         }
@@ -141,8 +137,8 @@ impl LanguageServer<'_> {
             let pattern = pattern.to_owned();
             Some(GlobPattern::Relative(RelativePattern { base_uri, pattern }))
         };
-        let patterns: Vec<GlobPattern> = context_inputs.iter().filter_map(pattern).collect();
-        self.watched = context_inputs;
+        let patterns: Vec<GlobPattern> = paths.iter().filter_map(pattern).collect();
+        self.watched = paths;
         if !patterns.is_empty() {
             self.register_files(EXTERNAL_WATCHER_ID, patterns);
         }
@@ -175,7 +171,7 @@ impl LanguageServer<'_> {
             method: method.to_owned(),
             register_options,
         };
-        self.request::<ask::RegisterCapability>(&RegistrationParams {
+        self.request::<requests::RegisterCapability>(&RegistrationParams {
             registrations: vec![registration],
         });
     }

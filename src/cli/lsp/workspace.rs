@@ -19,60 +19,61 @@ impl LanguageServer<'_> {
         &mut self,
         params: &WorkspaceDiagnosticParams,
     ) -> WorkspaceDiagnosticReport {
-        let known = params.previous_result_ids.iter();
-        let mut known: BTreeMap<&str, &str> = known
+        let previous_ids = params.previous_result_ids.iter();
+        let mut previous_ids: BTreeMap<&str, &str> = previous_ids
             .map(|previous| (previous.uri.as_str(), previous.value.as_str()))
             .collect();
         let mut items = Vec::new();
-        for (uri, version, found) in self.all_diagnostics() {
-            let before = known.remove(uri.as_str());
-            if before.is_none() && found.is_empty() {
+        for (uri, version, diagnostics) in self.all_diagnostics() {
+            let before = previous_ids.remove(uri.as_str());
+            if before.is_none() && diagnostics.is_empty() {
                 continue;
             }
-            let id = result_id_for(&found);
+            let id = result_id_for(&diagnostics);
             items.push(if before == Some(&id) {
                 unchanged(uri, version, id)
             } else {
-                full(uri, version, found, id)
+                full(uri, version, diagnostics, id)
             });
         }
         // Clear the diagnostics of deleted files.
-        let nothing = result_id_for(&[]);
-        known.retain(|_, id| *id != nothing);
-        for uri in known.into_keys().filter_map(|uri| uri.parse().ok()) {
-            items.push(full(uri, None, Vec::new(), nothing.clone()));
+        let empty_id = result_id_for(&[]);
+        previous_ids.retain(|_, id| *id != empty_id);
+        for uri in previous_ids.into_keys().filter_map(|uri| uri.parse().ok()) {
+            items.push(full(uri, None, Vec::new(), empty_id.clone()));
         }
         WorkspaceDiagnosticReport { items }
     }
 
     /// The diagnostics of every file, using the buffers of open documents.
     fn all_diagnostics(&mut self) -> Vec<(Uri, Option<i64>, Vec<Diagnostic>)> {
-        let mut all: BTreeMap<String, (Uri, Option<i64>, Vec<Diagnostic>)> = BTreeMap::new();
+        let mut reports: BTreeMap<String, (Uri, Option<i64>, Vec<Diagnostic>)> = BTreeMap::new();
         for folder in 0..self.folders.len() {
             self.outcome(folder);
             if !self.folders[folder].searched {
                 continue;
             }
             let folders = &self.folders;
-            let Some(known) = self.known.get_mut(&folder) else {
+            let Some(cached) = self.known.get_mut(&folder) else {
                 continue;
             };
-            let lint_folder = || folders[folder].lint_all_files(known.at);
-            let whole = known.whole.get_or_insert_with(lint_folder);
+            let lint_folder = || folders[folder].lint_all_files(cached.at);
+            let whole = cached.whole.get_or_insert_with(lint_folder);
             let mut by_file: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
             for finding in &whole.findings {
-                let found = by_file.entry(finding.place.file).or_default();
-                found.push(finding.clone());
+                let items = by_file.entry(finding.place.file).or_default();
+                items.push(finding.clone());
             }
-            let (here, texts) = (&self.folders[folder], self.texts(folder));
+            let (loaded, uris) = (&self.folders[folder], self.texts(folder));
             let encoding = self.client.encoding;
-            for file in here.files() {
-                let Some(uri) = texts.uri(file) else {
+            for file in loaded.files() {
+                let Some(uri) = uris.uri(file) else {
                     continue;
                 };
                 let findings = by_file.remove(&file).unwrap_or_default();
-                let found = features::diagnostics(&findings, file, &here.sources, &texts, encoding);
-                all.insert(uri.as_str().to_owned(), (uri, None, found));
+                let items =
+                    features::diagnostics(&findings, file, &loaded.sources, &uris, encoding);
+                reports.insert(uri.as_str().to_owned(), (uri, None, items));
             }
         }
         let open_report = |open: &OpenDocument| {
@@ -80,9 +81,9 @@ impl LanguageServer<'_> {
             (open.uri.clone(), version, self.diagnostics(open))
         };
         for (name, open) in &self.open {
-            all.insert(name.clone(), open_report(open));
+            reports.insert(name.clone(), open_report(open));
         }
-        all.into_values().collect()
+        reports.into_values().collect()
     }
 }
 
@@ -115,9 +116,9 @@ fn unchanged(
 }
 
 /// A result ID derived from the content, so that equal diagnostics have equal IDs.
-fn result_id_for(found: &[Diagnostic]) -> String {
+fn result_id_for(diagnostics: &[Diagnostic]) -> String {
     let mut hasher = DefaultHasher::new();
-    let text = serde_json::to_string(found).unwrap_or_default();
+    let text = serde_json::to_string(diagnostics).unwrap_or_default();
     text.hash(&mut hasher);
     format!("{:x}", hasher.finish())
 }

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use lsp_types::{CodeAction, CodeActionKind, Command, Diagnostic, Range, TextEdit};
 use serde_json::json;
 
-use super::workspace_edit::{DocumentUris, build_workspace_edit};
+use super::positions::touches;
+use super::workspace_edit::{DocumentUris, build_workspace_edit, to_text_edits};
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile};
 use crate::analysis::messages;
@@ -57,49 +58,45 @@ pub const FIX_ALL: CodeActionKind = CodeActionKind::new("source.fixAll.cpcap");
 pub fn actions(
     request: &ActionRequest<'_>,
     findings: &[(&Finding, Diagnostic)],
-    view: &DocumentAnalysis<'_>,
-    ask: &FileRewrites<'_>,
+    analysis: &DocumentAnalysis<'_>,
+    rewriters: &FileRewrites<'_>,
 ) -> Vec<CodeAction> {
-    let (file, positions) = (view.file, view.positions);
-    let whole = |edits| build_workspace_edit(request.names, vec![(file.file, edits)]);
+    let (file, positions) = (analysis.file, analysis.positions);
+    let build_edit = |edits| build_workspace_edit(request.names, vec![(file.file, edits)]);
     let span = positions.span(request.range);
     let is_here = |(finding, diagnostic): &&(&Finding, Diagnostic)| {
         let own = finding.place.span;
         own.start <= span.end && span.start <= own.end && request.is_about(diagnostic)
     };
-    let here: Vec<&(&Finding, Diagnostic)> = match request.wants(&CodeActionKind::QUICKFIX) {
+    let selected: Vec<&(&Finding, Diagnostic)> = match request.wants(&CodeActionKind::QUICKFIX) {
         true => findings.iter().filter(is_here).take(MAX_FINDINGS).collect(),
         false => Vec::new(),
     };
-    let mut all = Vec::new();
-    for ((finding, diagnostic), comment) in here.iter().zip(suppression_edits(&here, file)) {
+    let mut actions = Vec::new();
+    for ((finding, diagnostic), comment) in selected.iter().zip(suppression_edits(&selected, file))
+    {
+        let quick_fix = |title: String, edits: &[Edit], is_preferred: bool| CodeAction {
+            title,
+            kind: Some(CodeActionKind::QUICKFIX),
+            diagnostics: Some(vec![diagnostic.clone()]),
+            edit: Some(build_edit(to_text_edits(edits, positions))),
+            is_preferred: Some(is_preferred),
+            ..CodeAction::default()
+        };
         if let Some(fix) = &finding.fix {
-            all.push(CodeAction {
-                title: if fix.safe {
-                    escape_line(&fix.title).into_owned()
-                } else {
-                    format!("{} (unsafe: review the result)", escape_line(&fix.title))
-                },
-                kind: Some(CodeActionKind::QUICKFIX),
-                diagnostics: Some(vec![diagnostic.clone()]),
-                edit: Some(whole(edits(&fix.edits, positions))),
-                is_preferred: Some(fix.safe),
-                ..CodeAction::default()
-            });
+            let title = match escape_line(&fix.title) {
+                title if fix.safe => title.into_owned(),
+                title => format!("{title} (unsafe: review the result)"),
+            };
+            actions.push(quick_fix(title, &fix.edits, fix.safe));
         }
         if let Some(comment) = comment {
-            all.push(CodeAction {
-                title: format!("suppress {} for this line", finding.rule),
-                kind: Some(CodeActionKind::QUICKFIX),
-                diagnostics: Some(vec![diagnostic.clone()]),
-                edit: Some(whole(edits(&[comment], positions))),
-                is_preferred: Some(false),
-                ..CodeAction::default()
-            });
+            let title = format!("suppress {} for this line", finding.rule);
+            actions.push(quick_fix(title, &[comment], false));
         }
     }
-    let mut all = merge_duplicates(all);
-    all.extend(documentation_actions(request, &here));
+    let mut actions = merge_duplicates(actions);
+    actions.extend(documentation_actions(request, &selected));
     let has_safe = findings
         .iter()
         .any(|(finding, _)| finding.fix.as_ref().is_some_and(|fix| fix.safe));
@@ -107,52 +104,53 @@ pub fn actions(
     if has_safe
         && (request.by_person || request.only.is_some())
         && request.wants(&FIX_ALL)
-        && let Some(text) = (ask.fixed)()
+        && let Some(text) = (rewriters.fixed)()
     {
-        all.push(CodeAction {
+        actions.push(CodeAction {
             title: "apply all safe cpcap fixes".to_owned(),
             kind: Some(FIX_ALL),
-            edit: Some(whole(minimal_edit(positions, &text))),
+            edit: Some(build_edit(minimal_edit(positions, &text))),
             ..CodeAction::default()
         });
     }
     if request.by_person && request.wants(&CodeActionKind::REFACTOR_REWRITE) {
-        let rewrites = expirations(view, span);
-        let migration = migration(view, span).and_then(|title| Some((title, (ask.migrated)()?)));
-        all.extend(
+        let rewrites = expirations(analysis, span);
+        let migration =
+            migration(analysis, span).and_then(|title| Some((title, (rewriters.migrated)()?)));
+        actions.extend(
             rewrites
                 .into_iter()
                 .chain(migration)
                 .map(|(title, text)| CodeAction {
                     title: escape_line(&title).into_owned(),
                     kind: Some(CodeActionKind::REFACTOR_REWRITE),
-                    edit: Some(whole(minimal_edit(positions, &text))),
+                    edit: Some(build_edit(minimal_edit(positions, &text))),
                     ..CodeAction::default()
                 }),
         );
     }
-    all
+    actions
 }
 
 /// Merges identical actions, which occur when a parent and its children share a finding.
-fn merge_duplicates(all: Vec<CodeAction>) -> Vec<CodeAction> {
-    let mut found: Vec<CodeAction> = Vec::new();
-    for action in all {
-        let same =
+fn merge_duplicates(actions: Vec<CodeAction>) -> Vec<CodeAction> {
+    let mut merged: Vec<CodeAction> = Vec::new();
+    for action in actions {
+        let is_same =
             |other: &&mut CodeAction| other.title == action.title && other.edit == action.edit;
-        match found.iter_mut().find(same) {
-            Some(known) => {
-                let diagnostics = known.diagnostics.get_or_insert_default();
+        match merged.iter_mut().find(is_same) {
+            Some(existing) => {
+                let diagnostics = existing.diagnostics.get_or_insert_default();
                 for diagnostic in action.diagnostics.unwrap_or_default() {
                     if !diagnostics.contains(&diagnostic) {
                         diagnostics.push(diagnostic);
                     }
                 }
             }
-            None => found.push(action),
+            None => merged.push(action),
         }
     }
-    found
+    merged
 }
 
 /// One action per rule that opens its documentation.
@@ -165,8 +163,8 @@ fn documentation_actions(
     }
     let mut by_rule: BTreeMap<&str, Vec<Diagnostic>> = BTreeMap::new();
     for (finding, diagnostic) in findings {
-        let known = by_rule.entry(finding.rule).or_default();
-        known.push(diagnostic.clone());
+        let listed = by_rule.entry(finding.rule).or_default();
+        listed.push(diagnostic.clone());
     }
     let action = |(rule, diagnostics): (&str, Vec<Diagnostic>)| {
         let title = format!("show documentation for {rule}");
@@ -188,14 +186,14 @@ fn documentation_actions(
 
 /// Offers the first step of `cpcap retire` for a version without an expiration date. Returns titles
 /// and new file contents.
-fn expirations(view: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, String)> {
-    let now = view.settings.now;
+fn expirations(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, String)> {
+    let now = analysis.settings.now;
     let date = next_midnight(Time::from_unix(
         now.unix().saturating_add(DEFAULT_NOTICE_SECONDS),
     ));
-    let texts = (view.sources, view.files);
-    let mut found = Vec::new();
-    for item in &view.items {
+    let texts = (analysis.sources, analysis.files);
+    let mut rewrites = Vec::new();
+    for item in &analysis.items {
         let ObjectSpec::CloudProfile(profile) = &item.body else {
             continue;
         };
@@ -210,32 +208,31 @@ fn expirations(view: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, String)>
                 .iter()
                 .map(move |version| (key, &version.expirable))
         });
-        for ((what, image), version) in kubernetes.chain(images) {
+        for ((kind, image), version) in kubernetes.chain(images) {
             let own = version.node.map(|node| item.document.tree.span(node));
-            let is_here = |own: &Span| own.start <= span.start && span.start <= own.end;
             let key = EntryKey {
-                what,
+                what: kind,
                 image,
                 name: *version.version,
             };
-            if own.filter(is_here).is_some()
-                && let Some(text) = with_expiration_date(item, key, date, texts, view.settings)
+            if own.is_some_and(|own| touches(own, span.start))
+                && let Some(text) = with_expiration_date(item, key, date, texts, analysis.settings)
             {
                 let title = format!(
                     "deprecate {} and set it to expire on {}",
                     uses::entry_title(key),
                     date.date()
                 );
-                found.push((title, text));
+                rewrites.push((title, text));
             }
         }
     }
-    found
+    rewrites
 }
 
 /// The title of the migration action, if the cursor is in a legacy profile.
-fn migration(view: &DocumentAnalysis<'_>, span: Span) -> Option<String> {
-    let profiles = view
+fn migration(analysis: &DocumentAnalysis<'_>, span: Span) -> Option<String> {
+    let profiles = analysis
         .items
         .iter()
         .filter(|item| item.body.profile().is_some());
@@ -248,15 +245,13 @@ fn migration(view: &DocumentAnalysis<'_>, span: Span) -> Option<String> {
         }
         ObjectSpec::Shoot(_) => false,
     };
-    let is_here = |item: &&&DecodedObject<'_>| {
-        let own = item.document.tree.span(item.object.node);
-        own.start <= span.start && span.start <= own.end
-    };
-    let here = profiles.clone().filter(is_legacy).find(is_here)?;
+    let is_here =
+        |item: &&&DecodedObject<'_>| touches(item.document.tree.span(item.object.node), span.start);
+    let selected = profiles.clone().filter(is_legacy).find(is_here)?;
     Some(match profiles.count() {
         1 => format!(
             "migrate {} to capabilities",
-            messages::describe_object(here)
+            messages::describe_object(selected)
         ),
         _ => "migrate all profiles in this file to capabilities".to_owned(),
     })
@@ -283,11 +278,6 @@ impl ActionRequest<'_> {
         };
         shown.peek().is_none() || shown.any(is_same)
     }
-}
-
-fn edits(edits: &[Edit], positions: PositionConverter<'_>) -> Vec<TextEdit> {
-    let one = |edit: &Edit| TextEdit::new(positions.range(edit.span), edit.text.clone());
-    edits.iter().map(one).collect()
 }
 
 /// A single edit that replaces everything between the common prefix and suffix.
@@ -321,9 +311,9 @@ fn suppression_edits(
     file: &ParsedFile<'_>,
 ) -> Vec<Option<Edit>> {
     let comment = |(finding, _): &&(&Finding, Diagnostic)| comment(finding, file);
-    let all: Vec<Option<Edit>> = findings.iter().map(comment).collect();
+    let edits: Vec<Option<Edit>> = findings.iter().map(comment).collect();
     // Only a comment's position affects parsing, so verify each position once.
-    let places: BTreeMap<Span, &Edit> = all
+    let places: BTreeMap<Span, &Edit> = edits
         .iter()
         .flatten()
         .map(|comment| (comment.span, comment))
@@ -331,17 +321,16 @@ fn suppression_edits(
     let places: Vec<&Edit> = places.into_values().collect();
     let kept = safe_positions(&places, file);
     let is_kept = |edit: &Edit| kept.contains(&edit.span);
-    all.into_iter().map(|edit| edit.filter(is_kept)).collect()
+    edits.into_iter().map(|edit| edit.filter(is_kept)).collect()
 }
 
 fn comment(finding: &Finding, file: &ParsedFile<'_>) -> Option<Edit> {
-    let (source, at) = (file.source, finding.place.span.start);
-    let is_around = |span: Span| span.start <= at && at <= span.end;
+    let (source, offset) = (file.source, finding.place.span.start);
     let mut documents = file.documents.iter();
-    if documents.any(|document| document.json && is_around(document.span)) {
+    if documents.any(|document| document.json && touches(document.span, offset)) {
         return None;
     }
-    let line = source.line_span(source.line_index(at));
+    let line = source.line_span(source.line_index(offset));
     let text = source.slice(line);
     let indent = text.len() - text.trim_start_matches(' ').len();
     let end = newline(source.text());
@@ -364,9 +353,9 @@ fn safe_positions(lines: &[&Edit], file: &ParsedFile<'_>) -> BTreeSet<Span> {
     if first.is_empty() {
         return BTreeSet::new();
     }
-    let mut all = safe_positions(first, file);
-    all.extend(safe_positions(rest, file));
-    all
+    let mut spans = safe_positions(first, file);
+    spans.extend(safe_positions(rest, file));
+    spans
 }
 
 fn reads_as_before(lines: &[&Edit], file: &ParsedFile<'_>) -> bool {

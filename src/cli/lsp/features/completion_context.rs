@@ -79,8 +79,8 @@ fn word_suffix<'t>(
         .strip_suffix(prefix)
         .and_then(|before| before.chars().next_back())
         .filter(|last| matches!(last, '"' | '\''));
-    let is_end = |(at, c): &(usize, char)| {
-        let next = rest[at + c.len_utf8()..].chars().next();
+    let is_end = |(index, c): &(usize, char)| {
+        let next = rest[index + c.len_utf8()..].chars().next();
         match c {
             '"' | '\'' => true,
             _ if quote.is_some() => false,
@@ -90,7 +90,7 @@ fn word_suffix<'t>(
         }
     };
     let end = rest.char_indices().find(is_end);
-    let end = end.map_or(rest.len(), |(at, _)| at);
+    let end = end.map_or(rest.len(), |(index, _)| index);
     let mut after = &rest[end..];
     if let Some(quote) = quote {
         after = after.strip_prefix(quote).unwrap_or(after);
@@ -122,14 +122,14 @@ pub(super) fn flow_context<'t>(
 ) -> Option<(CursorLine<'t>, CompletionContext<'t>)> {
     let tree = &item.document.tree;
     let levels = enclosing_nodes(item, byte);
-    let at = levels.iter().rposition(|level| {
+    let depth = levels.iter().rposition(|level| {
         let span = tree.span(level.node);
         let text = file.text.get(span.range()).unwrap_or_default();
         span.start < byte && byte < span.end && text.starts_with(['{', '['])
     })?;
-    let level = levels[at];
+    let level = levels[depth];
     // Brackets inside a scalar do not open a nested collection.
-    let is_innermost = levels[at + 1..]
+    let is_innermost = levels[depth + 1..]
         .iter()
         .all(|inner| matches!(tree.node(inner.node).kind, NodeKind::Scalar { .. }));
     let open = tree.span(level.node).start as usize;
@@ -161,28 +161,29 @@ pub(super) fn flow_context<'t>(
         let keys = others.map(|entry| tree.key(entry.key)).collect();
         return Some((
             line,
-            CompletionContext::new(level.shape, keys, levels[..=at].to_vec()),
+            CompletionContext::new(level.shape, keys, levels[..=depth].to_vec()),
         ));
     }
-    let around = levels.get(..at)?.to_vec();
+    let around = levels.get(..depth)?.to_vec();
     let is_texts = matches!(level.shape, Some(Shape::List(Shape::String)));
     let shape = around.last().and_then(|around| around.shape);
-    let mut place = CompletionContext::new(shape.filter(|_| is_texts), BTreeSet::new(), around);
+    let mut context = CompletionContext::new(shape.filter(|_| is_texts), BTreeSet::new(), around);
     if is_texts {
-        place.list = level.key.map(|key| tree.key(key));
-        place.others = list_strings(tree, level, |span| !is_here(span));
+        context.list = level.key.map(|key| tree.key(key));
+        context.others = list_strings(tree, level, |span| !is_here(span));
     }
-    Some((line, place))
+    Some((line, context))
 }
 
 /// The strings in a list whose location satisfies `wanted`.
 fn list_strings<'t>(
     tree: &'t Tree<'_>,
     list: EnclosingNode,
-    wanted: impl Fn(Span) -> bool,
+    is_wanted: impl Fn(Span) -> bool,
 ) -> Vec<&'t str> {
-    let all = tree.items(list.node).iter();
-    all.filter(|node| wanted(tree.span(**node)))
+    let items = tree.items(list.node).iter();
+    items
+        .filter(|node| is_wanted(tree.span(**node)))
         .filter_map(|node| match tree.value(*node) {
             NodeValue::String(text) => Some(text),
             _ => None,
@@ -193,7 +194,7 @@ fn list_strings<'t>(
 /// The offset and text of the item after the last top-level comma. `None` inside nested brackets.
 fn last_flow_item(text: &str) -> Option<(usize, &str)> {
     let (mut start, mut depth, mut quote, mut last) = (0, 0_usize, None, ' ');
-    for (at, c) in text.char_indices() {
+    for (index, c) in text.char_indices() {
         match (quote, c) {
             (Some(open), c) if open == c => quote = None,
             (Some(_), _) => {}
@@ -201,7 +202,7 @@ fn last_flow_item(text: &str) -> Option<(usize, &str)> {
             (None, '"' | '\'') if !last.is_alphanumeric() => quote = Some(c),
             (None, '{' | '[') => depth += 1,
             (None, '}' | ']') => depth = depth.checked_sub(1)?,
-            (None, ',') if depth == 0 => start = at + 1,
+            (None, ',') if depth == 0 => start = index + 1,
             _ => {}
         }
         last = c;
@@ -211,12 +212,15 @@ fn last_flow_item(text: &str) -> Option<(usize, &str)> {
 
 /// Splits a flow entry into key and value.
 fn split_entry(text: &str) -> Option<(&str, &str)> {
-    let is_colon = |at: &usize| {
-        let (key, rest) = (text[..*at].trim_end(), &text[at + 1..]);
+    let is_colon = |index: &usize| {
+        let (key, rest) = (text[..*index].trim_end(), &text[index + 1..]);
         rest.starts_with([' ', '\n', '\r']) || key.ends_with(['"', '\''])
     };
-    let at = text.match_indices(':').map(|(at, _)| at).find(is_colon)?;
-    Some((&text[..at], &text[at + 1..]))
+    let index = text
+        .match_indices(':')
+        .map(|(index, _)| index)
+        .find(is_colon)?;
+    Some((&text[..index], &text[index + 1..]))
 }
 
 /// Infers the completion context of a block-style line from the preceding lines.
@@ -225,37 +229,30 @@ pub(super) fn block_context<'t>(
     file: &ParsedFile<'_>,
     line: &CursorLine<'_>,
 ) -> Option<CompletionContext<'t>> {
-    let before = file.text.get(..line.start as usize)?;
-    // Skip comments and blank lines.
-    let last = before
-        .lines()
-        .rev()
-        .map(|line| (line, line.trim()))
-        .find(|(_, text)| !text.is_empty() && !text.starts_with('#'))?
-        .0;
-    let end = last.as_ptr() as usize - before.as_ptr() as usize + last.trim_end().len();
-    let at = Span::at(end.checked_sub(1)?).start;
+    let before = trim_trailing_comments(file.text.get(..line.start as usize)?);
+    let offset = Span::at(before.len().checked_sub(1)?).start;
     let tree = &item.document.tree;
     // Each document has its own tree.
-    if file.document_at(at)?.index != item.document.index {
+    if file.document_at(offset)?.index != item.document.index {
         return None;
     }
-    let levels = enclosing_nodes(item, at);
-    if let Some(place) = in_list(tree, &levels, file, line) {
-        return Some(place);
+    let levels = enclosing_nodes(item, offset);
+    if let Some(context) = in_list(tree, &levels, file, line) {
+        return Some(context);
     }
     let column = |level: &EnclosingNode| first_column(tree, *level, file);
-    let found = levels
+    if let Some(index) = levels
         .iter()
-        .rposition(|level| column(level) == Some(line.column));
-    if let Some(index) = found {
+        .rposition(|level| column(level) == Some(line.column))
+    {
         let level = levels[index];
         let keys = if line.is_element {
             BTreeSet::new()
         } else {
             // Exclude the key on this line, since it is being edited.
-            let is_here =
-                |at: u32| file.source.line_span(file.source.line_index(at)).start == line.start;
+            let is_here = |offset: u32| {
+                file.source.line_span(file.source.line_index(offset)).start == line.start
+            };
             tree.entries(level.node)
                 .filter(|entry| !is_here(tree.span(entry.key).start))
                 .map(|entry| tree.key(entry.key))
@@ -281,6 +278,18 @@ pub(super) fn block_context<'t>(
     is_below.then(|| CompletionContext::new(shape, BTreeSet::new(), levels.clone()))
 }
 
+/// Removes the comment lines and whitespace at the end of `text`.
+fn trim_trailing_comments(mut text: &str) -> &str {
+    loop {
+        text = text.trim_end();
+        let start = text.rfind('\n').map_or(0, |index| index + 1);
+        if !text[start..].trim_start().starts_with('#') {
+            return text;
+        }
+        text = &text[..start];
+    }
+}
+
 /// The completion context of an item in a list of strings.
 fn in_list<'t>(
     tree: &'t Tree<'_>,
@@ -291,19 +300,19 @@ fn in_list<'t>(
     if !line.is_element || line.key.is_some() {
         return None;
     }
-    let at = levels.iter().rposition(|level| {
+    let depth = levels.iter().rposition(|level| {
         let is_texts =
             matches!(level.shape, Some(Shape::List(element)) if matches!(element, Shape::String));
         let key = level.key.map(|key| column_of(tree.span(key).start, file));
         is_texts && key.is_some_and(|column| column <= line.dash)
     })?;
-    let around = levels.get(..at)?.to_vec();
-    let mut place = CompletionContext::new(around.last()?.shape, BTreeSet::new(), around);
-    place.list = levels[at].key.map(|key| tree.key(key));
-    let here = file.source.line_index(line.start);
-    let is_elsewhere = |span: Span| file.source.line_index(span.start) != here;
-    place.others = list_strings(tree, levels[at], is_elsewhere);
-    Some(place)
+    let around = levels.get(..depth)?.to_vec();
+    let mut context = CompletionContext::new(around.last()?.shape, BTreeSet::new(), around);
+    context.list = levels[depth].key.map(|key| tree.key(key));
+    let current_line = file.source.line_index(line.start);
+    let is_elsewhere = |span: Span| file.source.line_index(span.start) != current_line;
+    context.others = list_strings(tree, levels[depth], is_elsewhere);
+    Some(context)
 }
 
 fn column_of(byte: u32, file: &ParsedFile<'_>) -> usize {
@@ -312,6 +321,14 @@ fn column_of(byte: u32, file: &ParsedFile<'_>) -> usize {
 }
 
 impl<'t> CompletionContext<'t> {
+    /// The names of the enclosing fields, outermost first.
+    pub(crate) fn field_path(&self) -> Vec<&'static str> {
+        self.around
+            .iter()
+            .filter_map(EnclosingNode::field_name)
+            .collect()
+    }
+
     fn new(shape: Option<Shape>, keys: BTreeSet<&'t str>, around: Vec<EnclosingNode>) -> Self {
         let owner = match shape {
             Some(Shape::Object(owner)) => Some(owner),

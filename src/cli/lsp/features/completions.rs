@@ -19,20 +19,20 @@ use crate::output::schemas;
 /// The completions at an offset. Set `with_placeholders` if the client supports snippets.
 #[must_use]
 pub fn completions(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     byte: u32,
     with_placeholders: bool,
 ) -> Vec<CompletionItem> {
-    let (file, positions) = (view.file, view.positions);
+    let (file, positions) = (analysis.file, analysis.positions);
     let Some(line) = parse_line(file, byte) else {
         return Vec::new();
     };
     let context_in = |item| {
         let block = || Some((line, block_context(item, file, &line)?));
-        let (line, place) = flow_context(item, file, byte).or_else(block)?;
-        Some((item, line, place))
+        let (line, context) = flow_context(item, file, byte).or_else(block)?;
+        Some((item, line, context))
     };
-    let Some((item, line, place)) = view.items.iter().copied().find_map(context_in) else {
+    let Some((item, line, context)) = analysis.items.iter().copied().find_map(context_in) else {
         return Vec::new();
     };
     // Completing in the middle of a word replaces the whole word.
@@ -60,48 +60,48 @@ pub fn completions(
         true => with_colon(written(field.name)),
         false => opening(field, line.column),
     };
-    match line.key.or(place.list) {
+    match line.key.or(context.list) {
         Some(key) => {
-            let known = place
+            let schema = context
                 .owner
                 .and_then(|owner| Some((owner, owner.field(key)?)));
-            let mut found = Vec::new();
+            let mut items = Vec::new();
             let mut add = |value: &str, detail: Option<String>| {
-                if place.others.contains(&value) {
+                if context.others.contains(&value) {
                     return;
                 }
-                found.push(CompletionItem {
+                items.push(CompletionItem {
                     kind: Some(CompletionItemKind::VALUE),
                     detail: detail.map(|text| clean(&text).into_owned()),
-                    sort_text: Some(format!("{:05}", found.len())),
+                    sort_text: Some(format!("{:05}", items.len())),
                     ..complete(&clean(value), written(value))
                 });
             };
-            if let Some((owner, field)) = known {
+            if let Some((owner, field)) = schema {
                 let listed = schemas::values(owner, field.name);
                 listed.iter().for_each(|value| add(value, None));
                 if matches!(field.shape, Shape::Bool) {
                     ["true", "false"].iter().for_each(|value| add(value, None));
                 }
             }
-            for (value, detail) in values(view, item, &place, key) {
+            for (value, detail) in values(analysis, item, &context, key) {
                 add(&value, detail);
             }
-            found
+            items
         }
         None => {
-            let mut found = Vec::new();
-            let new = snippet(view, item, &line, &place).filter(|_| !line.is_key);
-            found.extend(new.map(|snippet| snippet_item(snippet, with_placeholders, complete)));
-            let fields = place
+            let mut items = Vec::new();
+            let new = snippet(analysis, item, &line, &context).filter(|_| !line.is_key);
+            items.extend(new.map(|snippet| snippet_item(snippet, with_placeholders, complete)));
+            let fields = context
                 .owner
                 .into_iter()
                 .flat_map(|owner| owner.fields.iter().map(move |field| (owner, field)));
             for (owner, field) in fields {
-                if place.keys.contains(field.name) {
+                if context.keys.contains(field.name) {
                     continue;
                 }
-                found.push(CompletionItem {
+                items.push(CompletionItem {
                     kind: Some(CompletionItemKind::FIELD),
                     detail: Some(shape_of(field)),
                     documentation: Some(Documentation::MarkupContent(MarkupContent {
@@ -113,16 +113,16 @@ pub fn completions(
                     ..complete(field.name, opening(field))
                 });
             }
-            for (name, detail) in keys(view, item, &place) {
-                if !place.keys.contains(&*name) {
-                    found.push(CompletionItem {
+            for (name, detail) in keys(analysis, item, &context) {
+                if !context.keys.contains(&*name) {
+                    items.push(CompletionItem {
                         kind: Some(CompletionItemKind::FIELD),
                         detail: detail.map(|text| clean(&text).into_owned()),
                         ..complete(&clean(&name), with_colon(written(&name)))
                     });
                 }
             }
-            found
+            items
         }
     }
 }

@@ -18,27 +18,27 @@ pub fn diagnostics(
     findings: &[Finding],
     file: FileId,
     sources: &Sources,
-    names: &dyn DocumentUris,
+    uris: &dyn DocumentUris,
     encoding: PositionEncoding,
 ) -> Vec<Diagnostic> {
     findings
         .iter()
         .filter(|finding| finding.place.file == file)
-        .map(|finding| diagnostic(finding, sources, names, encoding))
+        .map(|finding| diagnostic(finding, sources, uris, encoding))
         .collect()
 }
 
 fn diagnostic(
     finding: &Finding,
     sources: &Sources,
-    names: &dyn DocumentUris,
+    uris: &dyn DocumentUris,
     encoding: PositionEncoding,
 ) -> Diagnostic {
     let positions = |file| PositionConverter::new(sources.get(file), encoding);
     let related = finding.related.iter().filter_map(|label| {
         Some(DiagnosticRelatedInformation {
             location: Location::new(
-                names.uri(label.place.file)?,
+                uris.uri(label.place.file)?,
                 positions(label.place.file).range(label.place.span),
             ),
             message: escape_prose(&label.text).into_owned(),
@@ -74,19 +74,19 @@ pub struct ConfigDiagnostic {
 /// Converts configuration errors to diagnostics.
 #[must_use]
 pub fn config_diagnostics(
-    all: impl Iterator<Item = ConfigDiagnostic>,
+    problems: impl Iterator<Item = ConfigDiagnostic>,
     source: &Source,
     encoding: PositionEncoding,
 ) -> Vec<Diagnostic> {
     let positions = PositionConverter::new(source, encoding);
-    let one = |fault: ConfigDiagnostic| Diagnostic {
-        range: positions.range(fault.span),
+    let convert = |problem: ConfigDiagnostic| Diagnostic {
+        range: positions.range(problem.span),
         severity: Some(DiagnosticSeverity::ERROR),
         source: Some("cpcap".to_owned()),
-        message: with_help(&fault.message, fault.help.as_deref()),
+        message: with_help(&problem.message, problem.help.as_deref()),
         ..Diagnostic::default()
     };
-    all.map(one).collect()
+    problems.map(convert).collect()
 }
 
 /// Appends the help text to a message.

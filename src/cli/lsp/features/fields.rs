@@ -19,6 +19,16 @@ pub(super) struct EnclosingNode {
     pub key: Option<NodeId>,
 }
 
+impl EnclosingNode {
+    pub(crate) fn field_name(&self) -> Option<&'static str> {
+        self.field.map(|schema| schema.field.name)
+    }
+
+    pub(crate) fn is_field(&self, name: &str) -> bool {
+        self.field_name() == Some(name)
+    }
+}
+
 /// A field of a known type.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct SchemaField {
@@ -45,9 +55,9 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
     if node == item.object.node {
         levels.push(start(node));
     }
-    for turn in tree.way_to(byte) {
+    for step in tree.way_to(byte) {
         let shape = levels.last().and_then(|level: &EnclosingNode| level.shape);
-        let (next, shape, field, key) = match turn {
+        let (next, shape, field, key) = match step {
             TreeStep::Key(key) => {
                 let Some(value) = value_of(tree, node, key) else {
                     break;

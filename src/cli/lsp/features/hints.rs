@@ -2,6 +2,7 @@
 
 use lsp_types::{InlayHint, InlayHintLabel, InlayHintTooltip, Range};
 
+use super::positions::touches;
 use super::{DocumentAnalysis, HintOptions, pools};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages::{self, artifacts, pluralize};
@@ -24,22 +25,28 @@ struct PendingHint {
 
 /// The inlay hints in a range.
 #[must_use]
-pub fn hints(view: &DocumentAnalysis<'_>, range: Range, options: HintOptions) -> Vec<InlayHint> {
-    let span = view.positions.span(range);
-    let mut found = Vec::new();
-    for item in &view.items {
+pub fn hints(
+    analysis: &DocumentAnalysis<'_>,
+    range: Range,
+    options: HintOptions,
+) -> Vec<InlayHint> {
+    let span = analysis.positions.span(range);
+    let mut hints = Vec::new();
+    for item in &analysis.items {
         match (&item.body, item.body.profile()) {
             (ObjectSpec::Shoot(_), _) if options.defaults || options.flavors => {
-                found.extend(shoot_hints(view, item, options));
+                hints.extend(shoot_hints(analysis, item, options));
             }
-            (_, Some(profile)) if options.dates => dates(profile, view.settings.now, &mut found),
+            (_, Some(profile)) if options.dates => {
+                dates(profile, analysis.settings.now, &mut hints)
+            }
             _ => {}
         }
     }
-    found.retain(|hint| span.start <= hint.at && hint.at <= span.end);
-    found.sort_by_key(|hint| hint.at);
+    hints.retain(|hint| touches(span, hint.at));
+    hints.sort_by_key(|hint| hint.at);
     let hint = |hint: PendingHint| InlayHint {
-        position: view.positions.position(hint.at),
+        position: analysis.positions.position(hint.at),
         label: InlayHintLabel::String(clean(&hint.label).into_owned()),
         kind: None,
         text_edits: None,
@@ -50,18 +57,18 @@ pub fn hints(view: &DocumentAnalysis<'_>, range: Range, options: HintOptions) ->
         padding_right: None,
         data: None,
     };
-    found.into_iter().map(hint).collect()
+    hints.into_iter().map(hint).collect()
 }
 
 /// Adds a relative date to each expiration date and lifecycle stage.
-fn dates(profile: &CloudProfile<'_>, now: Time, found: &mut Vec<PendingHint>) {
+fn dates(profile: &CloudProfile<'_>, now: Time, hints: &mut Vec<PendingHint>) {
     let images = profile.machine_images.iter();
     let image_entries =
         images.flat_map(|image| image.versions.iter().map(|entry| &entry.expirable));
     for version in profile.kubernetes_versions.iter().chain(image_entries) {
         let stages = version.stages().iter().map(|stage| &stage.start_time);
         for date in std::iter::once(&version.expiration_date).chain(stages) {
-            found.extend(date.time().map(|time| PendingHint {
+            hints.extend(date.time().map(|time| PendingHint {
                 at: date.span.end,
                 label: relative_date(time, now),
                 tooltip: None,
@@ -82,15 +89,15 @@ fn relative_date(to: Time, now: Time) -> String {
 }
 
 fn shoot_hints<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     options: HintOptions,
 ) -> Vec<PendingHint> {
     let Some(shoot) = item.shoot() else {
         return Vec::new();
     };
-    let hints = view.with_profile(item, |profile| {
-        pools::resolved(view, item, profile, false, |resolved| {
+    let hints = analysis.with_profile(item, |profile| {
+        pools::resolved(analysis, item, profile, false, |resolved| {
             default_hints(&shoot, profile, resolved, options)
         })
     });
@@ -103,13 +110,13 @@ fn default_hints(
     resolved: &ResolvedShoot<'_>,
     options: HintOptions,
 ) -> Vec<PendingHint> {
-    let mut found = Vec::new();
-    let mut fill = |written: &str, span: Span, what: &str, value: ResolvedValue<'_>| {
+    let mut hints = Vec::new();
+    let mut fill = |written: &str, span: Span, label: &str, value: ResolvedValue<'_>| {
         let filled = describe_default(value).filter(|_| options.defaults);
-        found.extend(filled.map(|filled| PendingHint {
+        hints.extend(filled.map(|filled| PendingHint {
             at: span.end,
             label: match written {
-                "" => format!("{what} {}", value.value),
+                "" => format!("{label} {}", value.value),
                 _ => format!("→ {}", value.value),
             },
             tooltip: Some(filled),
@@ -132,21 +139,21 @@ fn default_hints(
                 pool.kubernetes,
             );
         }
-        let at = span_of_image(worker);
+        let span = span_of_image(worker);
         let image = worker.image.as_ref();
         if image.is_none_or(|image| image.name.is_empty()) {
-            fill("", at, "image", pool.image);
+            fill("", span, "image", pool.image);
         }
         let version = image.and_then(|image| image.version.value);
-        fill(version.unwrap_or_default(), at, "version", pool.version);
+        fill(version.unwrap_or_default(), span, "version", pool.version);
     }
     if options.flavors {
         let pools = shoot.workers.iter().zip(&resolved.pools).enumerate();
-        found.extend(pools.filter_map(|(index, (worker, pool))| {
+        hints.extend(pools.filter_map(|(index, (worker, pool))| {
             flavor(profile, worker, pool, &resolved.used_flavor(index)?)
         }));
     }
-    found
+    hints
 }
 
 /// The value that image hints attach to: the version, else the image name, else the machine type.
@@ -163,18 +170,18 @@ fn flavor(
     profile: &EffectiveProfile<'_>,
     worker: &Worker<'_>,
     pool: &ResolvedPool<'_>,
-    used: &SelectionOutcome,
+    outcome: &SelectionOutcome,
 ) -> Option<PendingHint> {
-    let (label, tooltip) = match used {
+    let (label, tooltip) = match outcome {
         SelectionOutcome::Nothing => return None,
-        SelectionOutcome::One(one) => {
+        SelectionOutcome::One(index) => {
             let mut images = profile.profile.machine_images.iter();
             let versions = images.find(|image| *image.name == pool.image.value)?;
             let mut versions = versions.versions.iter();
             let version = versions.find(|entry| *entry.version() == pool.version.value)?;
-            let flavor = version.capability_flavors.get(*one)?;
+            let flavor = version.capability_flavors.get(*index)?;
             let capabilities = messages::format_capabilities(&flavor.capabilities);
-            (artifacts::format_flavor_indices(&[*one]), capabilities)
+            (artifacts::format_flavor_indices(&[*index]), capabilities)
         }
         SelectionOutcome::Ambiguous(tied) => {
             let label = format!("{} (ambiguous)", artifacts::format_flavor_indices(tied));

@@ -6,6 +6,7 @@ use lsp_types::{Hover, HoverContents, MarkupContent, MarkupKind};
 use super::blocks::{LOOK, block};
 use super::fields::enclosing_nodes;
 use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences, key};
+use super::positions::touches;
 use super::{DocumentAnalysis, flavors, pools};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
@@ -25,57 +26,63 @@ use crate::output::views::uses as uses_view;
 
 /// The hover at an offset, as Markdown.
 #[must_use]
-pub fn hover(view: &DocumentAnalysis<'_>, byte: u32) -> Option<Hover> {
-    let (value, span) = view
+pub fn hover(analysis: &DocumentAnalysis<'_>, byte: u32) -> Option<Hover> {
+    let (value, span) = analysis
         .items
         .iter()
-        .find_map(|item| hover_in_object(view, item, byte))?;
+        .find_map(|item| hover_in_object(analysis, item, byte))?;
     Some(Hover {
         contents: HoverContents::Markup(MarkupContent {
             kind: MarkupKind::Markdown,
             value,
         }),
-        range: Some(view.positions.range(span)),
+        range: Some(analysis.positions.range(span)),
     })
 }
 
 fn hover_in_object<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     byte: u32,
 ) -> Option<(String, Span)> {
-    let is_here = |span: &Span| span.start <= byte && byte <= span.end;
+    let is_here = |span: &Span| touches(*span, byte);
     let levels = enclosing_nodes(item, byte);
-    let flavor = || flavors::describe_flavors(view, item, &levels);
+    let flavor = || flavors::describe_flavors(analysis, item, &levels);
     let field = levels.last().and_then(|level| level.field);
-    if let Some(known) = field.filter(|known| is_here(&known.key)) {
-        let described = describe_field(known.owner, known.field);
-        let all: Vec<String> = std::iter::once(described).chain(flavor()).collect();
-        return Some((all.join("\n\n"), known.key));
+    if let Some(schema) = field.filter(|schema| is_here(&schema.key)) {
+        let described = describe_field(schema.owner, schema.field);
+        let paragraphs: Vec<String> = std::iter::once(described).chain(flavor()).collect();
+        return Some((paragraphs.join("\n\n"), schema.key));
     }
     let pool = pools::pool(item, &levels);
-    let mention = find_occurrences(item)
+    let occurrence = find_occurrences(item)
         .into_iter()
-        .find(|mention| is_here(&mention.span));
-    let span = mention.as_ref().map(|mention| mention.span).or_else(|| {
-        let (_, map) = pool?;
-        pools::name(item, map).filter(is_here)
-    })?;
-    if let Err(reason) = view.snapshot.require_unambiguous(item) {
-        return Some((escape(&describe_uncertainty(&reason, view.sources)), span));
+        .find(|occurrence| is_here(&occurrence.span));
+    let span = occurrence
+        .as_ref()
+        .map(|occurrence| occurrence.span)
+        .or_else(|| {
+            let (_, map) = pool?;
+            pools::name(item, map).filter(is_here)
+        })?;
+    if let Err(reason) = analysis.snapshot.require_unambiguous(item) {
+        return Some((
+            escape(&describe_uncertainty(&reason, analysis.sources)),
+            span,
+        ));
     }
-    let symbol = mention.as_ref().map(|mention| mention.thing);
+    let symbol = occurrence.as_ref().map(|occurrence| occurrence.thing);
     let pool_value = || {
-        let (at, _) = pool.filter(|_| symbol.is_none_or(belongs_to_pool))?;
-        describe_pool(view, item, at, symbol.is_none())
+        let (index, _) = pool.filter(|_| symbol.is_none_or(belongs_to_pool))?;
+        describe_pool(analysis, item, index, symbol.is_none())
     };
     let symbol_text = || {
-        let descriptions: Vec<String> = describe_symbol(view, item, mention.as_ref()?);
+        let descriptions: Vec<String> = describe_symbol(analysis, item, occurrence.as_ref()?);
         (!descriptions.is_empty()).then(|| descriptions.join("\n\n"))
     };
-    let all = [pool_value(), symbol_text(), flavor()];
-    let all: Vec<String> = all.into_iter().flatten().collect();
-    (!all.is_empty()).then(|| (all.join("\n\n"), span))
+    let paragraphs = [pool_value(), symbol_text(), flavor()];
+    let paragraphs: Vec<String> = paragraphs.into_iter().flatten().collect();
+    (!paragraphs.is_empty()).then(|| (paragraphs.join("\n\n"), span))
 }
 
 /// Whether hovering over this symbol should also show its worker pool.
@@ -92,20 +99,20 @@ fn belongs_to_pool(symbol: ProfileSymbol<'_>) -> bool {
 /// The `cpcap resolve` output for a pool. `reasons` adds `cpcap match` for its machine type and
 /// image.
 fn describe_pool<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
-    at: usize,
+    index: usize,
     reasons: bool,
 ) -> Option<String> {
     let region = Some(Shoot::region_of(item.cursor()));
-    view.with_profile(item, |profile| {
-        pools::resolved(view, item, profile, true, |shoot| {
-            let mut text = block(&resolve_view::pool(shoot, at));
-            if let Some(pool) = shoot.pools.get(at).filter(|_| reasons) {
+    analysis.with_profile(item, |profile| {
+        pools::resolved(analysis, item, profile, true, |shoot| {
+            let mut text = block(&resolve_view::pool(shoot, index));
+            if let Some(pool) = shoot.pools.get(index).filter(|_| reasons) {
                 let (machine, image) = (pool.machine_type, pool.image.value);
                 let versions = [pool.version.value];
                 let names = [&[machine][..], &[image], &versions];
-                let reasons = run_match(view, profile, names, region, render_match);
+                let reasons = run_match(analysis, profile, names, region, render_match);
                 text.extend(reasons.map(|compatible| format!("\n\n{compatible}")));
             }
             text
@@ -155,78 +162,77 @@ fn shape(value_type: &Shape) -> String {
 
 /// Describes a profile entry as Markdown paragraphs.
 fn describe_symbol<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
-    mention: &SymbolOccurrence<'v>,
+    occurrence: &SymbolOccurrence<'v>,
 ) -> Vec<String> {
-    let uses = view.uses();
-    let symbol = mention.resolved_symbol(item, &uses);
-    let descriptions = view.with_profile(item, |profile| {
-        let vocabulary = |name, value| describe_capability(&profile.profile, name, value);
-        let mut all: Vec<String> = match symbol {
+    let uses = analysis.uses();
+    let symbol = occurrence.resolved_symbol(item, &uses);
+    let descriptions = analysis.with_profile(item, |profile| {
+        let describe = |name, value| describe_capability(&profile.profile, name, value);
+        let mut paragraphs: Vec<String> = match symbol {
             ProfileSymbol::MachineType(name) => {
-                run_match(view, profile, [&[name], &[], &[]], None, render_match)
+                run_match(analysis, profile, [&[name], &[], &[]], None, render_match)
                     .into_iter()
                     .collect()
             }
             ProfileSymbol::Image(name) => {
-                run_match(view, profile, [&[], &[name], &[]], None, render_match)
+                run_match(analysis, profile, [&[], &[name], &[]], None, render_match)
                     .into_iter()
                     .collect()
             }
             ProfileSymbol::ImageVersion(image, version) => {
                 let names = [&[][..], &[image], &[version]];
-                let both = |answer: MatchView<'_, '_, '_>| {
-                    let artifacts = table::artifacts(&answer, LOOK).as_ref().map(block);
-                    std::iter::once(render_match(answer))
+                let both = |result: MatchView<'_, '_, '_>| {
+                    let artifacts = table::artifacts(&result, LOOK).as_ref().map(block);
+                    std::iter::once(render_match(result))
                         .chain(artifacts)
                         .collect()
                 };
-                run_match(view, profile, names, None, both).unwrap_or_default()
+                run_match(analysis, profile, names, None, both).unwrap_or_default()
             }
             ProfileSymbol::KubernetesVersion(version) => {
-                let mut all = profile.profile.kubernetes_versions.iter();
-                let listed = all.find(|entry| *entry.version == version);
+                let mut versions = profile.profile.kubernetes_versions.iter();
+                let listed = versions.find(|entry| *entry.version == version);
                 let timeline =
-                    listed.map(|listed| table::describe_lifecycle(listed, view.settings.now));
-                let written = mention.thing.name();
+                    listed.map(|listed| table::describe_lifecycle(listed, analysis.settings.now));
+                let written = occurrence.thing.name();
                 let is_filled = timeline.is_none() || written != version;
-                let filled = is_filled.then(|| describe_prefix(view, item, profile, written));
-                let all = filled.flatten().into_iter().chain(timeline);
-                all.map(|text| escape(&text)).collect()
+                let filled = is_filled.then(|| describe_prefix(analysis, item, profile, written));
+                let paragraphs = filled.flatten().into_iter().chain(timeline);
+                paragraphs.map(|text| escape(&text)).collect()
             }
-            ProfileSymbol::Capability(name) => vocabulary(name, None).into_iter().collect(),
-            ProfileSymbol::Value(name, value) => {
-                vocabulary(name, Some(value)).into_iter().collect()
-            }
+            ProfileSymbol::Capability(name) => describe(name, None).into_iter().collect(),
+            ProfileSymbol::Value(name, value) => describe(name, Some(value)).into_iter().collect(),
             ProfileSymbol::VolumeType(_) | ProfileSymbol::Region(_) | ProfileSymbol::Profile(_) => {
                 Vec::new()
             }
         };
-        all.extend(describe_users(view, profile, symbol, &uses));
-        all
+        paragraphs.extend(describe_users(analysis, profile, symbol, &uses));
+        paragraphs
     });
     descriptions.unwrap_or_default()
 }
 
 /// Explains which Kubernetes version a prefix resolves to.
 fn describe_prefix<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     profile: &EffectiveProfile<'v>,
     written: &str,
 ) -> Option<String> {
-    pools::resolved(view, item, profile, false, |shoot| {
+    pools::resolved(analysis, item, profile, false, |shoot| {
         let pools = shoot.pools.iter().map(|pool| pool.kubernetes);
-        let mut all = std::iter::once(shoot.kubernetes).chain(pools);
-        all.find(|version| version.rule.is_some() && version.value.starts_with(written))
+        let mut versions = std::iter::once(shoot.kubernetes).chain(pools);
+        versions
+            .find(|version| version.rule.is_some() && version.value.starts_with(written))
             .and_then(resolve_view::describe_default)
     })?
 }
 
 /// Lists the users of an entry in a profile or its parent.
 fn describe_users<'u>(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     profile: &EffectiveProfile<'_>,
     symbol: ProfileSymbol<'u>,
     uses: &'u UsageIndex<'u>,
@@ -236,7 +242,7 @@ fn describe_users<'u>(
     let entry = items.find_map(|item| uses.of(item)?.listed(key))?;
     let table = uses_view::UsesView {
         uses,
-        sources: view.sources,
+        sources: analysis.sources,
         filter: uses_view::UsageFilter::All,
         expand: false,
     };
@@ -244,13 +250,13 @@ fn describe_users<'u>(
 }
 
 /// Renders the output of `cpcap match`.
-fn render_match(answer: MatchView<'_, '_, '_>) -> String {
-    block(&table::text(&[answer], LOOK).quiet(true))
+fn render_match(result: MatchView<'_, '_, '_>) -> String {
+    block(&table::text(&[result], LOOK).quiet(true))
 }
 
 /// Runs a `cpcap match` query, limited to `region` if the profile has it.
 fn run_match<T>(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     profile: &EffectiveProfile<'_>,
     [machine_types, images, versions]: [&[&str]; 3],
     region: Option<&str>,
@@ -269,29 +275,29 @@ fn run_match<T>(
         versions: versions.collect::<Result<_, _>>().ok()?,
     };
     let matcher = Matcher::new(&profile.profile);
-    let named = query.look_up(&matcher);
-    if !named.missing.is_empty() {
+    let resolved = query.look_up(&matcher);
+    if !resolved.missing.is_empty() {
         return None;
     }
     let mut regions = profile.regions();
     let region = region.filter(|region| regions.contains(region));
-    regions.retain(|known| region.is_none_or(|region| region == *known));
+    regions.retain(|name| region.is_none_or(|region| region == *name));
     let match_query = MatchQuery {
         asked: query.queried_side(),
         version: query.version(),
         regions: &regions,
         in_regions: region.is_some(),
         bastion: false,
-        now: view.settings.now,
+        now: analysis.settings.now,
     };
-    let (written, catalog) = (view.written(profile), profile.catalog());
-    let about = (&matcher, catalog.as_ref());
-    let file = view.sources.get(profile.item.file).name();
+    let (written, catalog) = (analysis.written(profile), profile.catalog());
+    let lookup = (&matcher, catalog.as_ref());
+    let file = analysis.sources.get(profile.item.file).name();
     let profile = (profile, &written);
     Some(render(MatchView::new(
         profile,
-        about,
-        named,
+        lookup,
+        resolved,
         match_query,
         file,
     )))
@@ -303,8 +309,8 @@ fn describe_capability(
     name: &str,
     value: Option<&str>,
 ) -> Option<String> {
-    let mut all = profile.machine_capabilities.iter();
-    let definition = all.find(|capability| *capability.name == name)?;
+    let mut definitions = profile.machine_capabilities.iter();
+    let definition = definitions.find(|capability| *capability.name == name)?;
     let values = definition
         .values
         .iter()

@@ -11,10 +11,10 @@ use crate::analysis::messages::pluralize;
 
 /// One lens for each entry that at least one Shoot uses.
 #[must_use]
-pub fn lenses(view: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
-    let uses = view.uses();
-    let mut found = Vec::new();
-    for item in &view.items {
+pub fn lenses(analysis: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
+    let uses = analysis.uses();
+    let mut lenses = Vec::new();
+    for item in &analysis.items {
         let Some(profile) = uses
             .profiles
             .iter()
@@ -38,15 +38,15 @@ pub fn lenses(view: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
                 (ProfileSymbol::of(entry.key), shoots.len())
             })
             .collect();
-        for mention in find_occurrences(item)
+        for occurrence in find_occurrences(item)
             .into_iter()
-            .filter(|mention| mention.defines)
+            .filter(|occurrence| occurrence.defines)
         {
-            let Some(shoots) = counts.get(&mention.thing).filter(|shoots| **shoots > 0) else {
+            let Some(shoots) = counts.get(&occurrence.thing).filter(|shoots| **shoots > 0) else {
                 continue;
             };
-            found.push(CodeLens {
-                range: view.positions.range(mention.span),
+            lenses.push(CodeLens {
+                range: analysis.positions.range(occurrence.span),
                 // An empty command makes the lens a plain label.
                 command: Some(Command {
                     title: format!("used by {}", pluralize(*shoots, "Shoot")),
@@ -57,5 +57,5 @@ pub fn lenses(view: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
             });
         }
     }
-    found
+    lenses
 }

@@ -15,46 +15,49 @@ use crate::check::suppress::SuppressionIndex;
 /// The links in a file. Without a documentation URL, a rule link carries the rule name in `data`
 /// and is resolved later.
 #[must_use]
-pub fn links(view: &DocumentAnalysis<'_>, names: &dyn DocumentUris) -> Vec<DocumentLink> {
-    let mut found: Vec<(Span, DocumentLink)> = Vec::new();
-    for item in &view.items {
-        for mention in find_occurrences(item)
+pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<DocumentLink> {
+    let mut links: Vec<(Span, DocumentLink)> = Vec::new();
+    for item in &analysis.items {
+        for occurrence in find_occurrences(item)
             .into_iter()
-            .filter(|mention| !mention.defines)
+            .filter(|occurrence| !occurrence.defines)
         {
-            let target = target(view, item, &mention, names);
-            found.extend(target.map(|target| (mention.span, link(view, mention.span, target))));
+            let target = target(analysis, item, &occurrence, uris);
+            links.extend(
+                target.map(|target| (occurrence.span, link(analysis, occurrence.span, target))),
+            );
         }
     }
-    let items = view.items.iter().copied();
-    let silences = SuppressionIndex::new(std::iter::once(view.file), items, view.sources);
-    let own = silences
+    let items = analysis.items.iter().copied();
+    let suppressions =
+        SuppressionIndex::new(std::iter::once(analysis.file), items, analysis.sources);
+    let own = suppressions
         .all
         .iter()
-        .filter(|suppression| suppression.place.file == view.file.file);
+        .filter(|suppression| suppression.place.file == analysis.file.file);
     for selector in own.flat_map(|suppression| &suppression.selectors) {
         let Some(rule) = rules::find(&selector.text) else {
             continue;
         };
         let mut link = match crate::docs_url(rule.name).and_then(|url| url.parse().ok()) {
-            Some(target) => link(view, selector.span, target),
+            Some(target) => link(analysis, selector.span, target),
             None => DocumentLink {
-                range: view.positions.range(selector.span),
+                range: analysis.positions.range(selector.span),
                 target: None,
                 tooltip: None,
                 data: Some(json!(rule.name)),
             },
         };
         link.tooltip = Some(format!("Documentation for {}", rule.name));
-        found.push((selector.span, link));
+        links.push((selector.span, link));
     }
-    found.sort_by_key(|(span, _)| *span);
-    found.into_iter().map(|(_, link)| link).collect()
+    links.sort_by_key(|(span, _)| *span);
+    links.into_iter().map(|(_, link)| link).collect()
 }
 
-fn link(view: &DocumentAnalysis<'_>, span: Span, target: Uri) -> DocumentLink {
+fn link(analysis: &DocumentAnalysis<'_>, span: Span, target: Uri) -> DocumentLink {
     DocumentLink {
-        range: view.positions.range(span),
+        range: analysis.positions.range(span),
         target: Some(target),
         tooltip: None,
         data: None,
@@ -63,15 +66,15 @@ fn link(view: &DocumentAnalysis<'_>, span: Span, target: Uri) -> DocumentLink {
 
 /// The URI of the referenced profile, with the line number as a fragment.
 fn target<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
-    mention: &SymbolOccurrence<'_>,
-    names: &dyn DocumentUris,
+    occurrence: &SymbolOccurrence<'_>,
+    uris: &dyn DocumentUris,
 ) -> Option<Uri> {
-    let ProfileSymbol::Profile(name) = mention.thing else {
+    let ProfileSymbol::Profile(name) = occurrence.thing else {
         return None;
     };
-    let mut definers = view.definers(item).into_iter();
+    let mut definers = analysis.definers(item).into_iter();
     let profile = definers.find(|profile| {
         !profile.is_same_object(item) && *profile.object.meta.name.value == *name
     })?;
@@ -79,7 +82,7 @@ fn target<'v>(
         .source
         .position(profile.object.meta.name.span.start)
         .line;
-    let uri = names.uri(profile.file)?;
+    let uri = uris.uri(profile.file)?;
     format!("{}#L{line}", uri.as_str()).parse().ok()
 }
 

@@ -3,6 +3,7 @@
 use lsp_types::{Location, Range};
 
 use super::occurrences::{SymbolOccurrence, find_occurrences};
+use super::positions::touches;
 use super::workspace_edit::DocumentUris;
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::landscape::DecodedObject;
@@ -15,10 +16,9 @@ impl<'v> DocumentAnalysis<'v> {
         byte: u32,
     ) -> Option<(SymbolOccurrence<'v>, &'v DecodedObject<'v>)> {
         self.items.iter().find_map(|item| {
-            let mut all = find_occurrences(item).into_iter();
-            let mention =
-                all.find(|mention| mention.span.start <= byte && byte <= mention.span.end)?;
-            Some((mention, *item))
+            let mut occurrences = find_occurrences(item).into_iter();
+            let occurrence = occurrences.find(|occurrence| touches(occurrence.span, byte))?;
+            Some((occurrence, *item))
         })
     }
 
@@ -32,16 +32,28 @@ impl<'v> DocumentAnalysis<'v> {
         .unwrap_or_else(|| vec![item])
     }
 
+    /// The objects that can reference the entries of `definers`, including those profiles.
+    pub(super) fn find_dependents(
+        &self,
+        definers: &[&DecodedObject<'_>],
+    ) -> Vec<&'v DecodedObject<'v>> {
+        let is_definer =
+            |item: &DecodedObject<'_>| definers.iter().any(|definer| definer.is_same_object(item));
+        self.all()
+            .filter(|item| self.definers(item).into_iter().any(is_definer))
+            .collect()
+    }
+
     fn location(
         &self,
         file: FileId,
-        mention: &SymbolOccurrence<'_>,
-        names: &dyn DocumentUris,
+        occurrence: &SymbolOccurrence<'_>,
+        uris: &dyn DocumentUris,
     ) -> Option<Location> {
         let positions = PositionConverter::new(self.sources.get(file), self.encoding);
         Some(Location::new(
-            names.uri(file)?,
-            positions.range(mention.span),
+            uris.uri(file)?,
+            positions.range(occurrence.span),
         ))
     }
 }
@@ -49,71 +61,73 @@ impl<'v> DocumentAnalysis<'v> {
 /// The definitions of the symbol at an offset, with the child's before the parent's.
 #[must_use]
 pub fn definitions(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     byte: u32,
-    names: &dyn DocumentUris,
+    uris: &dyn DocumentUris,
 ) -> Vec<Location> {
-    let Some((mention, item)) = view.mention_at(byte) else {
+    let Some((occurrence, item)) = analysis.mention_at(byte) else {
         return Vec::new();
     };
-    let uses = view.uses();
-    let symbol = mention.resolved_symbol(item, &uses);
-    let mut found = Vec::new();
-    for item in view.definers(item) {
-        let defines = |mention: &SymbolOccurrence<'_>| mention.defines && mention.thing == symbol;
-        let all = find_occurrences(item).into_iter().filter(defines);
-        found.extend(all.filter_map(|mention| view.location(item.file, &mention, names)));
+    let uses = analysis.uses();
+    let symbol = occurrence.resolved_symbol(item, &uses);
+    let mut locations = Vec::new();
+    for item in analysis.definers(item) {
+        let defines =
+            |occurrence: &SymbolOccurrence<'_>| occurrence.defines && occurrence.thing == symbol;
+        let occurrences = find_occurrences(item).into_iter().filter(defines);
+        locations.extend(
+            occurrences.filter_map(|occurrence| analysis.location(item.file, &occurrence, uris)),
+        );
     }
-    found
+    locations
 }
 
 /// The references to the symbol at an offset, in its profile, children and Shoots. `declared`
 /// includes the definitions.
 #[must_use]
 pub fn references(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     byte: u32,
     declared: bool,
-    names: &dyn DocumentUris,
+    uris: &dyn DocumentUris,
 ) -> Vec<Location> {
-    let Some((mention, item)) = view.mention_at(byte) else {
+    let Some((occurrence, item)) = analysis.mention_at(byte) else {
         return Vec::new();
     };
-    let uses = view.uses();
-    let (symbol, definers) = (mention.resolved_symbol(item, &uses), view.definers(item));
-    let is_definer = |item: &DecodedObject<'_>| {
-        let mut all = definers.iter();
-        all.any(|definer| definer.is_same_object(item))
-    };
-    let mut found = Vec::new();
-    for item in view.all() {
-        if !view.definers(item).into_iter().any(is_definer) {
-            continue;
-        }
-        let is_target = |mention: &SymbolOccurrence<'_>| {
-            mention.resolved_symbol(item, &uses) == symbol && (declared || !mention.defines)
+    let uses = analysis.uses();
+    let (symbol, definers) = (
+        occurrence.resolved_symbol(item, &uses),
+        analysis.definers(item),
+    );
+    let mut locations = Vec::new();
+    for item in analysis.find_dependents(&definers) {
+        let is_target = |occurrence: &SymbolOccurrence<'_>| {
+            occurrence.resolved_symbol(item, &uses) == symbol && (declared || !occurrence.defines)
         };
-        let all = find_occurrences(item).into_iter().filter(is_target);
-        found.extend(all.filter_map(|mention| view.location(item.file, &mention, names)));
+        let occurrences = find_occurrences(item).into_iter().filter(is_target);
+        locations.extend(
+            occurrences.filter_map(|occurrence| analysis.location(item.file, &occurrence, uris)),
+        );
     }
-    found
+    locations
 }
 
 /// The occurrences in this file of the symbol at an offset.
 #[must_use]
-pub fn highlights(view: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
-    let Some((mention, item)) = view.mention_at(byte) else {
+pub fn highlights(analysis: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
+    let Some((occurrence, item)) = analysis.mention_at(byte) else {
         return Vec::new();
     };
-    let uses = view.uses();
-    let symbol = mention.resolved_symbol(item, &uses);
-    let all = view.items.iter();
-    let all = all.flat_map(|item| {
+    let uses = analysis.uses();
+    let symbol = occurrence.resolved_symbol(item, &uses);
+    let occurrences = analysis.items.iter();
+    let occurrences = occurrences.flat_map(|item| {
         find_occurrences(item)
             .into_iter()
-            .map(move |mention| (*item, mention))
+            .map(move |occurrence| (*item, occurrence))
     });
-    all.filter(|(item, mention)| mention.resolved_symbol(item, &uses) == symbol)
-        .map(|(_, mention)| view.positions.range(mention.span))
+    occurrences
+        .filter(|(item, occurrence)| occurrence.resolved_symbol(item, &uses) == symbol)
+        .map(|(_, occurrence)| analysis.positions.range(occurrence.span))
         .collect()
 }

@@ -1,5 +1,6 @@
 //! Finds the definitions of, and references to, profile entries in an object.
 
+use crate::analysis::embedded::string_field;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::{EntryKey, EntryKind, UsageIndex};
 use crate::base::model::object::ObjectKind;
@@ -130,7 +131,7 @@ impl<'t> SymbolOccurrence<'t> {
 
 /// All symbol occurrences in an object, in source order.
 pub(super) fn find_occurrences<'t>(item: &'t DecodedObject<'_>) -> Vec<SymbolOccurrence<'t>> {
-    let mut walk = SymbolCollector {
+    let mut collector = SymbolCollector {
         tree: &item.document.tree,
         image: None,
         capability: None,
@@ -140,9 +141,9 @@ pub(super) fn find_occurrences<'t>(item: &'t DecodedObject<'_>) -> Vec<SymbolOcc
         found: Vec::new(),
     };
     let shape = root(item.object.kind.as_str()).map(Shape::Object);
-    walk.value(item.object.node, shape);
-    walk.found.sort_by_key(|mention| mention.span);
-    walk.found
+    collector.value(item.object.node, shape);
+    collector.found.sort_by_key(|occurrence| occurrence.span);
+    collector.found
 }
 
 struct SymbolCollector<'t, 's> {
@@ -161,11 +162,13 @@ struct SymbolCollector<'t, 's> {
 }
 
 impl<'t> SymbolCollector<'t, '_> {
-    fn text(&self, map: NodeId, name: &str) -> Option<&'t str> {
-        match self.tree.value(self.tree.get(map, name)?.value) {
-            NodeValue::String(text) => Some(text),
-            _ => None,
-        }
+    fn record(&mut self, symbol: ProfileSymbol<'t>, node: NodeId, defines: bool) {
+        self.found.push(SymbolOccurrence {
+            thing: symbol,
+            span: self.tree.span(node),
+            defines,
+            pool: self.pool,
+        });
     }
 
     fn value(&mut self, node: NodeId, shape: Option<Shape>) {
@@ -179,10 +182,10 @@ impl<'t> SymbolCollector<'t, '_> {
                     .last()
                     .is_some_and(|name| matches!(*name, "machineImages" | "image"));
                 if is_image {
-                    self.image = self.text(node, "name");
+                    self.image = string_field(tree, node, "name");
                 }
                 if self.path.last() == Some(&"machineCapabilities") {
-                    self.capability = self.text(node, "name");
+                    self.capability = string_field(tree, node, "name");
                 }
                 for (key, value) in *pairs {
                     let Some(field) = owner.field(tree.key(*key)) else {
@@ -208,12 +211,7 @@ impl<'t> SymbolCollector<'t, '_> {
                 for (key, value) in *pairs {
                     if is_capabilities {
                         let name = tree.key(*key);
-                        self.found.push(SymbolOccurrence {
-                            thing: ProfileSymbol::Capability(name),
-                            span: tree.span(*key),
-                            defines: false,
-                            pool: self.pool,
-                        });
+                        self.record(ProfileSymbol::Capability(name), *key, false);
                         self.capability = Some(name);
                     }
                     self.path.push("");
@@ -224,9 +222,9 @@ impl<'t> SymbolCollector<'t, '_> {
             (NodeKind::Sequence(items), Some(Shape::List(element))) => {
                 let pool = self.pool;
                 let is_pools = !self.is_profile && self.path.ends_with(&["provider", "workers"]);
-                for (at, item) in items.iter().enumerate() {
+                for (index, item) in items.iter().enumerate() {
                     if is_pools {
-                        self.pool = Some(at);
+                        self.pool = Some(index);
                     }
                     self.value(*item, Some(*element));
                 }
@@ -236,13 +234,7 @@ impl<'t> SymbolCollector<'t, '_> {
                 if let NodeValue::String(text) = tree.value(node)
                     && let Some((symbol, defines)) = self.classify(text)
                 {
-                    let span = tree.span(node);
-                    self.found.push(SymbolOccurrence {
-                        thing: symbol,
-                        span,
-                        defines,
-                        pool: self.pool,
-                    });
+                    self.record(symbol, node, defines);
                 }
             }
             _ => {}

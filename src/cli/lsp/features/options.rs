@@ -34,23 +34,23 @@ impl HintOptions {
     /// returned as warnings.
     #[must_use]
     pub fn with(mut self, settings: &Json) -> (Self, Vec<String>) {
-        let own = settings.get(SECTION).unwrap_or(settings);
-        let mut wrong = Vec::new();
-        let all = [
+        let section = settings.get(SECTION).unwrap_or(settings);
+        let mut warnings = Vec::new();
+        let flags = [
             (["inlayHints", "dates"], &mut self.dates),
             (["inlayHints", "defaults"], &mut self.defaults),
             (["inlayHints", "flavors"], &mut self.flavors),
             (["codeLens", "uses"], &mut self.uses),
         ];
-        for ([group, name], wanted) in all {
-            match own.get(group).and_then(|group| group.get(name)) {
+        for ([group, name], flag) in flags {
+            match section.get(group).and_then(|group| group.get(name)) {
                 None | Some(Json::Null) => {}
-                Some(Json::Bool(value)) => *wanted = *value,
-                Some(other) => wrong.push(format!(
+                Some(Json::Bool(value)) => *flag = *value,
+                Some(other) => warnings.push(format!(
                     "the setting `{SECTION}.{group}.{name}` must be true or false, not {other}"
                 )),
             }
         }
-        (self, wrong)
+        (self, warnings)
     }
 }

@@ -4,6 +4,7 @@ use lsp_types::{
     DocumentSymbol, FoldingRange, FoldingRangeKind, Position, SelectionRange, SymbolKind,
 };
 
+use super::positions::touches;
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::landscape::ParsedFile;
 use crate::base::sanitize::escape_name;
@@ -15,9 +16,10 @@ const NAMES: [&str; 3] = ["name", "version", "key"];
 
 /// The outline: each object, the lists in its `spec`, and their named entries.
 #[must_use]
-pub fn symbols(view: &DocumentAnalysis<'_>) -> Vec<DocumentSymbol> {
-    let positions = view.positions;
-    view.items
+pub fn symbols(analysis: &DocumentAnalysis<'_>) -> Vec<DocumentSymbol> {
+    let positions = analysis.positions;
+    analysis
+        .items
         .iter()
         .map(|item| {
             let tree = &item.document.tree;
@@ -126,8 +128,8 @@ fn first_line(span: Span, positions: PositionConverter<'_>) -> Span {
 
 /// One folding range for each multi-line map value.
 #[must_use]
-pub fn folds(view: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
-    let file = view.file;
+pub fn folds(analysis: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
+    let file = analysis.file;
     let line = |byte: u32| Span::at(file.source.line_index(byte)).start;
     let fold = |start: u32, end: u32, kind| FoldingRange {
         start_line: start,
@@ -135,7 +137,7 @@ pub fn folds(view: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
         kind: Some(kind),
         ..FoldingRange::default()
     };
-    let mut found = Vec::new();
+    let mut ranges = Vec::new();
     for document in &file.documents {
         let tree = &document.tree;
         for id in tree.ids() {
@@ -146,14 +148,14 @@ pub fn folds(view: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
                 let span = tree.span(*value);
                 let (start, end) = (line(tree.span(*key).start), last_line(file, span));
                 if !span.is_empty() && end > start {
-                    found.push(fold(start, end, FoldingRangeKind::Region));
+                    ranges.push(fold(start, end, FoldingRangeKind::Region));
                 }
             }
         }
     }
-    found.sort_by_key(|fold| (fold.start_line, fold.end_line));
-    found.dedup();
-    found
+    ranges.sort_by_key(|fold| (fold.start_line, fold.end_line));
+    ranges.dedup();
+    ranges
 }
 
 /// The line of the last non-whitespace character in a span.
@@ -169,20 +171,20 @@ fn last_line(file: &ParsedFile<'_>, span: Span) -> u32 {
 
 /// The enclosing nodes of each position, innermost first.
 #[must_use]
-pub fn selections(view: &DocumentAnalysis<'_>, at: &[Position]) -> Vec<SelectionRange> {
-    let (file, positions) = (view.file, view.positions);
-    at.iter()
-        .map(|at| {
-            let byte = positions.byte(*at);
+pub fn selections(analysis: &DocumentAnalysis<'_>, cursors: &[Position]) -> Vec<SelectionRange> {
+    let (file, positions) = (analysis.file, analysis.positions);
+    cursors
+        .iter()
+        .map(|cursor| {
+            let byte = positions.byte(*cursor);
             let mut spans = vec![Span::new(0, file.text.len())];
             if let Some(document) = file.document_at(byte) {
                 let tree = &document.tree;
-                let around = tree.ids().map(|id| tree.span(id));
-                let mut around: Vec<Span> = around
-                    .filter(|span| span.start <= byte && byte <= span.end)
-                    .collect();
-                around.sort_by_key(|span| std::cmp::Reverse(span.len()));
-                spans.extend(around);
+                let enclosing = tree.ids().map(|id| tree.span(id));
+                let mut enclosing: Vec<Span> =
+                    enclosing.filter(|span| touches(*span, byte)).collect();
+                enclosing.sort_by_key(|span| std::cmp::Reverse(span.len()));
+                spans.extend(enclosing);
                 spans.dedup();
             }
             let mut selection = None;

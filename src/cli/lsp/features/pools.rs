@@ -10,14 +10,9 @@ use crate::ops::resolve::{ResolvedShoot, resolve_one};
 
 /// The index and node of the enclosing worker pool.
 pub(super) fn pool(item: &DecodedObject<'_>, levels: &[EnclosingNode]) -> Option<(usize, NodeId)> {
-    let is_list = |level: &EnclosingNode| {
-        level
-            .field
-            .is_some_and(|known| known.field.name == "workers")
-    };
-    let at = levels.iter().position(is_list)?;
-    let pool = levels.get(at + 1)?.node;
-    let items = item.document.tree.items(levels[at].node);
+    let index = levels.iter().position(|level| level.is_field("workers"))?;
+    let pool = levels.get(index + 1)?.node;
+    let items = item.document.tree.items(levels[index].node);
     Some((items.iter().position(|node| *node == pool)?, pool))
 }
 
@@ -30,18 +25,25 @@ pub(super) fn name(item: &DecodedObject<'_>, pool: NodeId) -> Option<Span> {
 
 /// Resolves a Shoot's defaults and, if `validate` is set, its admission errors.
 pub(super) fn resolved<'v, T>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     profile: &EffectiveProfile<'v>,
     validate: bool,
     consume: impl FnOnce(&ResolvedShoot<'_>) -> T,
 ) -> Option<T> {
-    let others: Vec<&ParsedFile<'_>> = view
+    let others: Vec<&ParsedFile<'_>> = analysis
         .files
         .iter()
-        .filter(|file| file.file != view.file.file)
+        .filter(|file| file.file != analysis.file.file)
         .collect();
-    let files: [&[&ParsedFile<'_>]; 2] = [&[view.file], &others];
+    let files: [&[&ParsedFile<'_>]; 2] = [&[analysis.file], &others];
     let files = validate.then_some(files);
-    resolve_one(item, profile, view.sources, files, view.settings, consume)
+    resolve_one(
+        item,
+        profile,
+        analysis.sources,
+        files,
+        analysis.settings,
+        consume,
+    )
 }

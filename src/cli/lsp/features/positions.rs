@@ -4,6 +4,11 @@ use lsp_types::{Position, PositionEncodingKind, Range};
 
 use crate::base::source::{Source, Span};
 
+/// Whether a cursor at `byte` is inside `span` or at one of its ends.
+pub(super) fn touches(span: Span, byte: u32) -> bool {
+    span.start <= byte && byte <= span.end
+}
+
 /// The unit of columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum PositionEncoding {
@@ -90,20 +95,20 @@ impl<'s> PositionConverter<'s> {
             return Span::at(self.source.text().len()).start;
         }
         let span = self.source.line_span(line);
-        let mut left = position.character as usize;
-        let mut at = span.start;
+        let mut remaining = position.character as usize;
+        let mut offset = span.start;
         for character in self.source.slice(span).chars() {
             let units = match self.encoding {
                 PositionEncoding::Utf8 => character.len_utf8(),
                 PositionEncoding::Utf16 => character.len_utf16(),
             };
-            if units > left {
+            if units > remaining {
                 break;
             }
-            left -= units;
-            at += Span::at(character.len_utf8()).start;
+            remaining -= units;
+            offset += Span::at(character.len_utf8()).start;
         }
-        at
+        offset
     }
 
     /// The span of a range. A reversed range becomes empty.

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use lsp_types::{Range, TextEdit, WorkspaceEdit};
+use lsp_types::{Range, WorkspaceEdit};
 
 use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences};
-use super::workspace_edit::{DocumentUris, build_workspace_edit};
+use super::workspace_edit::{DocumentUris, build_workspace_edit, to_text_edits};
 use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::Manifests;
-use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::analysis::messages;
 use crate::base::finding::{Edit, Finding, Severity};
 use crate::base::source::{FileId, Sources};
@@ -54,13 +54,11 @@ impl std::error::Error for RenameError {}
 
 /// The range and current name of the symbol at an offset.
 #[must_use]
-pub fn renamable(view: &DocumentAnalysis<'_>, byte: u32) -> Option<(Range, String)> {
-    let all = view.items.iter().flat_map(|item| find_occurrences(item));
-    let mut here = all.filter(|mention| mention.span.start <= byte && byte <= mention.span.end);
-    let mention = here.next()?;
+pub fn renamable(analysis: &DocumentAnalysis<'_>, byte: u32) -> Option<(Range, String)> {
+    let (occurrence, _) = analysis.mention_at(byte)?;
     Some((
-        view.positions.range(mention.span),
-        mention.thing.name().to_owned(),
+        analysis.positions.range(occurrence.span),
+        occurrence.thing.name().to_owned(),
     ))
 }
 
@@ -69,75 +67,81 @@ pub fn renamable(view: &DocumentAnalysis<'_>, byte: u32) -> Option<(Range, Strin
 /// # Errors
 /// Fails if the rename would be incomplete or the API server would reject it.
 pub fn rename(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     byte: u32,
     new: &str,
-    names: &dyn DocumentUris,
+    uris: &dyn DocumentUris,
 ) -> Result<WorkspaceEdit, RenameError> {
-    let (mention, item) = view.mention_at(byte).ok_or(RenameError::NoSymbol)?;
-    let (symbol, definers) = (mention.thing, view.definers(item));
+    let (occurrence, item) = analysis.mention_at(byte).ok_or(RenameError::NoSymbol)?;
+    let (symbol, definers) = (occurrence.thing, analysis.definers(item));
     if matches!(symbol, ProfileSymbol::Profile(_)) {
         return Err(RenameError::ObjectName);
     }
     if new.trim().is_empty() {
         return Err(RenameError::EmptyName);
     }
-    let ties = view.snapshot.ties();
+    let ties = analysis.snapshot.ties();
     if let Some(tie) = ties
         .for_user(item)
         .or_else(|| definers.iter().find_map(|profile| ties.of(profile)))
     {
         return Err(RenameError::AmbiguousProfile(
-            messages::describe_ambiguous_profile(tie, view.sources),
+            messages::describe_ambiguous_profile(tie, analysis.sources),
         ));
     }
     if new == symbol.name() {
         return Ok(WorkspaceEdit::default());
     }
-    let wanted = symbol.renamed(symbol, new);
+    let renamed = symbol.renamed(symbol, new);
     let mut edits = RenameEdits::new();
     // The edits in the defining profiles, which are applied to the cluster first.
-    let mut first = RenameEdits::new();
-    for item in view.all() {
-        let is_definer =
-            |object: &DecodedObject<'_>| definers.iter().any(|known| known.is_same_object(object));
-        if !view.definers(item).into_iter().any(is_definer) {
-            continue;
-        }
-        for mention in find_occurrences(item) {
-            if mention.thing == wanted && mention.defines {
+    let mut definer_edits = RenameEdits::new();
+    for item in analysis.find_dependents(&definers) {
+        let is_definer = definers.iter().any(|definer| definer.is_same_object(item));
+        for occurrence in find_occurrences(item) {
+            if occurrence.thing == renamed && occurrence.defines {
                 return Err(RenameError::Duplicate {
                     profile: messages::describe_object(item),
                     name: messages::quoted(new),
                 });
             }
-            if mention.thing == symbol {
-                let written = item.text.get(mention.span.range()).unwrap_or_default();
+            if occurrence.thing == symbol {
+                let written = item.text.get(occurrence.span.range()).unwrap_or_default();
                 let text = quote_like(written, item.document.json, new);
-                let span = mention.span;
+                let span = occurrence.span;
                 let edit = Edit { span, text };
-                if is_definer(item) {
-                    first.entry(item.file).or_default().push(edit.clone());
+                if is_definer {
+                    definer_edits
+                        .entry(item.file)
+                        .or_default()
+                        .push(edit.clone());
                 }
                 edits.entry(item.file).or_default().push(edit);
             }
         }
     }
-    let around = view.files.get(view.own..).unwrap_or_default();
-    if let Some(file) = around.iter().find(|file| edits.contains_key(&file.file)) {
+    let context_files = analysis.files.get(analysis.own..).unwrap_or_default();
+    if let Some(file) = context_files
+        .iter()
+        .find(|file| edits.contains_key(&file.file))
+    {
         return Err(RenameError::UsedInContext(file.source.name().to_owned()));
     }
     let documents = definers
         .iter()
         .map(|definer| (definer.file, definer.document.index));
-    verify_rename(view, [&first, &edits], (symbol, new), &documents.collect())?;
+    verify_rename(
+        analysis,
+        [&definer_edits, &edits],
+        (symbol, new),
+        &documents.collect(),
+    )?;
     let text_edits = |(file, edits): (&FileId, &Vec<Edit>)| {
-        let positions = PositionConverter::new(view.sources.get(*file), view.encoding);
-        let one = |edit: &Edit| TextEdit::new(positions.range(edit.span), edit.text.clone());
-        (*file, edits.iter().map(one).collect())
+        let positions = PositionConverter::new(analysis.sources.get(*file), analysis.encoding);
+        (*file, to_text_edits(edits, positions))
     };
     Ok(build_workspace_edit(
-        names,
+        uris,
         edits.iter().map(text_edits).collect(),
     ))
 }
@@ -152,16 +156,16 @@ type DocumentId = (FileId, usize);
 /// first the profile while its users still have the old name, then the users. They may share a
 /// file.
 fn verify_rename(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     [first, all]: [&RenameEdits; 2],
     (symbol, new_name): (ProfileSymbol<'_>, &str),
     definers: &BTreeSet<DocumentId>,
 ) -> Result<(), RenameError> {
-    let mut after: Sources = view.sources.clone();
+    let mut after: Sources = analysis.sources.clone();
     let mut step = |edits: &RenameEdits| {
         let mut changed: BTreeMap<FileId, FileId> = BTreeMap::new();
         for (file, edits) in edits {
-            let source = view.sources.get(*file);
+            let source = analysis.sources.get(*file);
             let text = Patch::new(edits).and_then(|patch| patch.apply(source.text()))?;
             changed.insert(after.add(source.with_text(text)), *file);
         }
@@ -170,7 +174,7 @@ fn verify_rename(
 
     let first = step(first).ok_or(RenameError::Alias)?;
     let all = step(all).ok_or(RenameError::Alias)?;
-    let old_file = |file: &FileId| view.files.iter().find(|parsed| parsed.file == *file);
+    let old_file = |file: &FileId| analysis.files.iter().find(|parsed| parsed.file == *file);
     let files_of = |changed: &BTreeMap<FileId, FileId>| {
         let file = |file: &FileId| InputFile {
             file: *file,
@@ -187,16 +191,16 @@ fn verify_rename(
     };
     let all_pairs = pairs(&all_files, &all);
     for (new, old) in &all_pairs {
-        let actual = describe(new, view, None);
-        let expected = describe(old, view, Some((symbol, new_name)));
+        let actual = describe(new, analysis, None);
+        let expected = describe(old, analysis, Some((symbol, new_name)));
         if actual != expected {
             return Err(RenameError::SideEffect(old.source.name().to_owned()));
         }
     }
     let first_pairs = pairs(&first_files, &first);
     let is_definer = |document: DocumentId| definers.contains(&document);
-    let brought = new_errors(view, &after, &first_pairs, is_definer);
-    match brought.or_else(|| new_errors(view, &after, &all_pairs, |_| true)) {
+    let error = new_errors(analysis, &after, &first_pairs, is_definer);
+    match error.or_else(|| new_errors(analysis, &after, &all_pairs, |_| true)) {
         None => Ok(()),
         Some(error) => Err(RenameError::Rejected(error)),
     }
@@ -207,14 +211,14 @@ type RenamedFile<'p, 's> = (&'p ParsedFile<'s>, &'p ParsedFile<'s>);
 
 /// The first new error when the edited documents are validated as updates.
 fn new_errors(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     after: &Sources,
     pairs: &[RenamedFile<'_, '_>],
     is_selected: impl Fn(DocumentId) -> bool,
 ) -> Option<String> {
     let is_replaced = |file| pairs.iter().any(|(_, old)| old.file == file);
     let lint = |sources: &Sources, new: &[&ParsedFile<'_>]| {
-        let outcome = lint_as_update(sources, view.files, new, is_replaced, view.settings);
+        let outcome = lint_as_update(sources, analysis.files, new, is_replaced, analysis.settings);
         let mut findings = outcome.findings;
         findings.retain(|finding| finding.severity == Severity::Error && finding.stage.is_some());
         findings
@@ -229,11 +233,11 @@ fn new_errors(
         (file, document, finding.rule, finding.field.clone())
     };
     let (new, old): (Vec<_>, Vec<_>) = pairs.iter().copied().unzip();
-    let known: BTreeSet<_> = lint(view.sources, &old).iter().map(key).collect();
-    let found = lint(after, &new);
-    let mut new_errors = found.iter().filter(|finding| {
+    let old_errors: BTreeSet<_> = lint(analysis.sources, &old).iter().map(key).collect();
+    let findings = lint(after, &new);
+    let mut new_errors = findings.iter().filter(|finding| {
         let document = (old_of(finding.place.file), finding.subject.document);
-        is_selected(document) && !known.contains(&key(finding))
+        is_selected(document) && !old_errors.contains(&key(finding))
     });
     let describe = |finding: &Finding| format!("{}: {}", finding.field, finding.message);
     new_errors.next().map(describe)
@@ -242,15 +246,16 @@ fn new_errors(
 /// Lists the symbols of each object in a file for comparison, optionally after a simulated rename.
 fn describe(
     file: &ParsedFile<'_>,
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     renamed: Option<(ProfileSymbol<'_>, &str)>,
 ) -> Vec<Vec<(String, bool)>> {
-    let landscape = Manifests::with_preview([file], [], view.settings.preview).input;
+    let landscape = Manifests::with_preview([file], [], analysis.settings.preview).input;
     let symbols = |item| {
-        let describe = |mention: SymbolOccurrence<'_>| {
-            let symbol =
-                renamed.map_or(mention.thing, |(old, new)| mention.thing.renamed(old, new));
-            (format!("{symbol:?}"), mention.defines)
+        let describe = |occurrence: SymbolOccurrence<'_>| {
+            let symbol = renamed.map_or(occurrence.thing, |(old, new)| {
+                occurrence.thing.renamed(old, new)
+            });
+            (format!("{symbol:?}"), occurrence.defines)
         };
         find_occurrences(item).into_iter().map(describe).collect()
     };

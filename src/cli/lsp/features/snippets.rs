@@ -2,7 +2,6 @@
 
 use super::DocumentAnalysis;
 use super::completion_context::{CompletionContext, CursorLine};
-use super::fields::EnclosingNode;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile};
 use crate::base::yaml::{NodeId, NodeKind, Tree};
@@ -63,62 +62,64 @@ impl SnippetKind {
 
 /// The snippet for a line that starts a new list item.
 pub(super) fn snippet<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
     line: &CursorLine<'_>,
-    place: &CompletionContext<'_>,
+    context: &CompletionContext<'_>,
 ) -> Option<EntrySnippet> {
-    if !line.is_element || line.key.is_some() || place.list.is_some() || item.document.json {
+    if !line.is_element || line.key.is_some() || context.list.is_some() || item.document.json {
         return None;
     }
-    let names = |level: &EnclosingNode| level.field.map(|known| known.field.name);
-    let path: Vec<&str> = place.around.iter().filter_map(names).collect();
-    let what = SnippetKind::of(&path)?;
-    let list = place.around.iter().rfind(|level| level.field.is_some())?;
+    let path = context.field_path();
+    let kind = SnippetKind::of(&path)?;
+    let list = context.around.iter().rfind(|level| level.field.is_some())?;
     let tree = &item.document.tree;
     let is_map = |node: &&NodeId| matches!(tree.node(**node).kind, NodeKind::Mapping(pairs) if !pairs.is_empty());
-    let own = tree.items(list.node).iter().filter(is_map);
+    let siblings = tree.items(list.node).iter().filter(is_map);
     let before = |node: &&NodeId| tree.span(**node).start < line.start;
-    let near = own.clone().rfind(before).or_else(|| own.clone().next());
+    let nearest = siblings
+        .clone()
+        .rfind(before)
+        .or_else(|| siblings.clone().next());
     let mut elsewhere = Vec::new();
     collect_entries(tree, item.object.node, &path, &mut elsewhere);
-    let like = near.copied().or_else(|| elsewhere.first().copied());
-    let part = view.with_profile(item, |profile| {
-        let copy = SnippetBuilder {
+    let template = nearest.copied().or_else(|| elsewhere.first().copied());
+    let node = analysis.with_profile(item, |profile| {
+        let builder = SnippetBuilder {
             item,
             profile: &profile.profile,
-            what,
+            what: kind,
             in_config: path.contains(&"providerConfig"),
         };
-        like.map_or_else(|| copy.fresh(), |like| copy.entry(like))
+        template.map_or_else(|| builder.fresh(), |template| builder.entry(template))
     })??;
     let layout = SourceLayout::for_object(item);
     // Editors add the current line's indentation to the following lines of a snippet.
-    let text = layout.block(&part.to_fragment(&mut Some(0)), line.column - line.dash);
-    let plain = layout.block(&part.to_fragment(&mut None), line.column);
+    let text = layout.block(&node.to_fragment(&mut Some(0)), line.column - line.dash);
+    let plain = layout.block(&node.to_fragment(&mut None), line.column);
     Some(EntrySnippet {
-        label: what.label(),
+        label: kind.label(),
         text,
         plain,
     })
 }
 
 /// Collects the maps in all lists at a field path.
-fn collect_entries(tree: &Tree<'_>, node: NodeId, path: &[&str], found: &mut Vec<NodeId>) {
+fn collect_entries(tree: &Tree<'_>, node: NodeId, path: &[&str], entries: &mut Vec<NodeId>) {
     match (&tree.node(node).kind, path) {
         (NodeKind::Sequence(items), []) => {
             let is_map =
                 |element: &&NodeId| matches!(tree.node(**element).kind, NodeKind::Mapping(_));
-            found.extend(items.iter().filter(is_map));
+            entries.extend(items.iter().filter(is_map));
         }
         (NodeKind::Sequence(items), path) => {
             for element in *items {
-                collect_entries(tree, *element, path, found);
+                collect_entries(tree, *element, path, entries);
             }
         }
         (NodeKind::Mapping(_), [name, rest @ ..]) => {
             if let Some(entry) = tree.get(node, name) {
-                collect_entries(tree, entry.value, rest, found);
+                collect_entries(tree, entry.value, rest, entries);
             }
         }
         _ => {}
@@ -138,18 +139,18 @@ impl SnippetBuilder<'_, '_> {
         &self.item.document.tree
     }
 
-    fn entry(&self, like: NodeId) -> Option<SnippetNode> {
+    fn entry(&self, template: NodeId) -> Option<SnippetNode> {
         if self.what == SnippetKind::Flavor && !self.in_config {
-            return Some(self.flavor(self.is_flow(like)));
+            return Some(self.flavor(self.is_flow(template)));
         }
-        let NodeKind::Mapping(pairs) = self.tree().node(like).kind else {
+        let NodeKind::Mapping(pairs) = self.tree().node(template).kind else {
             return None;
         };
         // A new entry should not inherit the end of life of an old one.
         let is_left_out = |name| ["expirationDate", "lifecycle", "usable", "<<"].contains(&name);
         let pairs = pairs.iter().copied();
         let pairs = pairs.filter(|(key, _)| !is_left_out(self.tree().key(*key)));
-        self.map(like, pairs, |name, value| self.value(name, value))
+        self.map(template, pairs, |name, value| self.value(name, value))
     }
 
     /// Copies selected entries of a map, keeping its style.
@@ -187,11 +188,11 @@ impl SnippetBuilder<'_, '_> {
                 Some(SnippetNode::List(regions?, self.is_flow(node)))
             }
             NodeKind::Sequence(items) => {
-                let all: Option<Vec<SnippetNode>> = items
+                let nodes: Option<Vec<SnippetNode>> = items
                     .iter()
                     .map(|element| self.value(name, *element))
                     .collect();
-                Some(SnippetNode::List(all?, self.is_flow(node)))
+                Some(SnippetNode::List(nodes?, self.is_flow(node)))
             }
             NodeKind::Alias(_) => None,
         }
@@ -209,11 +210,11 @@ impl SnippetBuilder<'_, '_> {
     }
 
     /// Copies a region entry for a different region.
-    fn in_region(&self, region: &str, like: NodeId) -> Option<SnippetNode> {
-        let NodeKind::Mapping(pairs) = self.tree().node(like).kind else {
+    fn in_region(&self, region: &str, template: NodeId) -> Option<SnippetNode> {
+        let NodeKind::Mapping(pairs) = self.tree().node(template).kind else {
             return None;
         };
-        self.map(like, pairs.iter().copied(), |name, value| match name {
+        self.map(template, pairs.iter().copied(), |name, value| match name {
             "name" => Some(SnippetNode::Text(quote_like("", false, region))),
             name => self.value(name, value),
         })
@@ -244,9 +245,9 @@ impl SnippetBuilder<'_, '_> {
                 self.map(node, pairs.iter().copied(), |_, value| self.kept(value))
             }
             NodeKind::Sequence(items) => {
-                let all: Option<Vec<SnippetNode>> =
+                let nodes: Option<Vec<SnippetNode>> =
                     items.iter().map(|element| self.kept(*element)).collect();
-                Some(SnippetNode::List(all?, self.is_flow(node)))
+                Some(SnippetNode::List(nodes?, self.is_flow(node)))
             }
             NodeKind::Scalar { .. } => self.written(node).map(SnippetNode::Text),
             NodeKind::Alias(_) => None,
@@ -281,8 +282,8 @@ impl SnippetBuilder<'_, '_> {
             let values = vec![SnippetNode::Hole(values, "")];
             (name, SnippetNode::List(values, true))
         };
-        let all = self.profile.machine_capabilities.iter();
-        SnippetNode::Map(all.map(capability).collect(), flow)
+        let definitions = self.profile.machine_capabilities.iter();
+        SnippetNode::Map(definitions.map(capability).collect(), flow)
     }
 
     /// A default entry, for lists with nothing to copy.

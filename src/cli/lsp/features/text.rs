@@ -12,18 +12,18 @@ pub fn apply_changes(
     changes: Vec<TextDocumentContentChangeEvent>,
     encoding: PositionEncoding,
 ) -> Source {
-    let mut now = source.with_text(source.text());
+    let mut current = source.with_text(source.text());
     for change in changes {
         let text = match change.range {
             None => change.text,
             Some(range) => {
-                let span = PositionConverter::new(&now, encoding).span(range);
-                let mut text = now.text().to_owned();
+                let span = PositionConverter::new(&current, encoding).span(range);
+                let mut text = current.text().to_owned();
                 text.replace_range(span.range(), &change.text);
                 text
             }
         };
-        now = now.with_text(text);
+        current = current.with_text(text);
     }
-    now
+    current
 }

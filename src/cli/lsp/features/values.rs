@@ -3,6 +3,7 @@
 use super::DocumentAnalysis;
 use super::completion_context::CompletionContext;
 use super::fields::find_shoot_config;
+use crate::analysis::embedded::string_field;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::prepared::PreparedProfile;
@@ -10,7 +11,7 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::schema::Shape;
 use crate::base::model::shoot::Worker;
-use crate::base::yaml::NodeValue;
+use crate::base::yaml::NodeId;
 use crate::gardener::matching::Matcher;
 use crate::gardener::shoot::validation::Extension;
 
@@ -19,47 +20,44 @@ pub(super) type CompletionCandidate = (String, Option<String>);
 
 /// The capability names, if the cursor is in a capabilities map.
 pub(super) fn keys<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
-    place: &CompletionContext<'_>,
+    context: &CompletionContext<'_>,
 ) -> Vec<CompletionCandidate> {
-    if !is_capabilities(place) {
+    if !is_capabilities(context) {
         return Vec::new();
     }
-    let all = |profile: &EffectiveProfile<'v>| {
-        let all = profile.profile.machine_capabilities.iter();
-        all.map(|capability| {
-            let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
-            ((*capability.name).to_owned(), Some(values.join(", ")))
-        })
-        .collect()
+    let list_keys = |profile: &EffectiveProfile<'v>| {
+        let capabilities = profile.profile.machine_capabilities.iter();
+        capabilities
+            .map(|capability| {
+                let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
+                ((*capability.name).to_owned(), Some(values.join(", ")))
+            })
+            .collect()
     };
-    view.with_profile(item, all).unwrap_or_default()
+    analysis.with_profile(item, list_keys).unwrap_or_default()
 }
 
 /// The candidate values for a key.
 pub(super) fn values<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
-    place: &CompletionContext<'_>,
+    context: &CompletionContext<'_>,
     key: &str,
 ) -> Vec<CompletionCandidate> {
-    let mut path: Vec<&str> = place
-        .around
-        .iter()
-        .filter_map(|level| level.field.map(|known| known.field.name))
-        .collect();
+    let mut path = context.field_path();
     path.push(key);
     if path == ["spec", "cloudProfile", "name"] {
-        return profiles(view, item, place);
+        return profiles(analysis, item, context);
     }
     if path == ["spec", "networking", "type"] {
         let plugins = Extension::all().filter(|extension| extension.is_network());
         return names(plugins.map(|extension| extension.name));
     }
     if matches!(key, "apiVersion" | "kind")
-        && let Some(known) = place.around.last().and_then(|level| level.field)
-        && let Some((extension, section)) = find_shoot_config(item, known.owner, known.field.name)
+        && let Some(schema) = context.around.last().and_then(|level| level.field)
+        && let Some((extension, section)) = find_shoot_config(item, schema.owner, schema.field.name)
     {
         return names(
             extension
@@ -68,93 +66,88 @@ pub(super) fn values<'v>(
                 .into_iter(),
         );
     }
-    view.with_profile(item, |profile| {
-        let spec = &profile.profile;
-        if is_capabilities(place) {
-            let all = spec.machine_capabilities.iter();
-            return all
-                .filter(|capability| *capability.name == key)
-                .flat_map(|capability| capability.values.iter())
-                .map(|value| (value.value.to_owned(), None))
-                .collect();
-        }
-        if !matches!(item.body, ObjectSpec::Shoot(_)) {
-            return Vec::new();
-        }
-        match &path[..] {
-            [.., "machine", "type"] => machine_types(spec),
-            [.., "machine", "image", "name"] => {
-                names(spec.machine_images.iter().map(|image| *image.name))
+    analysis
+        .with_profile(item, |profile| {
+            let spec = &profile.profile;
+            if is_capabilities(context) {
+                let capabilities = spec.machine_capabilities.iter();
+                return capabilities
+                    .filter(|capability| *capability.name == key)
+                    .flat_map(|capability| capability.values.iter())
+                    .map(|value| (value.value.to_owned(), None))
+                    .collect();
             }
-            [.., "machine", "image", "version"] => versions(view, item, place, profile),
-            ["spec", "kubernetes", "version"] | [.., "workers", "kubernetes", "version"] => {
-                rank_versions(view, spec.kubernetes_versions.iter().collect())
+            if !matches!(item.body, ObjectSpec::Shoot(_)) {
+                return Vec::new();
             }
-            ["spec", "region"] => names(spec.regions.iter().map(|region| *region.name)),
-            [.., "workers", "zones"] | [.., "controlPlaneConfig", "zone"] => {
-                let region = text(item, item.object.node, &["spec", "region"]);
-                let regions = spec
-                    .regions
-                    .iter()
-                    .filter(|entry| Some(*entry.name) == region);
-                names(regions.flat_map(|entry| entry.zones.iter().map(|zone| *zone.name)))
+            match &path[..] {
+                [.., "machine", "type"] => machine_types(spec),
+                [.., "machine", "image", "name"] => {
+                    names(spec.machine_images.iter().map(|image| *image.name))
+                }
+                [.., "machine", "image", "version"] => versions(analysis, item, context, profile),
+                ["spec", "kubernetes", "version"] | [.., "workers", "kubernetes", "version"] => {
+                    rank_versions(analysis, spec.kubernetes_versions.iter().collect())
+                }
+                ["spec", "region"] => names(spec.regions.iter().map(|region| *region.name)),
+                [.., "workers", "zones"] | [.., "controlPlaneConfig", "zone"] => {
+                    let region = find_nested_string(item, item.object.node, ["spec", "region"]);
+                    let regions = spec
+                        .regions
+                        .iter()
+                        .filter(|entry| Some(*entry.name) == region);
+                    names(regions.flat_map(|entry| entry.zones.iter().map(|zone| *zone.name)))
+                }
+                [.., "providerConfig", "serverGroup", "policy"] => {
+                    let config = profile.terms().and_then(|webhook| webhook.part);
+                    let policies = config.map(|config| {
+                        config
+                            .field("serverGroupPolicies")
+                            .list(|policy| *policy.string())
+                    });
+                    names(policies.into_iter().flat_map(|policies| policies.value))
+                }
+                [.., "volume", "type"] => names(
+                    spec.volume_types
+                        .iter()
+                        .filter(|volume| *volume.usable != Some(false))
+                        .map(|volume| *volume.name),
+                ),
+                _ => Vec::new(),
             }
-            [.., "providerConfig", "serverGroup", "policy"] => {
-                let config = profile.terms().and_then(|webhook| webhook.part);
-                let policies = config.map(|config| {
-                    config
-                        .field("serverGroupPolicies")
-                        .list(|policy| *policy.string())
-                });
-                names(policies.into_iter().flat_map(|policies| policies.value))
-            }
-            [.., "volume", "type"] => names(
-                spec.volume_types
-                    .iter()
-                    .filter(|volume| *volume.usable != Some(false))
-                    .map(|volume| *volume.name),
-            ),
-            _ => Vec::new(),
-        }
-    })
-    .unwrap_or_default()
+        })
+        .unwrap_or_default()
 }
 
-fn names<'a>(all: impl Iterator<Item = &'a str>) -> Vec<CompletionCandidate> {
-    all.map(|name| (name.to_owned(), None)).collect()
+fn names<'a>(names: impl Iterator<Item = &'a str>) -> Vec<CompletionCandidate> {
+    names.map(|name| (name.to_owned(), None)).collect()
 }
 
 /// The profiles that a Shoot can refer to.
 fn profiles(
-    view: &DocumentAnalysis<'_>,
+    analysis: &DocumentAnalysis<'_>,
     item: &DecodedObject<'_>,
-    place: &CompletionContext<'_>,
+    context: &CompletionContext<'_>,
 ) -> Vec<CompletionCandidate> {
-    let kind = place
+    let kind = context
         .around
         .last()
-        .and_then(|level| match item.document.tree.get(level.node, "kind") {
-            Some(entry) => match item.document.tree.value(entry.value) {
-                NodeValue::String(kind) => Some(kind),
-                _ => None,
-            },
-            None => None,
-        })
+        .and_then(|level| string_field(&item.document.tree, level.node, "kind"))
         .unwrap_or("CloudProfile");
-    let compatible = |profile: &&DecodedObject<'_>| {
+    let is_compatible = |profile: &&DecodedObject<'_>| {
         profile.object.kind.as_str() == kind
             && (!profile.object.kind.namespaced()
                 || *profile.object.meta.namespace == *item.object.meta.namespace)
     };
-    let mut all: Vec<CompletionCandidate> = Vec::new();
-    for profile in view.all().filter(compatible) {
+    let mut candidates: Vec<CompletionCandidate> = Vec::new();
+    for profile in analysis.all().filter(is_compatible) {
         let (name, file) = (*profile.object.meta.name, profile.source.name().to_owned());
-        match all.iter_mut().find(|(known, _)| known == name) {
+        match candidates.iter_mut().find(|(listed, _)| listed == name) {
             Some((_, Some(files))) => *files += &format!(", {file}"),
-            _ => all.push((name.to_owned(), Some(file))),
+            _ => candidates.push((name.to_owned(), Some(file))),
         }
     }
-    all
+    candidates
 }
 
 fn machine_types(spec: &CloudProfile<'_>) -> Vec<CompletionCandidate> {
@@ -179,47 +172,42 @@ fn machine_types(spec: &CloudProfile<'_>) -> Vec<CompletionCandidate> {
 
 /// The unexpired versions, with supported ones first.
 fn rank_versions(
-    view: &DocumentAnalysis<'_>,
-    versions: Vec<&ExpirableVersion<'_>>,
+    analysis: &DocumentAnalysis<'_>,
+    mut versions: Vec<&ExpirableVersion<'_>>,
 ) -> Vec<CompletionCandidate> {
-    let now = view.settings.now;
-    let mut all: Vec<&ExpirableVersion<'_>> = versions;
-    all.retain(|version| version.classification_at(now) != Classification::Expired);
-    all.sort_by_key(|version| version.classification_at(now) != Classification::Supported);
+    let now = analysis.settings.now;
+    versions.retain(|version| version.classification_at(now) != Classification::Expired);
+    versions.sort_by_key(|version| version.classification_at(now) != Classification::Supported);
     let named = |version: &&ExpirableVersion<'_>| {
         let detail = version.classification_at(now).as_str().to_owned();
         ((*version.version).to_owned(), Some(detail))
     };
-    all.iter().map(named).collect()
+    versions.iter().map(named).collect()
 }
 
 /// The image versions that are compatible with a pool, best first.
 fn versions<'v>(
-    view: &DocumentAnalysis<'v>,
+    analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
-    place: &CompletionContext<'_>,
+    context: &CompletionContext<'_>,
     profile: &EffectiveProfile<'v>,
 ) -> Vec<CompletionCandidate> {
     let Some(shoot) = item.shoot() else {
         return Vec::new();
     };
-    let (tree, mut levels) = (&item.document.tree, place.around.iter());
-    let machine = levels.find(|level| {
-        level
-            .field
-            .is_some_and(|known| known.field.name == "machine")
-    });
+    let (tree, mut levels) = (&item.document.tree, context.around.iter());
+    let machine = levels.find(|level| level.is_field("machine"));
     let Some(machine) = machine.map(|level| level.node) else {
         return Vec::new();
     };
     let span = tree.span(machine);
     let is_here = |pool: &Worker<'_>| {
-        let at = pool.machine_type.span.start;
-        span.start <= at && at < span.end
+        let position = pool.machine_type.span.start;
+        span.start <= position && position < span.end
     };
-    let image = text(item, machine, &["image", "name"]).unwrap_or_default();
+    let image = find_nested_string(item, machine, ["image", "name"]).unwrap_or_default();
     let matcher = Matcher::new(&profile.profile);
-    let prepared = PreparedProfile::new(profile, &matcher, view.settings.now);
+    let prepared = PreparedProfile::new(profile, &matcher, analysis.settings.now);
     let stored = prepared.stored(&shoot).shoot;
     let Some(image) = prepared.offer.image(image) else {
         return Vec::new();
@@ -231,39 +219,38 @@ fn versions<'v>(
         .map(|(_, defaulted)| defaulted)
         .next();
     let listed = |version: &str| {
-        let at = matcher
+        let position = matcher
             .range_of(image)
-            .find(|at| *matcher.versions()[*at].version.version() == version)?;
-        Some(&matcher.versions()[at].version.expirable)
+            .find(|position| *matcher.versions()[*position].version.version() == version)?;
+        Some(&matcher.versions()[position].version.expirable)
     };
     let compatible = match worker {
         Some(worker) => prepared.offer.compatible_versions(&stored, worker, image),
         None => Vec::new(),
     };
-    rank_versions(view, compatible.into_iter().filter_map(listed).collect())
+    rank_versions(
+        analysis,
+        compatible.into_iter().filter_map(listed).collect(),
+    )
 }
 
-/// The string at a path below a map.
-fn text<'t>(
+/// The string at `parent.name` below a map.
+fn find_nested_string<'t>(
     item: &'t DecodedObject<'_>,
-    map: crate::base::yaml::NodeId,
-    path: &[&str],
+    map: NodeId,
+    [parent, name]: [&str; 2],
 ) -> Option<&'t str> {
     let tree = &item.document.tree;
-    let mut steps = path.iter();
-    let node = steps.try_fold(map, |node, name| Some(tree.get(node, name)?.value))?;
-    match tree.value(node) {
-        NodeValue::String(text) => Some(text),
-        _ => None,
-    }
+    string_field(tree, tree.get(map, parent)?.value, name)
 }
 
 /// Whether the cursor is in `capabilities` or in a flavor under `spec.machineImages`.
-fn is_capabilities(place: &CompletionContext<'_>) -> bool {
-    matches!(place.shape, Some(Shape::Map(_)))
-        && place.around.iter().rev().take(2).any(|level| {
-            level.field.is_some_and(|known| {
-                matches!(known.field.name, "capabilities" | "capabilityFlavors")
-            })
-        })
+fn is_capabilities(context: &CompletionContext<'_>) -> bool {
+    matches!(context.shape, Some(Shape::Map(_)))
+        && context
+            .around
+            .iter()
+            .rev()
+            .take(2)
+            .any(|level| level.is_field("capabilities") || level.is_field("capabilityFlavors"))
 }

@@ -39,14 +39,14 @@ pub fn analyze_document<T>(
     file: FileId,
     encoding: PositionEncoding,
     settings: &Settings,
-    answer: impl FnOnce(&DocumentAnalysis<'_>) -> T,
+    consume: impl FnOnce(&DocumentAnalysis<'_>) -> T,
 ) -> Option<T> {
     let files = parse_files(sources, &inputs.concat());
     let (own, context) = files.split_at(inputs[0].len());
     let manifests = Manifests::with_preview(own, context, settings.preview);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let view = DocumentAnalysis {
-        file: files.iter().find(|read| read.file == file)?,
+    let analysis = DocumentAnalysis {
+        file: files.iter().find(|parsed| parsed.file == file)?,
         files: &files,
         own: inputs[0].len(),
         positions: PositionConverter::new(sources.get(file), encoding),
@@ -61,14 +61,14 @@ pub fn analyze_document<T>(
         encoding,
         snapshot: &snapshot,
     };
-    Some(answer(&view))
+    Some(consume(&analysis))
 }
 
 /// Whether the document contains a Shoot.
 #[must_use]
-pub fn has_shoots(view: &DocumentAnalysis<'_>) -> bool {
-    let mut all = view.items.iter();
-    all.any(|item| matches!(item.body, ObjectSpec::Shoot(_)))
+pub fn has_shoots(analysis: &DocumentAnalysis<'_>) -> bool {
+    let mut items = analysis.items.iter();
+    items.any(|item| matches!(item.body, ObjectSpec::Shoot(_)))
 }
 
 impl<'v> DocumentAnalysis<'v> {
@@ -83,8 +83,8 @@ impl<'v> DocumentAnalysis<'v> {
         }
         self.snapshot.require_unambiguous(item).ok()?;
         // The snapshot's copy has preview capabilities, which must not be suggested in a profile.
-        let usable = EffectiveProfile::new(item, self.snapshot.parents(), self.sources)?.ok()?;
-        Some(query(&usable))
+        let profile = EffectiveProfile::new(item, self.snapshot.parents(), self.sources)?.ok()?;
+        Some(query(&profile))
     }
 
     /// The users of all profile entries, as in `cpcap uses`.

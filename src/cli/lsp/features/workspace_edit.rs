@@ -7,6 +7,8 @@ use lsp_types::{
     Uri, WorkspaceEdit,
 };
 
+use super::PositionConverter;
+use crate::base::finding::Edit;
 use crate::base::source::FileId;
 
 /// How the client identifies documents.
@@ -21,26 +23,34 @@ pub trait DocumentUris {
     fn is_versioned(&self) -> bool;
 }
 
+pub(super) fn to_text_edits(edits: &[Edit], positions: PositionConverter<'_>) -> Vec<TextEdit> {
+    let convert = |edit: &Edit| TextEdit::new(positions.range(edit.span), edit.text.clone());
+    edits.iter().map(convert).collect()
+}
+
 /// Builds a workspace edit in the format that the client supports.
 pub(super) fn build_workspace_edit(
-    names: &dyn DocumentUris,
-    all: Vec<(FileId, Vec<TextEdit>)>,
+    uris: &dyn DocumentUris,
+    file_edits: Vec<(FileId, Vec<TextEdit>)>,
 ) -> WorkspaceEdit {
-    let named = all
+    let documents = file_edits
         .into_iter()
-        .filter_map(|(file, edits)| Some((names.uri(file)?, names.version(file), edits)));
-    if names.is_versioned() {
+        .filter_map(|(file, edits)| Some((uris.uri(file)?, uris.version(file), edits)));
+    if uris.is_versioned() {
         let document_edit =
             |(uri, version, edits): (Uri, Option<i32>, Vec<TextEdit>)| TextDocumentEdit {
                 text_document: OptionalVersionedTextDocumentIdentifier { uri, version },
                 edits: edits.into_iter().map(OneOf::Left).collect(),
             };
         return WorkspaceEdit {
-            document_changes: Some(DocumentChanges::Edits(named.map(document_edit).collect())),
+            document_changes: Some(DocumentChanges::Edits(
+                documents.map(document_edit).collect(),
+            )),
             ..WorkspaceEdit::default()
         };
     }
     #[allow(clippy::mutable_key_type, reason = "the type of the protocol")]
-    let changes: HashMap<Uri, Vec<TextEdit>> = named.map(|(uri, _, edits)| (uri, edits)).collect();
+    let changes: HashMap<Uri, Vec<TextEdit>> =
+        documents.map(|(uri, _, edits)| (uri, edits)).collect();
     WorkspaceEdit::new(changes)
 }
