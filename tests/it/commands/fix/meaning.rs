@@ -118,6 +118,11 @@ fn reach(finding: &Finding) -> Vec<String> {
         without_indices(&finding.field.to_string()).replace("status.cloudProfileSpec.", "spec.");
     // The API server appends the Go field name to this path.
     let field = field.replace("ignoreTaints.IgnoreTaints", "ignoreTaints");
+    // The GCP extension omits the pool from the path of its `WorkerConfig`.
+    let field = field.replace(
+        "spec.provider.providerConfig",
+        "spec.provider.workers[].providerConfig",
+    );
     let parent = field
         .rsplit_once('.')
         .map_or("", |(parent, _)| parent)
