@@ -2,11 +2,13 @@
 //! (`docs/gardener/cloudprofile.md#canonicalization`). Pruning of inactive versions is in `merge`,
 //! because it is shared with NamespacedCloudProfiles.
 
-use crate::base::model::cloudprofile::{CloudProfile, Cri, Flavor};
+use crate::base::model::cloudprofile::{CloudProfile, Cri};
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, Vocabulary, architecture};
-use crate::gardener::merge::{self, DEFAULT_ARCHITECTURE, architecture_only};
+use crate::gardener::merge::{
+    self, DEFAULT_ARCHITECTURE, architecture_flavor, architecture_only, versions_mut,
+};
 
 /// Applies the API server's defaults.
 pub fn default(profile: &mut CloudProfile<'_>) {
@@ -65,12 +67,7 @@ pub fn canonicalise<'t>(profile: &mut CloudProfile<'t>, old_has_vocabulary: bool
     if !old_has_vocabulary && vocabulary.architectures().len() > 1 {
         migrate(profile);
     }
-    for version in profile
-        .machine_images
-        .value
-        .iter_mut()
-        .flat_map(|image| &mut image.versions.value)
-    {
+    for version in versions_mut(profile) {
         if version.architectures.is_empty() {
             version.architectures.value = architecture::of_flavors(version, &vocabulary);
         }
@@ -87,12 +84,7 @@ pub fn canonicalise<'t>(profile: &mut CloudProfile<'t>, old_has_vocabulary: bool
 
 /// Performs the initial migration, deriving flavors and capabilities from legacy architectures.
 fn migrate(profile: &mut CloudProfile<'_>) {
-    for version in profile
-        .machine_images
-        .value
-        .iter_mut()
-        .flat_map(|image| &mut image.versions.value)
-    {
+    for version in versions_mut(profile) {
         if version.capability_flavors.is_empty() {
             let at = version.at();
             let architectures = if version.architectures.is_empty() {
@@ -100,11 +92,7 @@ fn migrate(profile: &mut CloudProfile<'_>) {
             } else {
                 version.architectures.value.clone()
             };
-            let flavor = |architecture| Flavor {
-                at,
-                span: Span::default(),
-                capabilities: vec![architecture_only(architecture)],
-            };
+            let flavor = |architecture| architecture_flavor(architecture, at);
             version.capability_flavors.value = architectures.into_iter().map(flavor).collect();
         }
     }
@@ -121,12 +109,7 @@ fn migrate(profile: &mut CloudProfile<'_>) {
 }
 
 fn remove_capabilities(profile: &mut CloudProfile<'_>) {
-    for version in profile
-        .machine_images
-        .value
-        .iter_mut()
-        .flat_map(|image| &mut image.versions.value)
-    {
+    for version in versions_mut(profile) {
         version.capability_flavors.value.clear();
     }
     for machine_type in &mut profile.machine_types.value {
@@ -203,14 +186,16 @@ mod tests {
         lines.join(" ")
     }
 
-    const LEGACY: &str = "  machineImages: [{name: i, versions: [{version: 1.0.0, architectures: [arm64, amd64]}, {version: 2.0.0}]}]
+    const LEGACY: &str = "  machineImages: [{name: i, versions: [\
+        {version: 1.0.0, architectures: [arm64, amd64]}, {version: 2.0.0}]}]
   machineTypes: [{name: a, architecture: arm64}, {name: b}]\n";
     const TWO: &str = "  machineCapabilities: [{name: architecture, values: [amd64, arm64]}, \
         {name: disk, values: [x, y]}]\n";
     const ONE: &str = "  machineCapabilities: [{name: architecture, values: [arm64]}]\n";
-    const FLAVORS: &str =
-        "  machineImages: [{name: i, versions: [{version: 1.0.0, capabilityFlavors: [{architecture: [arm64]}, {architecture: [amd64, arm64]}]}]}]
-  machineTypes: [{name: a, capabilities: {architecture: [arm64]}}, {name: b, capabilities: {disk: [x]}}]\n";
+    const FLAVORS: &str = "  machineImages: [{name: i, versions: [{version: 1.0.0, \
+        capabilityFlavors: [{architecture: [arm64]}, {architecture: [amd64, arm64]}]}]}]
+  machineTypes: [{name: a, capabilities: {architecture: [arm64]}}, \
+        {name: b, capabilities: {disk: [x]}}]\n";
 
     #[test]
     fn only_a_legacy_profile_gets_a_default_architecture() {
@@ -273,8 +258,10 @@ mod tests {
 
     #[test]
     fn a_create_drops_what_is_inactive() {
-        let spec = "  kubernetes: {versions: [{version: 1.30.0, classification: unavailable}, {version: 1.31.0}]}
-  machineImages: [{name: i, versions: [{version: 1.0.0, classification: unavailable}, {version: 2.0.0, expirationDate: \"2020-01-01T00:00:00Z\"}]}]\n";
+        let spec = "  kubernetes: {versions: [\
+            {version: 1.30.0, classification: unavailable}, {version: 1.31.0}]}
+  machineImages: [{name: i, versions: [{version: 1.0.0, classification: unavailable}, \
+            {version: 2.0.0, expirationDate: \"2020-01-01T00:00:00Z\"}]}]\n";
         let now = Time::from_unix(1_800_000_000);
         let mut dropped = merge::DroppedVersions::default();
         let left = after(spec, |profile| {

@@ -5,39 +5,30 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, architecture};
+use crate::gardener::capability::{ARCHITECTURE, Vocabulary, architecture, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// Converts a NamespacedCloudProfile to the capability format if the parent defines capabilities,
 /// and to the legacy format otherwise.
 pub fn convert_to_parent_format<'t>(profile: &mut CloudProfile<'t>, vocabulary: &Vocabulary<'t>) {
-    let versions = profile
-        .machine_images
-        .value
-        .iter_mut()
-        .flat_map(|image| &mut image.versions.value);
-    let machine_types = profile.machine_types.value.iter_mut();
     if vocabulary.is_empty() {
-        versions.for_each(legacy_version);
-        machine_types.for_each(legacy_machine_type);
+        versions_mut(profile).for_each(legacy_version);
+        for machine_type in &mut profile.machine_types.value {
+            legacy_machine_type(machine_type);
+        }
     } else {
-        versions.for_each(version_with_flavors);
-        machine_types
-            .for_each(|machine_type| machine_type_with_capabilities(machine_type, vocabulary));
+        versions_mut(profile).for_each(version_with_flavors);
+        for machine_type in &mut profile.machine_types.value {
+            machine_type_with_capabilities(machine_type, vocabulary);
+        }
     }
 }
 
 fn version_with_flavors(version: &mut MachineImageVersion<'_>) {
     if version.capability_flavors.is_empty() {
         let at = version.at();
-        let flavors = version.architectures.iter().map(|architecture| {
-            let capabilities = vec![architecture_only(*architecture)];
-            Flavor {
-                at,
-                span: Span::default(),
-                capabilities,
-            }
-        });
+        let architectures = version.architectures.iter();
+        let flavors = architectures.map(|architecture| architecture_flavor(*architecture, at));
         version.capability_flavors.value = flavors.collect();
     }
 }
@@ -68,9 +59,7 @@ fn legacy_version(version: &mut MachineImageVersion<'_>) {
 
 fn legacy_machine_type(machine_type: &mut MachineType<'_>) {
     if machine_type.architecture.is_none()
-        && let Some(first) =
-            crate::gardener::capability::declared_values(&machine_type.capabilities, ARCHITECTURE)
-                .first()
+        && let Some(first) = declared_values(&machine_type.capabilities, ARCHITECTURE).first()
     {
         machine_type.architecture = Spanned::new(Some(first.value), first.span);
     }
@@ -84,4 +73,21 @@ pub(crate) fn architecture_only(architecture: Spanned<&str>) -> Capability<'_> {
         name: Spanned::new(ARCHITECTURE, span),
         values: Spanned::new(vec![architecture], span),
     }
+}
+
+/// Builds a generated flavor that has only an architecture.
+pub(crate) fn architecture_flavor(architecture: Spanned<&str>, at: Span) -> Flavor<'_> {
+    Flavor {
+        at,
+        span: Span::default(),
+        capabilities: vec![architecture_only(architecture)],
+    }
+}
+
+/// Iterates over the versions of all images.
+pub(crate) fn versions_mut<'p, 't>(
+    profile: &'p mut CloudProfile<'t>,
+) -> impl Iterator<Item = &'p mut MachineImageVersion<'t>> {
+    let images = profile.machine_images.value.iter_mut();
+    images.flat_map(|image| &mut image.versions.value)
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{
-    ExpirableVersion, MachineImage, MachineImageVersion, MachineType, VolumeType,
+    CloudProfile, ExpirableVersion, MachineImage, MachineImageVersion,
 };
 
 /// The origin of a merged entry.
@@ -70,211 +70,184 @@ impl EntryProvenance {
     }
 }
 
-/// Merges one list into another by key. For duplicates in the parent, the last entry wins and takes
-/// the position of the first. Duplicates in the child are applied cumulatively.
-fn merge<'c, 't: 'c, T: Clone + 'c, S>(
+/// Merges `child` into `list` by key, and returns the provenance of each entry. For duplicates in
+/// the parent, the last entry wins. Duplicates in the child are applied cumulatively.
+fn merge_by_key<'c, 't, T: Clone + 'c, P>(
     list: &mut Vec<T>,
-    child: &'c [T],
+    child: impl IntoIterator<Item = &'c T>,
     key: impl Fn(&T) -> &'t str,
-    sources: &mut Vec<S>,
-    provenance: impl Fn(&T, EntryProvenance) -> S,
-    mut combine: impl FnMut(&mut T, &mut S, &'c T),
-    append: bool,
-) {
-    last_of_each(list, &key);
-    *sources = list
+    new_provenance: impl Fn(&T, EntryProvenance) -> P,
+    combine: impl Fn(&mut T, &mut P, &T),
+) -> Vec<P> {
+    keep_last_duplicates(list, &key);
+    let mut provenance: Vec<P> = list
         .iter()
-        .map(|entry| provenance(entry, EntryProvenance::Parent))
+        .map(|entry| new_provenance(entry, EntryProvenance::Parent))
         .collect();
-    let mut places: BTreeMap<&str, usize> = list
-        .iter()
-        .enumerate()
-        .map(|(at, entry)| (key(entry), at))
-        .collect();
+    let mut positions: BTreeMap<&str, usize> = list.iter().map(&key).zip(0..).collect();
     for entry in child {
-        let known = places
-            .get(key(entry))
-            .and_then(|at| list.get_mut(*at).zip(sources.get_mut(*at)));
-        match known {
-            Some((known, source)) => combine(known, source, entry),
-            None if append => {
-                places.insert(key(entry), list.len());
-                list.push(entry.clone());
-                sources.push(provenance(entry, EntryProvenance::Child));
-            }
-            None => {}
+        let index = *positions.entry(key(entry)).or_insert(list.len());
+        if index < list.len() {
+            combine(&mut list[index], &mut provenance[index], entry);
+        } else {
+            list.push(entry.clone());
+            provenance.push(new_provenance(entry, EntryProvenance::Child));
         }
     }
     // A landscape keeps hundreds of merged lists in memory.
     list.shrink_to_fit();
+    provenance
 }
 
-fn last_of_each<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {
+/// Deduplicates by key, keeping the last entry at the position of the first.
+pub(crate) fn keep_last_duplicates<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {
     let keys: BTreeSet<&str> = list.iter().map(&key).collect();
     if keys.len() == list.len() {
         return;
     }
-    let mut places: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
     for entry in std::mem::take(list) {
-        let at = *places.entry(key(&entry)).or_insert(list.len());
-        match list.get_mut(at) {
-            Some(known) => *known = entry,
+        let index = *positions.entry(key(&entry)).or_insert(list.len());
+        match list.get_mut(index) {
+            Some(earlier) => *earlier = entry,
             None => list.push(entry),
         }
     }
 }
 
-/// Merges the Kubernetes versions. `child` is `None` if `spec.kubernetes` is unset, in which case
-/// the parent's list is unchanged, including duplicates.
-pub(super) fn kubernetes<'t>(
-    list: &mut Vec<ExpirableVersion<'t>>,
-    child: Option<&[ExpirableVersion<'t>]>,
-    sources: &mut MergeProvenance,
-) {
-    let Some(child) = child else {
-        sources.kubernetes = vec![MergedEntry::new(EntryProvenance::Parent); list.len()];
-        return;
-    };
-    let combine = |known: &mut ExpirableVersion<'t>,
-                   entry: &mut MergedEntry,
-                   version: &ExpirableVersion<'t>| {
-        known.expiration_date = version.expiration_date;
-        entry.source.adjust();
-    };
-    merge(
-        list,
-        child,
-        |version| version.version.value,
-        &mut sources.kubernetes,
-        |_, source| MergedEntry::new(source),
-        combine,
-        false,
-    );
+/// Merges the lists of a NamespacedCloudProfile into `profile`. `None` stands for an empty one.
+pub(super) fn merge_lists<'t>(
+    profile: &mut CloudProfile<'t>,
+    child: Option<&CloudProfile<'t>>,
+) -> MergeProvenance {
+    let kubernetes = &mut profile.kubernetes_versions.value;
+    MergeProvenance {
+        kubernetes: match child.filter(|child| child.has_kubernetes) {
+            Some(child) => merge_kubernetes_versions(kubernetes, &child.kubernetes_versions),
+            // The parent's list is unchanged, including duplicates.
+            None => vec![MergedEntry::new(EntryProvenance::Parent); kubernetes.len()],
+        },
+        machine_images: merge_images(
+            &mut profile.machine_images.value,
+            child.map_or(&[][..], |child| &child.machine_images),
+        ),
+        machine_types: replace_by_name(
+            &mut profile.machine_types.value,
+            child.map_or(&[][..], |child| &child.machine_types),
+            |machine_type| *machine_type.name,
+        ),
+        volume_types: replace_by_name(
+            &mut profile.volume_types.value,
+            child.map_or(&[][..], |child| &child.volume_types),
+            |volume_type| *volume_type.name,
+        ),
+    }
 }
 
-pub(super) fn machine_images<'t>(
+/// Overrides expiration dates. Versions that the parent lacks are ignored.
+fn merge_kubernetes_versions<'t>(
+    list: &mut Vec<ExpirableVersion<'t>>,
+    child: &[ExpirableVersion<'t>],
+) -> Vec<MergedEntry> {
+    let key = |version: &ExpirableVersion<'t>| *version.version;
+    let in_parent: BTreeSet<&str> = list.iter().map(key).collect();
+    merge_by_key(
+        list,
+        child.iter().filter(|entry| in_parent.contains(key(entry))),
+        key,
+        |_, source| MergedEntry::new(source),
+        |merged, provenance, version| {
+            merged.expiration_date = version.expiration_date;
+            provenance.source.adjust();
+        },
+    )
+}
+
+fn merge_images<'t>(
     list: &mut Vec<MachineImage<'t>>,
     child: &[MachineImage<'t>],
-    sources: &mut MergeProvenance,
-) {
-    let provenance = |image: &MachineImage<'t>, source| ImageEntry {
+) -> Vec<ImageEntry> {
+    let new_provenance = |image: &MachineImage<'t>, source| ImageEntry {
         source,
         versions: vec![MergedEntry::new(source); image.versions.len()],
     };
-    let combine =
-        |known: &mut MachineImage<'t>, entry: &mut ImageEntry, image: &MachineImage<'t>| {
-            entry.source.adjust();
-            if image.update_strategy.is_some() {
-                known.update_strategy = image.update_strategy;
-            }
-            let before = std::mem::take(&mut entry.versions);
-            versions(
-                &mut known.versions.value,
-                &image.versions,
-                &mut entry.versions,
-            );
-            if entry.source == EntryProvenance::Child {
-                entry
-                    .versions
-                    .iter_mut()
-                    .for_each(|version| version.source = EntryProvenance::Child);
-            } else {
-                // Preserve the changes made by an earlier entry with the same name.
-                for (now, before) in entry
-                    .versions
-                    .iter_mut()
-                    .zip(before)
-                    .filter(|(now, _)| now.source == EntryProvenance::Parent)
-                {
-                    *now = before;
-                }
-            }
-        };
-    merge(
+    merge_by_key(
         list,
         child,
-        |image| image.name.value,
-        &mut sources.machine_images,
-        provenance,
-        combine,
-        true,
-    );
+        |image| *image.name,
+        new_provenance,
+        merge_image,
+    )
 }
 
-fn versions<'t>(
+fn merge_image<'t>(
+    merged: &mut MachineImage<'t>,
+    provenance: &mut ImageEntry,
+    image: &MachineImage<'t>,
+) {
+    provenance.source.adjust();
+    if image.update_strategy.is_some() {
+        merged.update_strategy = image.update_strategy;
+    }
+    let mut versions = merge_image_versions(&mut merged.versions.value, &image.versions);
+    if provenance.source == EntryProvenance::Child {
+        versions.fill(MergedEntry::new(EntryProvenance::Child));
+    }
+    // Preserve the changes made by an earlier entry with the same name.
+    for (version, earlier) in versions.iter_mut().zip(&provenance.versions) {
+        if version.source == EntryProvenance::Parent {
+            *version = *earlier;
+        }
+    }
+    provenance.versions = versions;
+}
+
+fn merge_image_versions<'t>(
     list: &mut Vec<MachineImageVersion<'t>>,
     child: &[MachineImageVersion<'t>],
-    sources: &mut Vec<MergedEntry>,
-) {
-    let combine = |known: &mut MachineImageVersion<'t>,
-                   entry: &mut MergedEntry,
-                   version: &MachineImageVersion<'t>| {
-        if says_more_than_a_date(version) {
-            *known = version.clone();
-            entry.source.replace();
-        } else {
-            known.expirable.expiration_date = version.expirable.expiration_date;
-            entry.source.adjust();
-        }
-    };
-    merge(
+) -> Vec<MergedEntry> {
+    merge_by_key(
         list,
         child,
-        |version| version.version().value,
-        sources,
+        |version| *version.version(),
         |_, source| MergedEntry::new(source),
-        combine,
-        true,
-    );
+        |merged, provenance, version| {
+            if says_more_than_a_date(version) {
+                *merged = version.clone();
+                provenance.source.replace();
+            } else {
+                merged.expirable.expiration_date = version.expirable.expiration_date;
+                provenance.source.adjust();
+            }
+        },
+    )
 }
 
 /// Whether an override sets a field that makes it replace the parent's version entirely.
 #[must_use]
 pub fn says_more_than_a_date(version: &MachineImageVersion<'_>) -> bool {
-    let text = |text: Option<&str>| text.is_some_and(|text| !text.is_empty());
+    let is_set = |text: Option<&str>| text.is_some_and(|text| !text.is_empty());
     !version.architectures.is_empty()
         || !version.capability_flavors.is_empty()
         || !version.cri.is_empty()
-        || text(version.kubelet_version_constraint.value)
-        || text(version.expirable.classification.value)
+        || is_set(version.kubelet_version_constraint.value)
+        || is_set(version.expirable.classification.value)
 }
 
-pub(super) fn machine_types<'t>(
-    list: &mut Vec<MachineType<'t>>,
-    child: &[MachineType<'t>],
-    sources: &mut MergeProvenance,
-) {
-    let combine = |known: &mut MachineType<'t>, entry: &mut MergedEntry, new: &MachineType<'t>| {
-        known.clone_from(new);
-        entry.source.replace();
-    };
-    merge(
+/// Merges a list whose entries are replaced as a whole.
+fn replace_by_name<'t, T: Clone>(
+    list: &mut Vec<T>,
+    child: &[T],
+    name: impl Fn(&T) -> &'t str,
+) -> Vec<MergedEntry> {
+    merge_by_key(
         list,
         child,
-        |known| known.name.value,
-        &mut sources.machine_types,
+        name,
         |_, source| MergedEntry::new(source),
-        combine,
-        true,
-    );
-}
-
-pub(super) fn volume_types<'t>(
-    list: &mut Vec<VolumeType<'t>>,
-    child: &[VolumeType<'t>],
-    sources: &mut MergeProvenance,
-) {
-    let combine = |known: &mut VolumeType<'t>, entry: &mut MergedEntry, new: &VolumeType<'t>| {
-        known.clone_from(new);
-        entry.source.replace();
-    };
-    merge(
-        list,
-        child,
-        |known| known.name.value,
-        &mut sources.volume_types,
-        |_, source| MergedEntry::new(source),
-        combine,
-        true,
-    );
+        |merged, provenance, entry| {
+            merged.clone_from(entry);
+            provenance.source.replace();
+        },
+    )
 }

@@ -16,15 +16,17 @@ mod verbs;
 pub use changes::{
     CaBundleAddition, EntryOverride, FieldChange, OverrideKind, ProfileOverrides, run_together,
 };
-pub(crate) use convert::architecture_only;
 pub use convert::convert_to_parent_format;
+pub(crate) use convert::{architecture_flavor, architecture_only, versions_mut};
+pub(crate) use list::keep_last_duplicates;
 pub use list::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, says_more_than_a_date};
 pub use prepare::{DroppedVersion, DroppedVersions, PreviousState, apply_defaults, version_list};
+pub(crate) use render::array_or_null;
 pub use render::{RawObject, render, render_alone};
 pub use stored::stored;
 pub use verbs::{Verb, verbs};
 
-use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion};
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::{Vocabulary, architecture};
 
@@ -53,30 +55,7 @@ pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeRe
 #[must_use]
 pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut profile = parent.clone();
-    let mut sources = MergeProvenance::default();
-    let kubernetes = child
-        .has_kubernetes
-        .then_some(child.kubernetes_versions.value.as_slice());
-    list::kubernetes(
-        &mut profile.kubernetes_versions.value,
-        kubernetes,
-        &mut sources,
-    );
-    list::machine_images(
-        &mut profile.machine_images.value,
-        &child.machine_images,
-        &mut sources,
-    );
-    list::machine_types(
-        &mut profile.machine_types.value,
-        &child.machine_types,
-        &mut sources,
-    );
-    list::volume_types(
-        &mut profile.volume_types.value,
-        &child.volume_types,
-        &mut sources,
-    );
+    let sources = list::merge_lists(&mut profile, Some(child));
     if child.max_nodes_total.is_some_and(|limit| limit > 0) {
         profile.max_nodes_total = child.max_nodes_total;
     }
@@ -86,11 +65,8 @@ pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> Merge
 /// Merges an empty NamespacedCloudProfile into the parent.
 #[must_use]
 pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
-    let (mut profile, mut sources) = (parent.clone(), MergeProvenance::default());
-    list::kubernetes(&mut profile.kubernetes_versions.value, None, &mut sources);
-    list::machine_images(&mut profile.machine_images.value, &[], &mut sources);
-    list::machine_types(&mut profile.machine_types.value, &[], &mut sources);
-    list::volume_types(&mut profile.volume_types.value, &[], &mut sources);
+    let mut profile = parent.clone();
+    let mut sources = list::merge_lists(&mut profile, None);
     fill_architectures(&mut profile, &mut sources);
     MergeResult { profile, sources }
 }
@@ -99,12 +75,8 @@ pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
 /// step.
 fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvenance) {
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-    for (machine_type, entry) in profile
-        .machine_types
-        .value
-        .iter_mut()
-        .zip(&mut sources.machine_types)
-    {
+    let machine_types = profile.machine_types.value.iter_mut();
+    for (machine_type, entry) in machine_types.zip(&mut sources.machine_types) {
         // A capability whose only value is the empty string is treated as unset.
         let determined = architecture::of_machine_type(machine_type, &vocabulary)
             .filter(|name| !name.is_empty());
@@ -115,33 +87,18 @@ fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvena
             entry.filled = true;
         }
     }
-    for (image, entry) in profile
-        .machine_images
-        .value
-        .iter_mut()
-        .zip(&mut sources.machine_images)
-    {
-        for (version, entry) in image.versions.value.iter_mut().zip(&mut entry.versions) {
-            if version.architectures.is_empty() {
-                version.architectures.value = filled(version, &vocabulary);
-                entry.filled = true;
+    let entries = sources.machine_images.iter_mut();
+    let entries = entries.flat_map(|image| &mut image.versions);
+    for (version, entry) in versions_mut(profile).zip(entries) {
+        if version.architectures.is_empty() {
+            let mut architectures = architecture::of_flavors(version, &vocabulary);
+            if architectures.is_empty() {
+                let span = version.architectures.span;
+                architectures = vec![Spanned::new(DEFAULT_ARCHITECTURE, span)];
             }
+            version.architectures.value = architectures;
+            entry.filled = true;
         }
-    }
-}
-
-fn filled<'t>(
-    version: &MachineImageVersion<'t>,
-    vocabulary: &Vocabulary<'t>,
-) -> Vec<Spanned<&'t str>> {
-    let flavor_values = architecture::of_flavors(version, vocabulary);
-    if flavor_values.is_empty() {
-        vec![Spanned::new(
-            DEFAULT_ARCHITECTURE,
-            version.architectures.span,
-        )]
-    } else {
-        flavor_values
     }
 }
 

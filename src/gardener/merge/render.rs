@@ -1,6 +1,6 @@
 //! Renders a merged profile as JSON, including the fields that the typed model omits.
 
-use serde_json::{Map, Value as Json};
+use serde_json::{Map, Value as Json, json};
 
 use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cloudprofile::{
@@ -8,7 +8,7 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::schema::{self, Shape, Type};
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, Tree};
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::gardener::merge::MergeResult;
 
 /// An undecoded object in a manifest.
@@ -39,8 +39,8 @@ pub fn render(
     if child.field("limits").is_some() {
         limits.get_or_insert_default();
     }
-    if let (Some(limits), Some(most)) = (&mut limits, merged.profile.max_nodes_total.value) {
-        limits.insert("maxNodesTotal".to_owned(), Json::from(most));
+    if let (Some(limits), Some(limit)) = (&mut limits, merged.profile.max_nodes_total.value) {
+        limits.insert("maxNodesTotal".to_owned(), Json::from(limit));
     }
     put(&mut spec, "limits", limits.map(Json::Object));
     spec
@@ -72,14 +72,14 @@ fn lists(
 }
 
 impl RawObject<'_> {
-    fn spec(self) -> Option<NodeId> {
+    pub(super) fn spec(self) -> Option<NodeId> {
         self.tree.get(self.node, "spec").map(|entry| entry.value)
     }
 
     /// Returns a spec field if it is set.
     pub(crate) fn field(self, name: &str) -> Option<NodeId> {
         let node = self.tree.get(self.spec()?, name)?.value;
-        (self.tree.value(node) != crate::base::yaml::NodeValue::Null).then_some(node)
+        (self.tree.value(node) != NodeValue::Null).then_some(node)
     }
 
     fn text(self, name: &str) -> Option<String> {
@@ -99,10 +99,15 @@ fn type_at(path: &[&str]) -> Option<&'static Type> {
     schema::root("CloudProfile")?.at(path)
 }
 
-/// Restores the intended merge key even if strict decoding rejects it, as with an unquoted
-/// `version: 1.30`.
-fn meant(map: &mut Map<String, Json>, name: &str, key: &str) {
-    put(map, name, Some(Json::from(key)));
+/// Collects a JSON array, or `None` if there are no items.
+fn non_empty_array(items: impl IntoIterator<Item = Json>) -> Option<Json> {
+    let items = Vec::from_iter(items);
+    (!items.is_empty()).then_some(Json::Array(items))
+}
+
+/// Collects a JSON array. Like Go, renders a list without items as null.
+pub(crate) fn array_or_null(items: impl IntoIterator<Item = Json>) -> Json {
+    non_empty_array(items).unwrap_or_default()
 }
 
 fn put(map: &mut Map<String, Json>, name: &str, value: Option<Json>) {
@@ -119,59 +124,23 @@ struct SpecRenderer<'a> {
 
 impl SpecRenderer<'_> {
     fn lists(&self, profile: &CloudProfile<'_>, spec: &mut Map<String, Json>) {
-        let list = |items: Vec<Json>| {
-            if items.is_empty() {
-                Json::Null
-            } else {
-                Json::Array(items)
-            }
-        };
-        let versions: Vec<Json> = profile
-            .kubernetes_versions
-            .iter()
-            .map(|version| self.kubernetes(version))
-            .collect();
-        let kubernetes = if versions.is_empty() {
-            Map::new()
-        } else {
-            Map::from_iter([("versions".to_owned(), Json::Array(versions))])
-        };
+        let versions = profile.kubernetes_versions.iter();
+        let versions = versions.map(|version| self.kubernetes(version));
+        let mut kubernetes = Map::new();
+        put(&mut kubernetes, "versions", non_empty_array(versions));
         spec.insert("kubernetes".to_owned(), Json::Object(kubernetes));
-        spec.insert(
-            "machineImages".to_owned(),
-            list(
-                profile
-                    .machine_images
-                    .iter()
-                    .map(|image| self.image(image))
-                    .collect(),
-            ),
-        );
-        spec.insert(
-            "machineTypes".to_owned(),
-            list(
-                profile
-                    .machine_types
-                    .iter()
-                    .map(|machine_type| self.machine_type(machine_type))
-                    .collect(),
-            ),
-        );
-        let volume_types: Vec<Json> = profile
-            .volume_types
-            .iter()
-            .map(|volume_type| self.volume_type(volume_type))
-            .collect();
-        put(
-            spec,
-            "volumeTypes",
-            Some(volume_types)
-                .filter(|types| !types.is_empty())
-                .map(Json::Array),
-        );
+        let images = profile.machine_images.iter().map(|image| self.image(image));
+        spec.insert("machineImages".to_owned(), array_or_null(images));
+        let machine_types = profile.machine_types.iter();
+        let machine_types = machine_types.map(|machine_type| self.machine_type(machine_type));
+        spec.insert("machineTypes".to_owned(), array_or_null(machine_types));
+        let volume_types = profile.volume_types.iter();
+        let volume_types = volume_types.map(|volume_type| self.volume_type(volume_type));
+        put(spec, "volumeTypes", non_empty_array(volume_types));
     }
 
-    /// Renders an entry as written in its source manifest.
+    /// Renders an entry as written in its source manifest. Callers restore the merge key, because
+    /// strict decoding may reject it, as with an unquoted `version: 1.30`.
     fn written(&self, at: Span, node: Option<NodeId>, path: &[&str]) -> Map<String, Json> {
         let raw = if at.is_elsewhere() {
             self.parent
@@ -184,118 +153,64 @@ impl SpecRenderer<'_> {
         })
     }
 
+    fn expirable(&self, version: &ExpirableVersion<'_>, path: &[&str]) -> Map<String, Json> {
+        let mut map = self.written(version.at, version.node, path);
+        map.insert("version".to_owned(), Json::from(*version.version));
+        let date = version.expiration_date.time();
+        let date = date.map(|time| Json::from(time.to_string()));
+        put(&mut map, "expirationDate", date);
+        map
+    }
+
     fn kubernetes(&self, version: &ExpirableVersion<'_>) -> Json {
-        let mut map = self.written(
-            version.at,
-            version.node,
-            &["spec", "kubernetes", "versions"],
-        );
-        meant(&mut map, "version", *version.version);
-        put(&mut map, "expirationDate", date(version));
-        Json::Object(map)
+        Json::Object(self.expirable(version, &["spec", "kubernetes", "versions"]))
     }
 
     fn image(&self, image: &MachineImage<'_>) -> Json {
         let mut map = Map::new();
         map.insert("name".to_owned(), Json::from(*image.name));
-        let versions: Vec<Json> = image
-            .versions
-            .iter()
-            .map(|version| self.image_version(version))
-            .collect();
-        map.insert(
-            "versions".to_owned(),
-            if versions.is_empty() {
-                Json::Null
-            } else {
-                Json::Array(versions)
-            },
-        );
-        put(
-            &mut map,
-            "updateStrategy",
-            image.update_strategy.map(Json::from),
-        );
+        let versions = image.versions.iter();
+        let versions = versions.map(|version| self.image_version(version));
+        map.insert("versions".to_owned(), array_or_null(versions));
+        let strategy = image.update_strategy.map(Json::from);
+        put(&mut map, "updateStrategy", strategy);
         Json::Object(map)
     }
 
     fn image_version(&self, version: &MachineImageVersion<'_>) -> Json {
-        let mut map = self.written(
-            version.at(),
-            version.expirable.node,
-            &["spec", "machineImages", "versions"],
-        );
-        meant(&mut map, "version", *version.version());
-        put(&mut map, "expirationDate", date(&version.expirable));
+        let mut map = self.expirable(&version.expirable, &["spec", "machineImages", "versions"]);
         // The manifest may contain fields that preparation removed.
         if version.cri.is_empty() {
             map.remove("cri");
         } else if !map.contains_key("cri") {
-            let cri = version.cri.iter().map(|cri| {
-                Json::Object(Map::from_iter([("name".to_owned(), Json::from(*cri.name))]))
-            });
+            let cri = version.cri.iter().map(|cri| json!({"name": *cri.name}));
             map.insert("cri".to_owned(), cri.collect());
         }
-        let architectures: Vec<Json> = version
-            .architectures
-            .iter()
-            .map(|value| Json::from(value.value))
-            .collect();
-        put(
-            &mut map,
-            "architectures",
-            Some(architectures)
-                .filter(|values| !values.is_empty())
-                .map(Json::Array),
-        );
-        let flavors: Vec<Json> = version
-            .capability_flavors
-            .iter()
-            .map(|flavor| canonical::capabilities_to_json(&flavor.capabilities))
-            .collect();
-        put(
-            &mut map,
-            "capabilityFlavors",
-            Some(flavors)
-                .filter(|flavors| !flavors.is_empty())
-                .map(Json::Array),
-        );
+        let architectures = version.architectures.iter().map(|name| name.value.into());
+        put(&mut map, "architectures", non_empty_array(architectures));
+        let flavors = version.capability_flavors.iter();
+        let flavors = flavors.map(|flavor| canonical::capabilities_to_json(&flavor.capabilities));
+        put(&mut map, "capabilityFlavors", non_empty_array(flavors));
         Json::Object(map)
     }
 
     fn machine_type(&self, machine_type: &MachineType<'_>) -> Json {
-        let mut map = self.written(
-            machine_type.at,
-            machine_type.node,
-            &["spec", "machineTypes"],
-        );
-        meant(&mut map, "name", *machine_type.name);
+        let path = ["spec", "machineTypes"];
+        let mut map = self.written(machine_type.at, machine_type.node, &path);
+        map.insert("name".to_owned(), Json::from(*machine_type.name));
         put(&mut map, "usable", machine_type.usable.map(Json::from));
-        put(
-            &mut map,
-            "architecture",
-            machine_type.architecture.map(Json::from),
-        );
-        put(
-            &mut map,
-            "capabilities",
-            (!machine_type.capabilities.is_empty())
-                .then(|| canonical::capabilities_to_json(&machine_type.capabilities)),
-        );
+        let architecture = machine_type.architecture.map(Json::from);
+        put(&mut map, "architecture", architecture);
+        let capabilities = (!machine_type.capabilities.is_empty())
+            .then(|| canonical::capabilities_to_json(&machine_type.capabilities));
+        put(&mut map, "capabilities", capabilities);
         Json::Object(map)
     }
 
     fn volume_type(&self, volume_type: &VolumeType<'_>) -> Json {
         let mut map = self.written(volume_type.at, volume_type.node, &["spec", "volumeTypes"]);
-        meant(&mut map, "name", *volume_type.name);
+        map.insert("name".to_owned(), Json::from(*volume_type.name));
         put(&mut map, "usable", volume_type.usable.map(Json::from));
         Json::Object(map)
     }
-}
-
-fn date(version: &ExpirableVersion<'_>) -> Option<Json> {
-    version
-        .expiration_date
-        .time()
-        .map(|time| Json::from(time.to_string()))
 }

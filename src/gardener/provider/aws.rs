@@ -6,16 +6,14 @@ use serde_json::{Map, Value as Json};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::Path;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderImages};
-use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::{self, ArtifactLookup, EntrySelection, LookupStrategy};
-use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, ImageMapping};
+use crate::gardener::provider::fault::WebhookErrors;
+use crate::gardener::provider::lookup::ArtifactLookup;
+use crate::gardener::provider::mapping::{self, CoreVersion};
 use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
-use crate::gardener::provider::settings::ProviderSettings;
-use crate::gardener::provider::{CORE_IMAGES, IMAGES, Provider, schema, worker_status};
+use crate::gardener::provider::{Provider, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "aws",
@@ -29,7 +27,6 @@ pub(crate) static PROVIDER: Provider = Provider {
         ("InfrastructureStatus", &OTHER_KIND),
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
-    tolerates_missing_header: false,
     fields: ProviderFieldNames {
         references: &[],
         in_region: Some("ami"),
@@ -37,28 +34,17 @@ pub(crate) static PROVIDER: Provider = Provider {
         architecture: ArchitectureAt::Region,
     },
     adjust: Some(ignored_architectures),
-    checks: ProviderChecks::WEBHOOK,
-    validate,
-    validate_child: Some(|child, faults| REGIONAL.validate_child(child, faults)),
-    convert: None,
+    validate: |mapping, errors| REGIONAL.validate(mapping, errors, compare_legacy),
+    validate_child: Some(|child, errors| REGIONAL.validate_child(child, errors)),
     merge: VersionMergeStrategy::ByVersion,
     finish_version: Some(|_, version| defaulted_regions(version)),
-    finish: None,
     derive: Some(regional::last_derived),
-    shoots: None,
-    accelerates: None,
-    settings: ProviderSettings::NONE,
     lookup: ArtifactLookup {
-        way: LookupStrategy::Flavors,
-        vocabulary: lookup::ARCHITECTURE_ONLY,
-        completes_machine_types: true,
-        entries: EntrySelection::Merged,
-        candidates: regional::candidates,
-        direct: None,
         needs_architecture: true,
-        needs_name: false,
         judges_shoots: true,
+        ..ArtifactLookup::by_flavor(regional::candidates)
     },
+    ..Provider::BASE
 };
 
 static REGIONAL: RegionalProvider = RegionalProvider {
@@ -73,55 +59,23 @@ static REGIONAL: RegionalProvider = RegionalProvider {
 const IGNORED: &str = "ignore";
 
 fn ignored_architectures<'t>(config: &mut ProviderImages<'t>, _: Cursor<'t>) {
-    for version in config
-        .images
-        .value
-        .iter_mut()
-        .flat_map(|image| &mut image.versions.value)
-    {
-        let in_flavors = version
-            .flavors
-            .value
-            .iter_mut()
-            .flat_map(|flavor| &mut flavor.regions.value);
+    for version in config.versions_mut() {
+        let flavors = version.flavors.value.iter_mut();
+        let in_flavors = flavors.flat_map(|flavor| &mut flavor.regions.value);
         for region in version.regions.value.iter_mut().chain(in_flavors) {
             region.architecture.value = region.architecture.value.filter(|name| *name != IGNORED);
         }
     }
 }
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    mapping::some_images(mapping.config, &IMAGES, faults);
-    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
-        REGIONAL.structure(mapping, entry, path, faults);
-    });
-    mapping::compare_images(
-        mapping,
-        &CORE_IMAGES,
-        EmptyImages::Skipped,
-        faults,
-        |version, path, faults| {
-            if mapping.has_vocabulary() {
-                REGIONAL.compare(mapping, version, path, faults);
-            } else {
-                compare_legacy(version, path, faults);
-            }
-        },
-    );
-}
-
-fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
+fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     for architecture in core.version.architectures.iter() {
-        let Some(entry) = core.mapped.last(*core.version.version()) else {
-            return core.unmapped(path, faults);
+        let Some(entry) = core.last_entry() else {
+            return core.unmapped(path, errors);
         };
-        mapping::known_architecture(*architecture, &path.field("architectures"), faults);
+        mapping::known_architecture(*architecture, &path.field("architectures"), errors);
         if !regional::has_legacy_artifact(entry, architecture.value) {
-            let what = WebhookErrorKind::UnmappedArchitecture {
-                of: core.of(),
-                architecture: architecture.value,
-            };
-            faults.add(path, architecture.span, what);
+            core.report_unmapped_architecture(*architecture, path, errors);
         }
     }
 }
@@ -129,30 +83,25 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut 
 /// Mirrors decoding, which defaults the architecture of legacy region mappings and removes `ignore`
 /// from all mappings.
 fn defaulted_regions(version: &mut Map<String, Json>) {
-    fn regions(entry: &mut Map<String, Json>) -> impl Iterator<Item = &mut Map<String, Json>> {
-        entry
-            .get_mut("regions")
-            .and_then(Json::as_array_mut)
-            .into_iter()
-            .flatten()
-            .filter_map(Json::as_object_mut)
-    }
     let drop_ignored = |region: &mut Map<String, Json>| {
         region.retain(|name, value| name != "architecture" || *value != IGNORED);
     };
-    for region in regions(version) {
+    for region in objects_mut(version, "regions") {
         region
             .entry("architecture")
             .or_insert_with(|| Json::from(DEFAULT_ARCHITECTURE));
         drop_ignored(region);
     }
-    let flavors = version
-        .get_mut("capabilityFlavors")
-        .and_then(Json::as_array_mut)
-        .into_iter()
-        .flatten();
-    flavors
-        .filter_map(Json::as_object_mut)
-        .flat_map(regions)
-        .for_each(drop_ignored);
+    for flavor in objects_mut(version, "capabilityFlavors") {
+        objects_mut(flavor, "regions").for_each(drop_ignored);
+    }
+}
+
+/// Iterates over the objects in a list field.
+fn objects_mut<'j>(
+    parent: &'j mut Map<String, Json>,
+    list: &'static str,
+) -> impl Iterator<Item = &'j mut Map<String, Json>> {
+    let items = parent.get_mut(list).and_then(Json::as_array_mut);
+    items.into_iter().flatten().filter_map(Json::as_object_mut)
 }

@@ -1,7 +1,7 @@
 //! The azure provider (`docs/gardener/providers/azure.md`). Images are global and referenced by one
 //! of four fields. There is one image per flavor, or per version, architecture and networking mode.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value as Json, json};
 
@@ -13,26 +13,21 @@ use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary, declared_values};
-use crate::gardener::merge::architecture_only;
-use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::merge::{architecture_flavor, architecture_only};
 use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{
     self, ArchitectureAt, ImageReference, ProviderFieldNames, ProviderImages, ProviderVersion,
 };
-use crate::gardener::provider::entries::{self, Architectures};
-use crate::gardener::provider::fault::{
-    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
-};
-use crate::gardener::provider::gcp;
-use crate::gardener::provider::lookup::{
-    self, Artifact, ArtifactLookup, EntrySelection, FlavorCandidate, LookupStrategy,
-};
+use crate::gardener::provider::entries::{self, Architectures, VersionEntries};
+use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::{self, Artifact, ArtifactLookup, FlavorCandidate};
 use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
 use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
 use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
-use crate::gardener::provider::value_formats;
-use crate::gardener::provider::{IMAGES, PROVIDER_CONFIG, Provider, derive, schema, worker_status};
+use crate::gardener::provider::{
+    IMAGES, PROVIDER_CONFIG, Provider, derive, gcp, schema, value_formats, worker_status,
+};
 
 pub static PROVIDER: Provider = Provider {
     name: "azure",
@@ -46,23 +41,18 @@ pub static PROVIDER: Provider = Provider {
         ("InfrastructureStatus", &OTHER_KIND),
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
-    tolerates_missing_header: false,
     fields: ProviderFieldNames {
         references: IDS,
         in_region: None,
         of_one_architecture: IDS,
         architecture: ArchitectureAt::Version,
     },
-    adjust: None,
-    checks: ProviderChecks::WEBHOOK,
     validate,
     validate_child: Some(validate_child),
-    convert: None,
     merge: VersionMergeStrategy::Appended,
     finish_version: Some(gcp::defaulted_architecture),
     finish: Some(machine_types_of),
     derive: Some(flavors),
-    shoots: None,
     accelerates: Some(accelerated_networking),
     settings: ProviderSettings {
         of_regions: &[
@@ -84,19 +74,13 @@ pub static PROVIDER: Provider = Provider {
         ..ProviderSettings::NONE
     },
     lookup: ArtifactLookup {
-        way: LookupStrategy::Flavors,
         vocabulary: &[
             (ARCHITECTURE, &ARCHITECTURES),
             (NETWORKING, &[ACCELERATED, BASIC]),
         ],
-        completes_machine_types: true,
-        entries: EntrySelection::Merged,
-        candidates,
-        direct: None,
-        needs_architecture: false,
-        needs_name: false,
-        judges_shoots: false,
+        ..ArtifactLookup::by_flavor(candidates)
     },
+    ..Provider::BASE
 };
 
 /// The image reference fields, in the controllers' order of precedence.
@@ -116,50 +100,32 @@ pub const ACCELERATED: &str = "accelerated";
 /// The capability value for non-accelerated network interfaces.
 pub const BASIC: &str = "basic";
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    if let Some(cursor) = mapping.part {
-        DOMAINS
-            .iter()
-            .for_each(|field| domain_counts(cursor, field, faults));
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    if let Some(config) = mapping.part {
+        for field in DOMAINS {
+            domain_counts(config, field, errors);
+        }
     }
-    mapping::some_images(mapping.config, &IMAGES, faults);
-    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
-        structure(mapping, entry, path, faults);
+    mapping::some_images(mapping.config, &IMAGES, errors);
+    mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
+        structure(mapping, entry, path, errors);
     });
-    if faults.is_empty() {
-        entries::compare(mapping, EmptyImages::Compared, faults);
+    if errors.is_empty() {
+        entries::compare(mapping, EmptyImages::Compared, errors);
     }
 }
 
-fn domain_counts<'t>(config: Cursor<'t>, field: &str, faults: &mut WebhookErrors<'t>) {
+fn domain_counts<'t>(config: Cursor<'t>, field: &str, errors: &mut WebhookErrors<'t>) {
     let path = PROVIDER_CONFIG.field(field);
     let counts = config.field(field).list(|count| count);
-    if counts.is_empty() {
-        faults.add(
-            &path,
-            counts.span,
-            WebhookErrorKind::Missing(MissingProviderField::Value("domain count")),
-        );
-    }
+    errors.require_list(&path, &counts, "domain count");
     for (index, entry) in counts.iter().enumerate() {
         let path = path.index(index);
-        let (region, count) = (
-            entry.field("region").string(),
-            entry.field("count").integer(),
-        );
-        if region.is_empty() {
-            faults.add(
-                &path.field("region"),
-                region.span,
-                WebhookErrorKind::Missing(MissingProviderField::Value("region")),
-            );
-        }
+        errors.require_string(&path, *entry, "region");
+        let count = entry.field("count").integer();
         if let Some(negative) = count.filter(|count| *count < 0) {
-            faults.add(
-                &path.field("count"),
-                count.span,
-                WebhookErrorKind::Negative(negative),
-            );
+            let kind = WebhookErrorKind::Negative(negative);
+            errors.add(&path.field("count"), count.span, kind);
         }
     }
 }
@@ -168,65 +134,38 @@ fn structure<'t>(
     mapping: &ImageMapping<'_, 't>,
     entry: MappedVersion<'_, 't>,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     let version = entry.version;
-    // The webhook reports a field path that does not exist.
-    let (image, flavors) = (path.field("image"), path.field("capabilityFlavors"));
     if !mapping.has_vocabulary() {
-        if !version.flavors.is_empty() {
-            faults.add(
-                &flavors,
-                version.flavors.span,
-                WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
-            );
-        }
-        references(&version.references, version.at, path, faults);
-        return entries::known_architecture(version, path, faults);
+        entry.forbid_flavors(path, errors);
+        references(&version.references, version.at, path, errors);
+        return entries::known_architecture(version, path, errors);
     }
+    // The webhook reports errors in `image`, although there is no such field.
     if version.flavors.is_empty() {
         if version.references.is_empty() {
-            return faults.add(&image, version.at, WebhookErrorKind::NoFormat(entry.of()));
+            let kind = WebhookErrorKind::NoFormat(entry.of());
+            return errors.add(&path.field("image"), version.at, kind);
         }
-        entries::known_architecture(version, path, faults);
-        return references(&version.references, version.at, path, faults);
+        entries::known_architecture(version, path, errors);
+        return references(&version.references, version.at, path, errors);
     }
-    let outside = [
-        (
-            image,
-            version
-                .references
-                .first()
-                .map(|reference| reference.value.span),
-        ),
-        (
-            path.field("architecture"),
-            version.architecture.map(|_| version.architecture.span),
-        ),
-        (
-            path.field("acceleratedNetworking"),
-            version
-                .accelerated_networking
-                .map(|_| version.accelerated_networking.span),
-        ),
+    let (architecture, networking) = (version.architecture, version.accelerated_networking);
+    let reference = version.references.first();
+    let legacy_fields = [
+        reference.map(|reference| ("image", reference.value.span)),
+        architecture.map(|_| ("architecture", architecture.span)),
+        networking.map(|_| ("acceleratedNetworking", networking.span)),
     ];
-    if outside.iter().any(|(_, span)| span.is_some()) {
-        for (path, span) in outside {
-            span.into_iter().for_each(|span| {
-                faults.add(&path, span, WebhookErrorKind::BothFormats(entry.of()));
-            });
-        }
-        return;
+    for (field, span) in legacy_fields.into_iter().flatten() {
+        let kind = WebhookErrorKind::BothFormats(entry.of());
+        errors.add(&path.field(field), span, kind);
     }
-    for (index, flavor) in version.flavors.iter().enumerate() {
-        let path = flavors.index(index);
-        mapping::validate_flavor(
-            flavor,
-            mapping.vocabulary,
-            &path.field("capabilities"),
-            faults,
-        );
-        references(&flavor.references, flavor.at, &path, faults);
+    if legacy_fields.iter().all(Option::is_none) {
+        mapping.validate_flavors(version, path, errors, |flavor, path, errors| {
+            references(&flavor.references, flavor.at, path, errors);
+        });
     }
 }
 
@@ -235,50 +174,28 @@ fn references<'t>(
     references: &[ImageReference<'t>],
     at: Span,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
-    if references.len() != 1 {
+    let count = references.len();
+    if count != 1 {
         let span = references.get(1).map_or(at, |second| second.value.span);
-        faults.add(
-            path,
-            span,
-            WebhookErrorKind::NotOneReference {
-                fields: IDS,
-                count: references.len(),
-            },
-        );
+        let kind = WebhookErrorKind::NotOneReference { fields: IDS, count };
+        errors.add(path, span, kind);
     }
-    for reference in references {
-        let value = reference.value;
-        let form = match reference.field {
-            "urn" => Some((ValueFormat::Urn, value.split(':').count() == 4)),
-            "communityGalleryImageID" => Some((
-                ValueFormat::CommunityGallery,
-                in_gallery(&value, "CommunityGalleries"),
-            )),
-            "sharedGalleryImageID" => Some((
-                ValueFormat::SharedGallery,
-                in_gallery(&value, "SharedGalleries"),
-            )),
-            _ => None,
+    for &ImageReference { field, value } in references {
+        mapping::require_reference(value, field, path, errors);
+        let violated_format = match field {
+            _ if value.is_empty() => continue,
+            "urn" if value.split(':').count() != 4 => ValueFormat::Urn,
+            "communityGalleryImageID" if !in_gallery(&value, "CommunityGalleries") => {
+                ValueFormat::CommunityGallery
+            }
+            "sharedGalleryImageID" if !in_gallery(&value, "SharedGalleries") => {
+                ValueFormat::SharedGallery
+            }
+            _ => continue,
         };
-        let path = path.field(reference.field);
-        if value.is_empty() {
-            faults.add(
-                &path,
-                value.span,
-                WebhookErrorKind::Missing(MissingProviderField::Reference(reference.field)),
-            );
-        } else if let Some((what, false)) = form {
-            faults.add(
-                &path,
-                value.span,
-                WebhookErrorKind::Malformed {
-                    what,
-                    value: *value,
-                },
-            );
-        }
+        errors.add_malformed(&path.field(field), value, violated_format);
     }
 }
 
@@ -288,114 +205,91 @@ fn in_gallery(id: &str, kind: &str) -> bool {
     parts.len() == 7 && value_formats::same_in_any_case(parts[1], kind)
 }
 
-fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
+fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut WebhookErrors<'t>) {
     let mapping = &child.mapping;
     if let Some(cursor) = mapping.part {
-        only_in_parent(cursor, faults);
+        only_in_parent(cursor, errors);
     }
-    machine_types(child, faults);
-    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
-        structure(mapping, entry, path, faults);
+    machine_types(child, errors);
+    mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
+        structure(mapping, entry, path, errors);
     });
-    child.versions(faults, |version, faults| {
-        let group = entries::group(&version.core);
+    child.versions(errors, |version, errors| {
+        let group = VersionEntries::new(&version.core);
         if !mapping.has_vocabulary() {
             // The webhook accepts a new version of an image that exists in the parent.
             if !child.parent_has_image(version.core.of().image) {
-                entries::missing_listed(version, &group, faults);
+                group.require_architectures(&IMAGES, errors);
             }
         } else if !group.entries.is_empty() {
-            entries::missing(child, version, &group, faults);
+            group.require_flavors(child, errors);
         } else if !version.in_parent {
-            version.core.unmapped(&IMAGES, faults);
+            version.core.unmapped(&IMAGES, errors);
         }
     });
-    let (known, in_flavors) = (Architectures::new(child), entries::in_flavors(child));
-    child.entries(faults, |entry, named, faults| {
-        let compared = !mapping.has_vocabulary()
-            || !in_flavors.contains(&entries::key(&entry)) && !entry.version.references.is_empty();
-        if named && compared {
-            known.excess(child, entry.of(), entry.version, faults);
+    // The check for excess flavors uses a version's last entry, whereas the check for missing
+    // flavors uses the first entry with flavors.
+    let with_flavors: BTreeMap<_, _> = child
+        .own_versions()
+        .filter_map(|(version_id, version)| {
+            let mapped = mapping.image(version_id.image)?;
+            let last = mapped.last(version_id.version)?;
+            let mut entries = mapped.entries(version_id.version);
+            (mapping.has_vocabulary() && entries.any(|entry| !entry.flavors.is_empty()))
+                .then_some((version_id.key(), (version_id, version, last)))
+        })
+        .collect();
+    let architectures = Architectures::new(child);
+    child.entries(errors, |entry, is_listed, errors| {
+        let is_legacy = !mapping.has_vocabulary()
+            || !with_flavors.contains_key(&entry.of().key())
+                && !entry.version.references.is_empty();
+        if is_listed && is_legacy {
+            architectures.excess(child, entry.of(), entry.version, errors);
         }
     });
-    for (version_id, version) in child.own_versions().filter(|(version_id, _)| {
-        mapping.has_vocabulary() && in_flavors.contains(&(version_id.image, version_id.version))
-    }) {
-        // This check uses the last entry, whereas the check for missing flavors uses the first
-        // entry with flavors.
-        if let Some(last) = mapping
-            .image(version_id.image)
-            .and_then(|mapped| mapped.last(version_id.version))
-        {
-            child.excess_flavors(
-                version_id,
-                &mapping.core_flavors(version),
-                &last.flavors,
-                faults,
-            );
-        }
+    for (version_id, version, last) in with_flavors.into_values() {
+        let listed = mapping.core_flavors(version);
+        child.excess_flavors(version_id, &listed, &last.flavors, errors);
     }
 }
 
-fn only_in_parent<'t>(config: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
+fn only_in_parent<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+    let mut forbid = |field, span| {
+        let kind = WebhookErrorKind::OnlyInParent { field };
+        errors.add(&PROVIDER_CONFIG.field(field), span, kind);
+    };
     let cloud = config.field("cloudConfiguration");
-    let set = [("cloudConfiguration", cloud.is_set(), cloud.at())]
-        .into_iter()
-        .chain(DOMAINS.map(|field| {
-            let counts = config.field(field).list(|_| ());
-            (field, !counts.is_empty(), counts.span)
-        }));
-    for (field, _, span) in set.filter(|(_, set, _)| *set) {
-        faults.add(
-            &PROVIDER_CONFIG.field(field),
-            span,
-            WebhookErrorKind::OnlyInParent { field },
-        );
+    if cloud.is_set() {
+        forbid("cloudConfiguration", cloud.at());
+    }
+    for field in DOMAINS {
+        let counts = config.field(field).list(|_| ());
+        if !counts.is_empty() {
+            forbid(field, counts.span);
+        }
     }
 }
 
 /// Checks that a child's `providerConfig` lists only machine types that the child defines.
-fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    let names = |types: &[MachineType<'t>]| {
-        types
-            .iter()
-            .map(|entry| *entry.name)
-            .collect::<BTreeSet<_>>()
-    };
-    let (in_parent, own) = (
-        names(&child.parent.machine_types),
-        names(&child.mapping.core.machine_types),
-    );
+fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    let [in_parent, in_child] = [child.parent, child.mapping.core]
+        .map(|profile| BTreeSet::from_iter(profile.machine_types.iter().map(|entry| *entry.name)));
     let path = PROVIDER_CONFIG.field("machineTypes");
-    for (index, name) in child
-        .mapping
-        .config
-        .machine_types
-        .iter()
-        .map(|entry| entry.name)
-        .enumerate()
-    {
-        let path = path.index(index);
-        if in_parent.contains(*name) {
-            faults.add(
-                &path,
-                name.span,
-                WebhookErrorKind::MachineTypeInParent(*name),
-            );
+    for (index, entry) in child.mapping.config.machine_types.iter().enumerate() {
+        let (path, Spanned { value: name, span }) = (path.index(index), entry.name);
+        if in_parent.contains(name) {
+            errors.add(&path, span, WebhookErrorKind::MachineTypeInParent(name));
         }
-        if !own.contains(*name) {
-            faults.add(
-                &path,
-                name.span,
-                WebhookErrorKind::MachineTypeNotInChild(*name),
-            );
+        if !in_child.contains(name) {
+            errors.add(&path, span, WebhookErrorKind::MachineTypeNotInChild(name));
         }
     }
 }
 
 /// Renders the merged machine types.
 fn machine_types_of(
-    part: &mut Map<String, Json>,
+    config: &mut Map<String, Json>,
     merged: &ProviderImages<'_>,
     _: &ProviderConfigSection<'_>,
 ) {
@@ -404,7 +298,7 @@ fn machine_types_of(
         None => json!({"name": *entry.name}),
     };
     if !merged.machine_types.is_empty() {
-        part.insert(
+        config.insert(
             "machineTypes".to_owned(),
             merged.machine_types.iter().map(machine_type).collect(),
         );
@@ -421,21 +315,21 @@ fn accelerated_networking<'t>(
 ) -> bool {
     let vocabulary = Vocabulary::new(&core.machine_capabilities);
     if vocabulary.is_empty() {
-        let marked = |entry: &config::MachineType<'_>| {
+        let is_marked = |entry: &config::MachineType<'_>| {
             *entry.name == *machine_type.name && entry.accelerated_networking.value == Some(true)
         };
-        let image = declared_values(&artifact.capabilities, NETWORKING)
+        let is_accelerated_image = declared_values(&artifact.capabilities, NETWORKING)
             .iter()
             .any(|value| value.value == ACCELERATED);
-        return image && config.machine_types.iter().any(marked);
+        return is_accelerated_image && config.machine_types.iter().any(is_marked);
     }
     // Accelerated networking is disabled unless the capability is defined.
-    let has = |capabilities: &Capabilities<'t>| {
+    let is_accelerated = |capabilities: &Capabilities<'t>| {
         vocabulary
             .defaulted(capabilities, NETWORKING)
             .is_some_and(|values| values.iter().any(|value| value.value == ACCELERATED))
     };
-    has(&artifact.capabilities) && has(&machine_type.capabilities)
+    is_accelerated(&artifact.capabilities) && is_accelerated(&machine_type.capabilities)
 }
 
 /// Uses the first entry with flavors, or derives one flavor per architecture and networking mode.
@@ -447,19 +341,13 @@ fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> 
     let distinct = entries
         .iter()
         .filter(|entry| !entry.references.is_empty())
-        .filter(|entry| seen.insert((entry.architecture(), accelerated(entry))));
+        .filter(|entry| seen.insert((entry.architecture(), entry.is_accelerated())));
     // Accelerated images support every networking mode, so the capability can be omitted.
     let flavor = |entry: &&ProviderVersion<'t>| {
-        let networking = (!accelerated(entry)).then(|| networking(entry, &[BASIC]));
-        let capabilities = [architecture_only(entries::architecture(entry))]
-            .into_iter()
-            .chain(networking)
-            .collect();
-        CoreFlavor {
-            at: entry.at,
-            span: Span::default(),
-            capabilities,
-        }
+        let networking = (!entry.is_accelerated()).then(|| networking(entry, &[BASIC]));
+        let mut flavor = architecture_flavor(entry.spanned_architecture(), entry.at);
+        flavor.capabilities.extend(networking);
+        flavor
     };
     Some(distinct.map(flavor).collect())
 }
@@ -467,36 +355,32 @@ fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> 
 fn candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     _: &str,
-    out: &mut Vec<FlavorCandidate<'a, 't>>,
+    candidates: &mut Vec<FlavorCandidate<'a, 't>>,
 ) {
     if !entry.flavors.is_empty() {
-        return lookup::flavors(entry, None, false, out);
+        return lookup::flavors(entry, None, false, candidates);
     }
-    let values: &[&str] = if accelerated(entry) {
+    let values: &[&str] = if entry.is_accelerated() {
         &[BASIC, ACCELERATED]
     } else {
         &[BASIC]
     };
     let capabilities: Capabilities<'t> = vec![
-        architecture_only(entries::architecture(entry)),
+        architecture_only(entry.spanned_architecture()),
         networking(entry, values),
     ];
-    out.push(lookup::legacy_format(entry, capabilities, None));
-}
-
-fn accelerated(entry: &ProviderVersion<'_>) -> bool {
-    entry.accelerated_networking.value == Some(true)
+    candidates.push(lookup::legacy_format(entry, capabilities, None));
 }
 
 /// Builds the capability equivalent of the legacy `acceleratedNetworking` field.
 fn networking<'t>(entry: &ProviderVersion<'t>, values: &[&'static str]) -> Capability<'t> {
-    let at = entry.accelerated_networking.span;
+    let span = entry.accelerated_networking.span;
     let values = values
         .iter()
-        .map(|value| Spanned::new(*value, at))
+        .map(|value| Spanned::new(*value, span))
         .collect();
     Capability {
-        name: Spanned::new(NETWORKING, at),
-        values: Spanned::new(values, at),
+        name: Spanned::new(NETWORKING, span),
+        values: Spanned::new(values, span),
     }
 }

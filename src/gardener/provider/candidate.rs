@@ -34,18 +34,18 @@ impl<'a, 't> FlavorCandidate<'a, 't> {
     }
 }
 
-/// Converts an entry's flavors to candidates for a region. If `without` is true, flavors with no
+/// Converts an entry's flavors to candidates for a region. If `includes_global` is true, flavors with no
 /// mapping for the region are included.
 pub fn flavors<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: Option<&str>,
-    without: bool,
-    out: &mut Vec<FlavorCandidate<'a, 't>>,
+    includes_global: bool,
+    candidates: &mut Vec<FlavorCandidate<'a, 't>>,
 ) {
     for (index, flavor) in entry.flavors.iter().enumerate() {
         let mapping = region.and_then(|region| last(&flavor.regions, region));
-        if region.is_none() || mapping.is_some() || without && flavor.has_reference() {
-            out.push(FlavorCandidate {
+        if region.is_none() || mapping.is_some() || includes_global && flavor.has_reference() {
+            candidates.push(FlavorCandidate {
                 capabilities: Cow::Borrowed(&flavor.capabilities.value),
                 references: &flavor.references,
                 region: mapping,

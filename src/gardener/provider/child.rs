@@ -2,13 +2,17 @@
 //! (`docs/gardener/providers/README.md#namespacedcloudprofiles`). All input is in the parent's
 //! format.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
+use crate::base::model::cursor::Spanned;
+use crate::base::source::Span;
+use crate::gardener::provider::IMAGES;
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImages};
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::mapping::{self, CoreVersion, ImageMapping, ListedFlavor};
-use crate::gardener::provider::{IMAGES, config};
+use crate::gardener::provider::mapping::{
+    CoreVersion, ImageMapping, ListedFlavor, MappedVersion, VersionsByName, index_versions,
+};
 
 /// A NamespacedCloudProfile with its `providerConfig`, and the parent.
 #[derive(Debug)]
@@ -16,10 +20,10 @@ pub struct NamespacedProfileConfig<'a, 't> {
     /// The child's images and `providerConfig`, with the parent's capability definitions.
     pub mapping: ImageMapping<'a, 't>,
     pub parent: &'a CloudProfile<'t>,
-    parent_images: BTreeMap<&'t str, &'a MachineImage<'t>>,
-    parent_versions: BTreeSet<(&'t str, &'t str)>,
-    own_images: BTreeMap<&'t str, &'a MachineImage<'t>>,
-    own_versions: BTreeMap<(&'t str, &'t str), &'a MachineImageVersion<'t>>,
+    parent_images: BTreeSet<&'t str>,
+    parent_versions: VersionsByName<'a, 't>,
+    own_images: BTreeSet<&'t str>,
+    own_versions: VersionsByName<'a, 't>,
 }
 
 /// A NamespacedCloudProfile image version to be validated.
@@ -34,36 +38,14 @@ pub struct ChildVersion<'a, 't> {
 impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     #[must_use]
     pub fn new(mapping: ImageMapping<'a, 't>, parent: &'a CloudProfile<'t>) -> Self {
-        let versions = |image: &'a MachineImage<'t>| {
-            image.versions.iter().map(move |version| (image, version))
+        let image_names = |images: &[MachineImage<'t>]| -> BTreeSet<&'t str> {
+            images.iter().map(|image| *image.name).collect()
         };
-        let name = |(image, version): (&'a MachineImage<'t>, &'a MachineImageVersion<'t>)| {
-            (*image.name, *version.version())
-        };
-        let core = mapping.core;
         Self {
-            parent_images: parent
-                .machine_images
-                .iter()
-                .map(|image| (*image.name, image))
-                .collect(),
-            parent_versions: parent
-                .machine_images
-                .iter()
-                .flat_map(versions)
-                .map(name)
-                .collect(),
-            own_images: core
-                .machine_images
-                .iter()
-                .map(|image| (*image.name, image))
-                .collect(),
-            own_versions: core
-                .machine_images
-                .iter()
-                .flat_map(versions)
-                .map(|entry| (name(entry), entry.1))
-                .collect(),
+            parent_images: image_names(&parent.machine_images),
+            parent_versions: index_versions(parent),
+            own_images: image_names(&mapping.core.machine_images),
+            own_versions: index_versions(mapping.core),
             mapping,
             parent,
         }
@@ -72,22 +54,19 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     /// Whether the parent has an image.
     #[must_use]
     pub fn parent_has_image(&self, image: &str) -> bool {
-        self.parent_images.contains_key(image)
+        self.parent_images.contains(image)
     }
 
     /// Whether the parent has a version.
     #[must_use]
     pub fn parent_has(&self, version_id: ImageVersionName<'_>) -> bool {
-        self.parent_versions
-            .contains(&(version_id.image, version_id.version))
+        self.parent_versions.contains_key(&version_id.key())
     }
 
     /// Looks up an image version in the child.
     #[must_use]
     pub fn own(&self, version_id: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'t>> {
-        self.own_versions
-            .get(&(version_id.image, version_id.version))
-            .copied()
+        self.own_versions.get(&version_id.key()).copied()
     }
 
     /// Iterates over the child's versions by name. The last duplicate wins.
@@ -103,20 +82,15 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     /// 1).
     pub fn versions(
         &self,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
         mut compare: impl FnMut(&ChildVersion<'_, 't>, &mut WebhookErrors<'t>),
     ) {
         for image in self.mapping.core.machine_images.iter() {
             let mapped = self.mapping.image(*image.name);
             if mapped.is_none() && !self.parent_has_image(*image.name) {
-                faults.add(
-                    &IMAGES,
-                    image.name.span,
-                    WebhookErrorKind::UnmappedImage(ImageVersionName {
-                        image: *image.name,
-                        version: "",
-                    }),
-                );
+                let kind =
+                    WebhookErrorKind::UnmappedImage(ImageVersionName::for_image(*image.name));
+                errors.add(&IMAGES, image.name.span, kind);
                 continue;
             }
             for version in image.versions.iter() {
@@ -127,7 +101,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
                     mapped,
                 };
                 let in_parent = self.parent_has(core.of());
-                compare(&ChildVersion { core, in_parent }, faults);
+                compare(&ChildVersion { core, in_parent }, errors);
             }
         }
     }
@@ -137,47 +111,33 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     /// child lists, passing whether it also lists the version.
     pub fn entries(
         &self,
-        faults: &mut WebhookErrors<'t>,
-        mut compare: impl FnMut(mapping::MappedVersion<'_, 't>, bool, &mut WebhookErrors<'t>),
+        errors: &mut WebhookErrors<'t>,
+        mut compare: impl FnMut(MappedVersion<'_, 't>, bool, &mut WebhookErrors<'t>),
     ) {
         for (index, image) in self.mapping.config.images.iter().enumerate() {
             let path = IMAGES.index(index);
             let versions = path.field("versions");
             for (index, version) in image.versions.iter().enumerate() {
-                let version_id = ImageVersionName {
-                    image: *image.name,
-                    version: *version.version,
-                };
+                let version_id = MappedVersion { image, version }.of();
                 if self.parent_has(version_id) {
-                    faults.add(
-                        &versions.index(index),
-                        version.version.span,
-                        WebhookErrorKind::InParent(version_id),
-                    );
+                    let kind = WebhookErrorKind::InParent(version_id);
+                    errors.add(&versions.index(index), version.version.span, kind);
                 }
             }
-            if !self.own_images.contains_key(*image.name) {
-                faults.add(
-                    &path,
-                    image.name.span,
-                    WebhookErrorKind::ImageNotInChild(ImageVersionName {
-                        image: *image.name,
-                        version: "",
-                    }),
-                );
+            if !self.own_images.contains(*image.name) {
+                let image_id = ImageVersionName::for_image(*image.name);
+                let kind = WebhookErrorKind::ImageNotInChild(image_id);
+                errors.add(&path, image.name.span, kind);
                 continue;
             }
             for (index, version) in image.versions.iter().enumerate() {
-                let entry = mapping::MappedVersion { image, version };
-                let named = self.own(entry.of()).is_some();
-                if !named {
-                    faults.add(
-                        &versions.index(index),
-                        version.version.span,
-                        WebhookErrorKind::VersionNotInChild(entry.of()),
-                    );
+                let entry = MappedVersion { image, version };
+                let is_listed = self.own(entry.of()).is_some();
+                if !is_listed {
+                    let kind = WebhookErrorKind::VersionNotInChild(entry.of());
+                    errors.add(&versions.index(index), version.version.span, kind);
                 }
-                compare(entry, named, faults);
+                compare(entry, is_listed, errors);
             }
         }
     }
@@ -188,16 +148,16 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
         version_id: ImageVersionName<'t>,
         core: &[ListedFlavor<'t>],
         provider: &[ProviderFlavor<'t>],
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
         let rows: BTreeSet<_> = core.iter().map(|flavor| &flavor.row).collect();
         for flavor in provider {
             if !rows.contains(&self.mapping.row(flavor)) {
-                let what = WebhookErrorKind::ExcessFlavor {
+                let kind = WebhookErrorKind::ExcessFlavor {
                     of: version_id,
                     flavor: flavor.capabilities.value.clone(),
                 };
-                faults.add(&IMAGES, flavor.at, what);
+                errors.add(&IMAGES, flavor.at, kind);
             }
         }
     }
@@ -207,44 +167,38 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
         &self,
         version_id: ImageVersionName<'t>,
         flavor: &ListedFlavor<'t>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
-        faults.add(
-            &IMAGES,
-            flavor.span,
-            WebhookErrorKind::UnmappedFlavor {
-                of: version_id,
-                flavor: flavor.capabilities.clone(),
-            },
-        );
+        let kind = WebhookErrorKind::UnmappedFlavor {
+            of: version_id,
+            flavor: flavor.capabilities.clone(),
+        };
+        errors.add(&IMAGES, flavor.span, kind);
     }
 
     /// Reports a `providerConfig` architecture that the child's version does not support.
     pub fn excess_architecture(
         &self,
         version_id: ImageVersionName<'t>,
-        architecture: crate::base::model::cursor::Spanned<&'t str>,
+        architecture: Spanned<&'t str>,
         region: Option<&'t str>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
-        faults.add(
-            &IMAGES,
-            architecture.span,
-            WebhookErrorKind::ExcessArchitecture {
-                of: version_id,
-                architecture: architecture.value,
-                region,
-            },
-        );
+        let kind = WebhookErrorKind::ExcessArchitecture {
+            of: version_id,
+            architecture: architecture.value,
+            region,
+        };
+        errors.add(&IMAGES, architecture.span, kind);
     }
 }
 
 /// An empty `providerConfig`, for children that have none.
 #[must_use]
-pub fn no_config<'t>(at: crate::base::source::Span) -> ProviderImages<'t> {
-    config::ProviderImages {
+pub fn no_config<'t>(at: Span) -> ProviderImages<'t> {
+    ProviderImages {
         at,
-        images: crate::base::model::cursor::Spanned::new(Vec::new(), at),
+        images: Spanned::new(Vec::new(), at),
         of_regions: Vec::new(),
         machine_types: Vec::new(),
     }

@@ -1,6 +1,8 @@
 //! The `providerConfig` image model shared by all extensions: images, versions in either format,
 //! flavors and region mappings. Parsing here is lenient; `part` implements strict decoding.
 
+use std::collections::BTreeMap;
+
 use crate::base::model::cloudprofile::{self, Capabilities};
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::source::Span;
@@ -19,6 +21,18 @@ pub struct ProviderFieldNames {
     pub of_one_architecture: &'static [&'static str],
     /// The location of the legacy architecture field.
     pub architecture: ArchitectureAt,
+}
+
+impl ProviderFieldNames {
+    /// The fields of a provider whose images depend on neither region nor architecture.
+    pub(super) const fn for_global_images(references: &'static [&'static str]) -> Self {
+        Self {
+            references,
+            in_region: None,
+            of_one_architecture: &[],
+            architecture: ArchitectureAt::Nowhere,
+        }
+    }
 }
 
 /// Where the legacy format specifies an image's architecture.
@@ -131,6 +145,22 @@ impl<'t> ProviderImages<'t> {
             machine_types: config.field("machineTypes").list(machine_type).value,
         }
     }
+
+    /// Iterates over the version entries of all images, each with its (image, version) indices.
+    pub(crate) fn entries(
+        &self,
+    ) -> impl Iterator<Item = ((usize, usize), &ProviderImage<'t>, &ProviderVersion<'t>)> {
+        let images = self.images.iter().enumerate();
+        images.flat_map(|(image_index, image)| {
+            let versions = image.versions.iter().enumerate();
+            versions.map(move |(index, version)| ((image_index, index), image, version))
+        })
+    }
+
+    pub(super) fn versions_mut(&mut self) -> impl Iterator<Item = &mut ProviderVersion<'t>> {
+        let images = self.images.value.iter_mut();
+        images.flat_map(|image| &mut image.versions.value)
+    }
 }
 
 impl<'t> ProviderImage<'t> {
@@ -148,6 +178,15 @@ impl<'t> ProviderImage<'t> {
             versions,
             lists_versions,
         }
+    }
+
+    /// Groups the entries by version, keeping their order.
+    pub(super) fn group_by_version(&self) -> BTreeMap<&'t str, Vec<&ProviderVersion<'t>>> {
+        let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for entry in self.versions.iter() {
+            groups.entry(*entry.version).or_default().push(entry);
+        }
+        groups
     }
 }
 
@@ -193,17 +232,28 @@ impl<'t> ProviderVersion<'t> {
     pub fn has_reference(&self) -> bool {
         named(&self.references)
     }
-}
 
-impl<'t> ProviderVersion<'t> {
+    /// Returns the legacy architecture with its span.
+    pub(super) fn spanned_architecture(&self) -> Spanned<&'t str> {
+        Spanned::new(self.architecture(), self.architecture.span)
+    }
+
+    /// Returns the first image reference, or an empty one at the entry's span.
+    pub(super) fn first_reference(&self) -> Spanned<&'t str> {
+        let first = self.references.first();
+        first.map_or(Spanned::new("", self.at), |reference| reference.value)
+    }
+
+    /// Whether Azure's legacy `acceleratedNetworking` is enabled.
+    pub(crate) fn is_accelerated(&self) -> bool {
+        self.accelerated_networking.value == Some(true)
+    }
+
     /// Returns the legacy region list, followed by each flavor's list with the flavor index.
     pub fn region_lists(&self) -> impl Iterator<Item = (Option<usize>, &[RegionMapping<'t>])> {
-        let flavor_values = self
-            .flavors
-            .iter()
-            .enumerate()
-            .map(|(flavor, listed)| (Some(flavor), listed.regions.as_slice()));
-        std::iter::once((None, self.regions.as_slice())).chain(flavor_values)
+        let flavors = self.flavors.iter().enumerate();
+        let flavor_lists = flavors.map(|(index, flavor)| (Some(index), flavor.regions.as_slice()));
+        std::iter::once((None, self.regions.as_slice())).chain(flavor_lists)
     }
 
     /// All region mappings, in both formats.

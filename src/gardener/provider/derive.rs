@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::base::model::cloudprofile::{CloudProfile, Flavor as CoreFlavor};
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
-use crate::gardener::merge::architecture_only;
+use crate::gardener::merge::architecture_flavor;
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImages, ProviderVersion};
 
 /// Derives a version's flavors from its entries in source order. `None` leaves the version
@@ -25,26 +25,22 @@ pub(crate) fn overwrite_flavors<'t>(
         images.entry(*image.name).or_insert(index);
     }
     let mut positions: BTreeMap<(usize, &str), usize> = BTreeMap::new();
-    for (at, image) in core.machine_images.iter().enumerate() {
+    for (image_index, image) in core.machine_images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
-            positions.entry((at, *version.version())).or_insert(index);
+            let key = (image_index, *version.version());
+            positions.entry(key).or_insert(index);
         }
     }
     for image in config.images.iter() {
-        let Some(at) = images.get(*image.name) else {
+        let Some(&image_index) = images.get(*image.name) else {
             continue;
         };
-        let mut entries: BTreeMap<&str, Vec<&ProviderVersion<'t>>> = BTreeMap::new();
-        for version in image.versions.iter() {
-            entries.entry(*version.version).or_default().push(version);
-        }
-        for (name, entries) in entries {
-            if let Some(index) = positions.get(&(*at, name))
+        let versions = &mut core.machine_images.value[image_index].versions.value;
+        for (version, entries) in image.group_by_version() {
+            if let Some(&index) = positions.get(&(image_index, version))
                 && let Some(flavors) = derive(&entries)
             {
-                core.machine_images.value[*at].versions.value[*index]
-                    .capability_flavors
-                    .value = flavors;
+                versions[index].capability_flavors.value = flavors;
             }
         }
     }
@@ -70,10 +66,6 @@ pub(crate) fn one_an_architecture<'t>(
     for architecture in architectures {
         first.entry(architecture.value).or_insert(architecture.span);
     }
-    let flavor = |(value, span)| CoreFlavor {
-        at: span,
-        span: Span::default(),
-        capabilities: vec![architecture_only(Spanned::new(value, span))],
-    };
+    let flavor = |(value, span)| architecture_flavor(Spanned::new(value, span), span);
     first.into_iter().map(flavor).collect()
 }

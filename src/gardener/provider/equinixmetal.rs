@@ -2,25 +2,21 @@
 //! (`docs/gardener/providers/equinixmetal.md`). Its validation code is never called, so workers use
 //! the entries unchecked.
 
+use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::gardener::provider::checks::{ProviderChecks, ValidatingComponent};
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames};
-use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::config::ProviderFieldNames;
+use crate::gardener::provider::fault::WebhookErrors;
 use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
 use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::{Provider, legacy_only, schema};
+use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "equinixmetal",
     title: "Equinix Metal",
     api_version: "equinixmetal.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::EQUINIXMETAL_CLOUDPROFILECONFIG),
-    fields: ProviderFieldNames {
-        references: &["id", "ipxeScriptUrl"],
-        in_region: None,
-        of_one_architecture: &[],
-        architecture: ArchitectureAt::Nowhere,
-    },
+    fields: ProviderFieldNames::for_global_images(&["id", "ipxeScriptUrl"]),
     checks: ProviderChecks {
         judge: ValidatingComponent::Nobody,
         needs_config: false,
@@ -29,34 +25,22 @@ pub(crate) static PROVIDER: Provider = Provider {
     },
     validate,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(|entries, _, _| {
-        Some(Ok(lookup::legacy_format(
-            entries.first()?,
-            Vec::new(),
-            None,
-        )))
+        let entry = entries.first()?;
+        Some(Ok(lookup::legacy_format(entry, Vec::new(), None)))
     })),
-    ..legacy_only::BASE
+    ..Provider::BASE
 };
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     if mapping.part.is_none() {
         return;
     }
     let images = Path::new("machineImages");
-    mapping::some_images(mapping.config, &images, faults);
-    mapping::validate_structure(mapping.config, &images, faults, |entry, path, faults| {
-        let id = entry
-            .version
-            .references
-            .iter()
-            .find(|reference| reference.field == "id");
-        if id.is_none_or(|id| id.value.is_empty()) {
-            let span = id.map_or(entry.version.at, |id| id.value.span);
-            faults.add(
-                &path.field("id"),
-                span,
-                WebhookErrorKind::Missing(MissingProviderField::Reference("id")),
-            );
-        }
+    mapping::some_images(mapping.config, &images, errors);
+    mapping::validate_structure(mapping.config, &images, errors, |entry, path, errors| {
+        let mut references = entry.version.references.iter();
+        let id = references.find(|reference| reference.field == "id");
+        let id = id.map_or(Spanned::new("", entry.version.at), |id| id.value);
+        mapping::require_reference(id, "id", path, errors);
     });
 }

@@ -1,9 +1,11 @@
 //! Typed validation errors of the provider webhooks.
 
-use std::collections::BTreeSet;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capabilities;
+use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Span;
 
@@ -24,6 +26,18 @@ pub struct ImageVersionName<'t> {
     pub image: &'t str,
     /// The version, or an empty string to refer to the whole image.
     pub version: &'t str,
+}
+
+impl<'t> ImageVersionName<'t> {
+    /// Refers to a whole image.
+    pub(crate) fn for_image(image: &'t str) -> Self {
+        Self { image, version: "" }
+    }
+
+    /// The name and version as a map key.
+    pub(crate) fn key(self) -> (&'t str, &'t str) {
+        (self.image, self.version)
+    }
 }
 
 /// A truncated list of names.
@@ -313,7 +327,8 @@ impl WebhookErrorKind<'_> {
             | Self::UnmappedRegion { .. }
             | Self::ImageNotInChild(_)
             | Self::MachineTypeNotInChild(_)
-            | Self::NotOneReference { .. } => ErrorType::Required,
+            | Self::NotOneReference { .. }
+            | Self::IsolationRemoved { .. } => ErrorType::Required,
             Self::BothFormats(_)
             | Self::FlavorsWithoutVocabulary(_)
             | Self::ArtifactOutsideFlavors(_)
@@ -324,24 +339,23 @@ impl WebhookErrorKind<'_> {
             | Self::OnlyInParent { .. }
             | Self::OnlyImages { .. }
             | Self::MachineTypeInParent(_)
-            | Self::Exclusive { .. } => ErrorType::Forbidden,
+            | Self::Exclusive { .. }
+            | Self::ImageNotInProfile(_) => ErrorType::Forbidden,
             Self::UnknownArchitecture(_)
             | Self::UnregisteredCapability(_)
-            | Self::UnregisteredValue { .. } => ErrorType::NotSupported,
+            | Self::UnregisteredValue { .. }
+            | Self::NotKnown { .. }
+            | Self::CountChanged { .. }
+            | Self::Changed { .. } => ErrorType::NotSupported,
+            Self::Repeated { .. } => ErrorType::Duplicate,
             Self::NotOneArchitecture { .. }
             | Self::VersionNotInChild(_)
             | Self::Malformed { .. }
             | Self::Negative(_)
             | Self::NotAllowed { .. }
             | Self::TooLong { .. }
-            | Self::SeveralDefaults { .. } => ErrorType::Invalid,
-            Self::Repeated { .. } => ErrorType::Duplicate,
-            Self::IsolationRemoved { .. } => ErrorType::Required,
-            Self::ImageNotInProfile(_) => ErrorType::Forbidden,
-            Self::NotKnown { .. } | Self::CountChanged { .. } | Self::Changed { .. } => {
-                ErrorType::NotSupported
-            }
-            Self::Empty(_)
+            | Self::SeveralDefaults { .. }
+            | Self::Empty(_)
             | Self::TooMany { .. }
             | Self::NotPositive(_)
             | Self::RepeatedVersion(_)
@@ -366,6 +380,85 @@ impl<'t> WebhookErrors<'t> {
         let field = FieldPath::from(path);
         if self.printed.insert((field.clone(), format!("{what:?}"))) {
             self.found.push(WebhookError { field, span, what });
+        }
+    }
+
+    pub(super) fn add_missing(
+        &mut self,
+        path: &Path<'_>,
+        span: Span,
+        field: MissingProviderField<'t>,
+    ) {
+        self.add(path, span, WebhookErrorKind::Missing(field));
+    }
+
+    pub(super) fn add_malformed(
+        &mut self,
+        path: &Path<'_>,
+        text: Spanned<&'t str>,
+        what: ValueFormat,
+    ) {
+        let Spanned { value, span } = text;
+        self.add(path, span, WebhookErrorKind::Malformed { what, value });
+    }
+
+    /// Checks that the entry at `path` has a name. `noun` describes the entry.
+    pub(super) fn require_name(
+        &mut self,
+        path: &Path<'_>,
+        name: Spanned<&str>,
+        noun: &'static str,
+    ) {
+        if name.is_empty() {
+            let missing = MissingProviderField::Name(noun);
+            self.add_missing(&path.field("name"), name.span, missing);
+        }
+    }
+
+    /// Checks that a string field of the object at `path` is set and not empty.
+    pub(super) fn require_string(
+        &mut self,
+        path: &Path<'_>,
+        object: Cursor<'_>,
+        field: &'static str,
+    ) {
+        let text = object.field(field).string();
+        if text.is_empty() {
+            let missing = MissingProviderField::Value(field);
+            self.add_missing(&path.field(field), text.span, missing);
+        }
+    }
+
+    /// Checks that the list at `path` is not empty.
+    pub(super) fn require_list<T>(
+        &mut self,
+        path: &Path<'_>,
+        list: &Spanned<Vec<T>>,
+        name: &'static str,
+    ) {
+        if list.is_empty() {
+            self.add_missing(path, list.span, MissingProviderField::Value(name));
+        }
+    }
+
+    /// Reports `name` if its `key` is in `seen`, and records it otherwise. Returns whether it is new.
+    pub(super) fn require_unique<K: Ord>(
+        &mut self,
+        path: &Path<'_>,
+        name: Spanned<&'t str>,
+        key: K,
+        seen: &mut BTreeMap<K, Span>,
+    ) -> bool {
+        match seen.entry(key) {
+            Entry::Vacant(entry) => {
+                entry.insert(name.span);
+                true
+            }
+            Entry::Occupied(entry) => {
+                let (value, first) = (*name, *entry.get());
+                self.add(path, name.span, WebhookErrorKind::Repeated { value, first });
+                false
+            }
         }
     }
 

@@ -3,24 +3,19 @@
 //! `providerConfig` is not decoded until a worker is created.
 
 use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
 use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
 use crate::gardener::provider::mapping::ImageMapping;
-use crate::gardener::provider::{Provider, SPEC, legacy_only};
+use crate::gardener::provider::{Provider, SPEC};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "hcloud",
     title: "Hetzner Cloud",
     api_version: "hcloud.provider.extensions.gardener.cloud/v1alpha1",
-    fields: ProviderFieldNames {
-        references: &["imageName"],
-        in_region: None,
-        of_one_architecture: &[],
-        architecture: ArchitectureAt::Nowhere,
-    },
+    fields: ProviderFieldNames::for_global_images(&["imageName"]),
     checks: ProviderChecks {
         judge: ValidatingComponent::WebhookInWords,
         decoding: Decoding::Nobody,
@@ -29,19 +24,19 @@ pub(crate) static PROVIDER: Provider = Provider {
     },
     validate,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
-    ..legacy_only::BASE
+    ..Provider::BASE
 };
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     let regions = SPEC.field("regions");
     for (index, region) in mapping.core.regions.iter().enumerate() {
         let path = regions.index(index);
         if let [_, second, ..] = region.zones.as_slice() {
-            let what = WebhookErrorKind::SeveralZones {
+            let kind = WebhookErrorKind::SeveralZones {
                 region: *region.name,
                 count: region.zones.len(),
             };
-            faults.add(&path.field("zones"), second.at, what);
+            errors.add(&path.field("zones"), second.at, kind);
         }
     }
 }

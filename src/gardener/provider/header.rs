@@ -59,13 +59,13 @@ pub enum HeaderField {
 
 impl<'t> ConfigHeader<'t> {
     #[must_use]
-    pub fn read(part: Cursor<'t>) -> Self {
-        let (api_version, kind) = (text(part, "apiVersion"), text(part, "kind"));
-        let readable = part.value() == NodeValue::Mapping && api_version.is_ok() && kind.is_ok();
-        let silent = |span: Span| Spanned::new(None, span);
+    pub fn read(config: Cursor<'t>) -> Self {
+        let (api_version, kind) = (text(config, "apiVersion"), text(config, "kind"));
+        let readable = config.value() == NodeValue::Mapping && api_version.is_ok() && kind.is_ok();
+        let absent = |span: Span| Spanned::new(None, span);
         Self {
-            api_version: api_version.unwrap_or_else(silent),
-            kind: kind.unwrap_or_else(silent),
+            api_version: api_version.unwrap_or_else(absent),
+            kind: kind.unwrap_or_else(absent),
             readable,
         }
     }
@@ -96,15 +96,15 @@ impl<'t> ConfigHeader<'t> {
         if !self.readable {
             return HeaderField::Config;
         }
-        let own = provider.api_version.split('/').next().unwrap_or_default();
+        let own_group = provider.api_version.split('/').next().unwrap_or_default();
         let kind = self
             .kind
             .filter(|kind| !kind.is_empty())
             .unwrap_or(CONFIG_KIND);
         let (group, version) = match self.group_version() {
             None => return HeaderField::Malformed,
-            Some(("", "")) => (own, VERSION),
-            Some((group, "")) if group == own => (own, VERSION),
+            Some(("", "")) => (own_group, VERSION),
+            Some((group, "")) if group == own_group => (own_group, VERSION),
             Some(known) => known,
         };
         if (group, version) == CORE {
@@ -115,7 +115,7 @@ impl<'t> ConfigHeader<'t> {
             .iter()
             .find(|(name, _)| kind == *name)
             .map(|(_, schema_type)| *schema_type);
-        match (group == own, version, kind, other) {
+        match (group == own_group, version, kind, other) {
             (true, VERSION, CONFIG_KIND, _) => HeaderField::Config,
             (true, INTERNAL, CONFIG_KIND, _) => HeaderField::Internal,
             (true, VERSION, _, Some(schema_type)) => HeaderField::Other(schema_type),
@@ -148,11 +148,11 @@ impl<'t> ConfigHeader<'t> {
 ///
 /// # Errors
 /// Returns the span of a non-string value.
-fn text<'t>(part: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Span> {
-    let tree = part.tree();
-    let entries = part
+fn text<'t>(config: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Span> {
+    let tree = config.tree();
+    let entries = config
         .node()
-        .filter(|_| part.value() == NodeValue::Mapping)
+        .filter(|_| config.value() == NodeValue::Mapping)
         .into_iter()
         .flat_map(|node| tree.entries(node));
     let mut keys: Vec<&str> = entries
@@ -160,10 +160,10 @@ fn text<'t>(part: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Sp
         .filter(|key| value_formats::same_in_any_case(key, name))
         .collect();
     keys.sort_unstable();
-    let mut declared = Spanned::new(None, part.field(name).span());
+    let mut declared = Spanned::new(None, config.field(name).span());
     for value in keys
         .into_iter()
-        .map(|key| part.field(key))
+        .map(|key| config.field(key))
         .filter(|value| value.is_set())
     {
         match value.value() {

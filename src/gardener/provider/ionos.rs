@@ -2,7 +2,7 @@
 //! validation (`docs/gardener/providers/ionos.md`).
 
 use crate::gardener::provider::checks::ProviderChecks;
-use crate::gardener::provider::{Provider, legacy_only, schema};
+use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "ionos",
@@ -13,5 +13,5 @@ pub(crate) static PROVIDER: Provider = Provider {
         needs_config: false,
         ..ProviderChecks::WEBHOOK
     },
-    ..legacy_only::BASE
+    ..Provider::BASE
 };

@@ -2,15 +2,14 @@
 //! (`docs/gardener/providers/ironcore.md`). It does not support capabilities or mutate
 //! `spec.machineImages`.
 
-use crate::base::model::cursor::{Cursor, Spanned};
+use crate::base::model::cursor::Cursor;
 use crate::base::model::name::label_faults;
-use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::path::Path;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::fault::{
-    MissingProviderField, ValueFormat, WebhookError, WebhookErrorKind, WebhookErrors,
-};
+use crate::gardener::provider::entries::{self, VersionEntries};
+use crate::gardener::provider::fault::{ValueFormat, WebhookErrors};
 use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
@@ -18,9 +17,7 @@ use crate::gardener::provider::mapping::{
     self, CoreVersion, EmptyImages, ImageMapping, MappedVersion,
 };
 use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::{
-    CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, legacy_only, schema,
-};
+use crate::gardener::provider::{CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "ironcore",
@@ -37,129 +34,62 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate_child: Some(validate_child),
     merge: VersionMergeStrategy::ByVersion,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
-    ..legacy_only::BASE
+    ..Provider::BASE
 };
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    mapping::validate_structure(mapping.config, &IMAGES, faults, structure);
-    mapping::compare_images(mapping, &CORE_IMAGES, EmptyImages::Skipped, faults, compare);
-    if let Some(part) = mapping.part {
-        storage_classes(part.field("storageClasses"), faults);
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    mapping::validate_structure(mapping.config, &IMAGES, errors, structure);
+    mapping::compare_images(mapping, &CORE_IMAGES, EmptyImages::Skipped, errors, compare);
+    if let Some(config) = mapping.part {
+        storage_classes(config.field("storageClasses"), errors);
     }
 }
 
-fn structure<'t>(entry: MappedVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
-    let version = entry.version;
-    if !version.has_reference() {
-        let span = version
-            .references
-            .first()
-            .map_or(version.at, |reference| reference.value.span);
-        faults.add(
-            &path.field("image"),
-            span,
-            WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
-        );
-    }
-    mapping::known_architecture(
-        Spanned::new(version.architecture(), version.architecture.span),
-        &path.field("architecture"),
-        faults,
-    );
+fn structure<'t>(entry: MappedVersion<'_, 't>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+    mapping::require_reference(entry.version.first_reference(), "image", path, errors);
+    entries::known_architecture(entry.version, path, errors);
 }
 
 /// Checks each of a version's architectures, which the API server derives from its flavors.
-fn compare<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
-    for fault in missing(core) {
-        faults.add(path, fault.span, fault.what);
-    }
-}
-
-/// The entries that `providerConfig` lacks for a version of the profile.
-fn missing<'t>(core: &CoreVersion<'_, 't>) -> Vec<WebhookError<'t>> {
-    let mut entries = core.mapped.entries(*core.version.version()).peekable();
-    let fault = |span, what| WebhookError {
-        field: FieldPath::ROOT,
-        span,
-        what,
-    };
-    let architectures = core.version.architectures.iter();
-    if entries.peek().is_none() {
-        return architectures
-            .take(1)
-            .map(|_| {
-                fault(
-                    core.version.version().span,
-                    WebhookErrorKind::UnmappedVersion(core.of()),
-                )
-            })
-            .collect();
-    }
-    let has: Vec<&str> = entries.map(ProviderVersion::architecture).collect();
-    let lacks = architectures.filter(|architecture| !has.contains(&architecture.value));
-    let what = |architecture: &Spanned<&'t str>| WebhookErrorKind::UnmappedArchitecture {
-        of: core.of(),
-        architecture: architecture.value,
-    };
-    lacks
-        .map(|architecture| fault(architecture.span, what(architecture)))
-        .collect()
+fn compare<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+    VersionEntries::new(core).require_architectures(path, errors);
 }
 
 /// Validates the storage classes. The webhook reports field paths that do not exist.
-fn storage_classes<'t>(classes: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
-    let path = PROVIDER_CONFIG.field("storageClasses");
-    let mut class = |class: Cursor<'t>, path: &Path<'_>| {
+fn storage_classes<'t>(classes: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+    let mut validate_name = |class: Cursor<'t>, path: &Path<'_>| {
         let name = class.field("name").string();
         if !label_faults(*name).is_empty() {
-            faults.add(
-                &path.field("name"),
-                name.span,
-                WebhookErrorKind::Malformed {
-                    what: ValueFormat::DnsLabel,
-                    value: *name,
-                },
-            );
+            errors.add_malformed(&path.field("name"), name, ValueFormat::DnsLabel);
         }
     };
-    if classes.field("default").is_set() {
-        class(
-            classes.field("default"),
-            &path.field("defaultStorageClasses"),
-        );
+    let (path, default) = (
+        PROVIDER_CONFIG.field("storageClasses"),
+        classes.field("default"),
+    );
+    if default.is_set() {
+        validate_name(default, &path.field("defaultStorageClasses"));
     }
-    let additional = path.field("additionalStorageClasses");
-    for (index, entry) in classes
-        .field("additional")
-        .list(|entry| entry)
-        .iter()
-        .enumerate()
-    {
-        class(*entry, &additional.index(index));
+    let path = path.field("additionalStorageClasses");
+    let additional = classes.field("additional").list(|class| class);
+    for (index, class) in additional.iter().enumerate() {
+        validate_name(*class, &path.index(index));
     }
 }
 
-fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    mapping::validate_structure(child.mapping.config, &IMAGES, faults, structure);
-    child.versions(faults, |version, faults| {
+fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    mapping::validate_structure(child.mapping.config, &IMAGES, errors, structure);
+    child.versions(errors, |version, errors| {
         if !version.in_parent {
-            compare(&version.core, &IMAGES, faults);
+            compare(&version.core, &IMAGES, errors);
         }
     });
-    child.entries(faults, |entry, _, faults| {
-        let architecture = entry.version.architecture();
-        let listed = child.own(entry.of()).is_some_and(|own| {
-            own.architectures
-                .iter()
-                .any(|value| value.value == architecture)
-        });
-        if !listed {
-            child.excess_architecture(
-                entry.of(),
-                Spanned::new(architecture, entry.version.architecture.span),
-                None,
-                faults,
-            );
+    child.entries(errors, |entry, _, errors| {
+        let architecture = entry.version.spanned_architecture();
+        let version = child.own(entry.of());
+        let listed = version.map_or(&[][..], |version| &version.architectures);
+        if !listed.iter().any(|name| name.value == *architecture) {
+            child.excess_architecture(entry.of(), architecture, None, errors);
         }
     });
 }

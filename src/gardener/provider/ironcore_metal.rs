@@ -1,13 +1,11 @@
 //! The ironcore-metal provider. It resembles gcp, but has two additional fields and different
-//! mutation and merging (`docs/gardener/providers/ironcore-metal.md`).
+//! mutation and merging, and decoding applies no defaults
+//! (`docs/gardener/providers/ironcore-metal.md`).
 
 use crate::base::model::cloudprofile::Flavor as CoreFlavor;
-use crate::gardener::provider::checks::ProviderChecks;
-use crate::gardener::provider::config::ProviderFieldNames;
-use crate::gardener::provider::config::ProviderVersion;
+use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{Provider, derive, gcp, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -20,34 +18,26 @@ pub(crate) static PROVIDER: Provider = Provider {
         ("InfrastructureConfig", &OTHER_KIND),
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
-    tolerates_missing_header: false,
     fields: ProviderFieldNames {
         of_one_architecture: &[],
         ..gcp::FIELDS
     },
-    adjust: None,
-    checks: ProviderChecks::WEBHOOK,
     validate: gcp::validate,
     validate_child: Some(gcp::validate_child),
-    convert: None,
     merge: VersionMergeStrategy::ByVersion,
-    // Decoding applies no defaults.
-    finish_version: None,
-    finish: None,
+
     derive: Some(flavors),
-    shoots: None,
-    accelerates: None,
-    settings: ProviderSettings::NONE,
     lookup: gcp::LOOKUP,
+    ..Provider::BASE
 };
 
 /// Returns the flavors of all entries, followed by one per legacy architecture. The validating
 /// webhook compares these only with the first entry that has flavors.
 fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
-    let mut all: Vec<CoreFlavor<'t>> = entries
+    let mut flavors: Vec<CoreFlavor<'t>> = entries
         .iter()
         .flat_map(|entry| derive::verbatim(&entry.flavors))
         .collect();
-    all.extend(gcp::legacy_format(entries));
-    Some(all)
+    flavors.extend(gcp::legacy_format(entries));
+    Some(flavors)
 }

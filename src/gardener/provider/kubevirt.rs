@@ -2,36 +2,30 @@
 //! Its webhook ignores unknown fields and reports paths relative to `providerConfig`.
 
 use crate::base::model::path::Path;
-use crate::gardener::provider::Provider;
 use crate::gardener::provider::checks::{Decoding, ProviderChecks};
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames};
+use crate::gardener::provider::config::ProviderFieldNames;
 use crate::gardener::provider::fault::WebhookErrors;
-use crate::gardener::provider::legacy_only::{self, KnownVersions};
+use crate::gardener::provider::legacy_only::KnownVersions;
 use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::schema;
+use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "kubevirt",
     title: "KubeVirt",
     api_version: "kubevirt.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::KUBEVIRT_CLOUDPROFILECONFIG),
-    fields: ProviderFieldNames {
-        references: &["sourceURL"],
-        in_region: None,
-        of_one_architecture: &[],
-        architecture: ArchitectureAt::Nowhere,
-    },
+    fields: ProviderFieldNames::for_global_images(&["sourceURL"]),
     checks: ProviderChecks {
         decoding: Decoding::Lenient,
         relative: true,
         ..ProviderChecks::WEBHOOK
     },
     validate,
-    ..legacy_only::BASE
+    ..Provider::BASE
 };
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     let images = Path::new("machineImages");
-    mapping::some_images(mapping.config, &images, faults);
-    KnownVersions::new(mapping.core).compare(&mapping.config.images, "sourceURL", &images, faults);
+    mapping::some_images(mapping.config, &images, errors);
+    KnownVersions::new(mapping.core).compare(&mapping.config.images, "sourceURL", &images, errors);
 }

@@ -1,49 +1,16 @@
-//! Defaults for providers without capability support, and the image validation shared by vsphere
-//! and kubevirt (`docs/gardener/providers/README.md#webhooks`).
+//! The image validation shared by vsphere and kubevirt, which do not support capabilities
+//! (`docs/gardener/providers/README.md#webhooks`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
-use crate::gardener::provider::Provider;
-use crate::gardener::provider::checks::ProviderChecks;
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderImage};
+use crate::gardener::provider::config::ProviderImage;
 use crate::gardener::provider::fault::{
     ImageVersionName, MissingProviderField, TruncatedNames, WebhookErrorKind, WebhookErrors,
 };
-use crate::gardener::provider::lookup::{ArtifactLookup, LookupStrategy};
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::settings::ProviderSettings;
-
-/// A base provider with no validation, NamespacedCloudProfile support or image lookup.
-pub(crate) const BASE: Provider = Provider {
-    name: "",
-    title: "",
-    api_version: "",
-    config: None,
-    others: &[],
-    tolerates_missing_header: false,
-    fields: ProviderFieldNames {
-        references: &[],
-        in_region: None,
-        of_one_architecture: &[],
-        architecture: ArchitectureAt::Nowhere,
-    },
-    adjust: None,
-    checks: ProviderChecks::WEBHOOK,
-    validate: |_, _| {},
-    validate_child: None,
-    convert: None,
-    merge: VersionMergeStrategy::Never,
-    finish_version: None,
-    finish: None,
-    derive: None,
-    shoots: None,
-    accelerates: None,
-    settings: ProviderSettings::NONE,
-    lookup: ArtifactLookup::plain(LookupStrategy::Elsewhere),
-};
+use crate::gardener::provider::mapping::{self, MappedVersion, group_versions_by_image};
 
 /// The versions of each image of a profile.
 #[derive(Debug)]
@@ -53,14 +20,7 @@ impl<'t> KnownVersions<'t> {
     /// Collects the versions from `spec.machineImages`.
     #[must_use]
     pub(crate) fn new(core: &CloudProfile<'t>) -> Self {
-        let mut known: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-        for image in core.machine_images.iter() {
-            known
-                .entry(*image.name)
-                .or_default()
-                .extend(image.versions.iter().map(|version| *version.version()));
-        }
-        Self(known)
+        Self(group_versions_by_image(core))
     }
 
     /// Checks that each provider image exists in the profile and lists exactly the same versions,
@@ -69,11 +29,11 @@ impl<'t> KnownVersions<'t> {
         &self,
         images: &[ProviderImage<'t>],
         reference: &'static str,
-        at: &Path<'_>,
-        faults: &mut WebhookErrors<'t>,
+        path: &Path<'_>,
+        errors: &mut WebhookErrors<'t>,
     ) {
         for (index, image) in images.iter().enumerate() {
-            self.image(image, reference, &at.index(index), faults);
+            self.image(image, reference, &path.index(index), errors);
         }
     }
 
@@ -82,107 +42,49 @@ impl<'t> KnownVersions<'t> {
         image: &ProviderImage<'t>,
         reference: &'static str,
         path: &Path<'_>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
-        let known = self.0.get(*image.name);
-        let name = path.field("name");
-        if image.name.is_empty() {
-            faults.add(
-                &name,
-                image.name.span,
-                WebhookErrorKind::Missing(MissingProviderField::Name("machine image")),
-            );
-        } else if known.is_none() {
-            faults.add(
-                &name,
-                image.name.span,
-                WebhookErrorKind::ImageNotInProfile(ImageVersionName {
-                    image: *image.name,
-                    version: "",
-                }),
-            );
+        let listed = self.0.get(*image.name);
+        errors.require_name(path, image.name, "machine image");
+        if !image.name.is_empty() && listed.is_none() {
+            let image_id = ImageVersionName::for_image(*image.name);
+            let kind = WebhookErrorKind::ImageNotInProfile(image_id);
+            errors.add(&path.field("name"), image.name.span, kind);
         }
-        let versions = path.field("versions");
-        if image.versions.is_empty() {
-            faults.add(
-                &versions,
-                image.versions.span,
-                WebhookErrorKind::Missing(MissingProviderField::Versions(*image.name)),
-            );
-        }
+        let versions_path = path.field("versions");
+        mapping::require_versions(image, &versions_path, errors);
         let mut seen: BTreeMap<&str, Span> = BTreeMap::new();
-        for (index, entry) in image.versions.iter().enumerate() {
-            let path = versions.index(index);
-            let (at, version_id) = (
-                path.field("version"),
-                ImageVersionName {
-                    image: *image.name,
-                    version: *entry.version,
-                },
-            );
-            if entry.version.is_empty() {
-                faults.add(
-                    &at,
-                    entry.version.span,
-                    WebhookErrorKind::Missing(MissingProviderField::Version),
-                );
-            } else if let Some(first) = seen.get(*entry.version) {
-                faults.add(
-                    &at,
-                    entry.version.span,
-                    WebhookErrorKind::Repeated {
-                        value: *entry.version,
-                        first: *first,
-                    },
-                );
-            } else if known.is_some_and(|known| !known.contains(*entry.version)) {
-                faults.add(
-                    &at,
-                    entry.version.span,
-                    WebhookErrorKind::VersionNotInProfile(version_id),
-                );
+        for (index, version) in image.versions.iter().enumerate() {
+            let path = versions_path.index(index);
+            let (name_path, name) = (path.field("version"), version.version);
+            if name.is_empty() {
+                errors.add_missing(&name_path, name.span, MissingProviderField::Version);
+                seen.insert("", name.span);
+            } else if errors.require_unique(&name_path, name, *name, &mut seen)
+                && listed.is_some_and(|listed| !listed.contains(*name))
+            {
+                let version_id = MappedVersion { image, version }.of();
+                let kind = WebhookErrorKind::VersionNotInProfile(version_id);
+                errors.add(&name_path, name.span, kind);
             }
-            seen.entry(*entry.version).or_insert(entry.version.span);
-            if !entry.has_reference() {
-                let span = entry
-                    .references
-                    .first()
-                    .map_or(entry.at, |reference| reference.value.span);
-                faults.add(
-                    &path.field(reference),
-                    span,
-                    WebhookErrorKind::Missing(MissingProviderField::Reference(reference)),
-                );
-            }
+            mapping::require_reference(version.first_reference(), reference, &path, errors);
         }
-        let Some(known) = known else { return };
-        let missing = known.len()
-            - seen
-                .keys()
-                .filter(|version| known.contains(*version))
-                .count();
+        let Some(listed) = listed else { return };
+        let mapped = seen.keys().filter(|version| listed.contains(*version));
+        let missing = listed.len() - mapped.count();
         if missing > 0 {
+            let unmapped = listed.iter().filter(|version| !seen.contains_key(*version));
             // Truncate the list, because many duplicates of an image could each lack many versions.
-            let versions = TruncatedNames::new(
-                known
-                    .iter()
-                    .copied()
-                    .filter(|version| !seen.contains_key(version)),
-                missing,
-            );
+            let kind = WebhookErrorKind::VersionsNotMapped {
+                image: *image.name,
+                versions: TruncatedNames::new(unmapped.copied(), missing),
+            };
             let span = if image.name.is_empty() {
                 image.at
             } else {
                 image.name.span
             };
-            faults.add(
-                path,
-                span,
-                WebhookErrorKind::VersionsNotMapped {
-                    image: *image.name,
-                    versions,
-                },
-            );
+            errors.add(path, span, kind);
         }
     }
 }

@@ -39,13 +39,13 @@ impl<'t> Catalog<'_, 't> {
         architectures: &[&'t str],
         regions: &[&str],
     ) -> Vec<FlavorListing<'t>> {
-        let mut known: BTreeMap<ListingKey<'t>, usize> = BTreeMap::new();
+        let mut positions: BTreeMap<ListingKey<'t>, usize> = BTreeMap::new();
         let mut lines: Vec<FlavorListing<'t>> = Vec::new();
-        let mut add = |region: Option<usize>, found: &[RegionListing<'t>]| {
-            for (key, capabilities, artifact) in found {
+        let mut add = |region: Option<usize>, region_lines: &[RegionListing<'t>]| {
+            for (key, capabilities, artifact) in region_lines {
                 let next = lines.len();
-                let at = *known.entry(key.clone()).or_insert(next);
-                if at == next {
+                let position = *positions.entry(key.clone()).or_insert(next);
+                if position == next {
                     let flavor = key.0.map(|(flavor, _)| flavor);
                     lines.push(FlavorListing {
                         flavor,
@@ -53,40 +53,35 @@ impl<'t> Catalog<'_, 't> {
                         artifacts: Vec::new(),
                     });
                 }
-                lines[at]
+                lines[position]
                     .artifacts
                     .extend(region.map(|region| (region, artifact.clone())));
             }
         };
+        let lines_in = |region: &str| self.lines(image, version, region, architectures);
         if self.is_regional() {
-            let named: BTreeSet<&str> = self.named_regions(image, version).into_iter().collect();
-            // All unlisted regions share the same result.
-            let mut unnamed = None;
-            for (at, region) in regions.iter().enumerate() {
-                if named.contains(region) {
-                    add(Some(at), &self.lines(image, version, region, architectures));
+            let mapped: BTreeSet<&str> = self.named_regions(image, version).into_iter().collect();
+            // All unmapped regions share the same result.
+            let mut fallback = None;
+            for (index, region) in regions.iter().enumerate() {
+                if mapped.contains(region) {
+                    add(Some(index), &lines_in(region));
                 } else {
                     add(
-                        Some(at),
-                        unnamed.get_or_insert_with(|| {
-                            self.lines(image, version, region, architectures)
-                        }),
+                        Some(index),
+                        fallback.get_or_insert_with(|| lines_in(region)),
                     );
                 }
             }
             // Include rows that exist only in other regions.
             let requested: BTreeSet<&str> = regions.iter().copied().collect();
-            for region in named.difference(&requested) {
-                add(None, &self.lines(image, version, region, architectures));
+            for region in mapped.difference(&requested) {
+                add(None, &lines_in(region));
             }
-        } else {
-            add(Some(0), &self.lines(image, version, "", architectures));
-        }
-        if self.is_regional() {
             let architecture = |line: &FlavorListing<'t>| {
                 line.capabilities
                     .as_ref()
-                    .and_then(|all| declared_values(all, ARCHITECTURE).first())
+                    .and_then(|capabilities| declared_values(capabilities, ARCHITECTURE).first())
                     .map(|value| value.value)
             };
             lines.sort_by_key(|line| {
@@ -95,16 +90,15 @@ impl<'t> Catalog<'_, 't> {
                     line.flavor.is_none().then(|| architecture(line)),
                 )
             });
+        } else {
+            add(Some(0), &lines_in(""));
         }
         for architecture in architectures {
             if !lines.iter().any(|line| self.is_for(line, architecture)) {
-                let capabilities = Some(vec![architecture_only(Spanned::new(
-                    architecture,
-                    Span::default(),
-                ))]);
+                let architecture = Spanned::new(*architecture, Span::default());
                 lines.push(FlavorListing {
                     flavor: None,
-                    capabilities,
+                    capabilities: Some(vec![architecture_only(architecture)]),
                     artifacts: Vec::new(),
                 });
             }
@@ -142,10 +136,10 @@ impl<'t> Catalog<'_, 't> {
         architectures: &[&'t str],
     ) -> Vec<RegionListing<'t>> {
         let without_flavors = |architecture: &str| {
-            let found = self
+            let candidate = self
                 .lookup_without_flavors(image, version, region, architecture)?
                 .ok()?;
-            Some(self.artifact_without_flavors(&found))
+            Some(self.artifact_without_flavors(&candidate))
         };
         if matches!(self.provider().lookup.way, LookupStrategy::Entries(_)) {
             let line = |architecture: &&'t str| {
@@ -160,14 +154,14 @@ impl<'t> Catalog<'_, 't> {
             let line = |artifact| ((None, Vec::new(), 0), None, artifact);
             return without_flavors("").map(line).into_iter().collect();
         }
-        let mut alike: BTreeMap<Vec<(&'t str, Vec<&'t str>)>, usize> = BTreeMap::new();
+        let mut occurrences: BTreeMap<Vec<(&'t str, Vec<&'t str>)>, usize> = BTreeMap::new();
         let mut lines = Vec::new();
         for candidate in self.candidates(image, version, region).unwrap_or_default() {
             let key = match candidate.flavor {
                 Some(flavor) => (Some((flavor, candidate.at)), Vec::new(), 0),
                 None => {
                     let description = text(&candidate.capabilities);
-                    let number = alike.entry(description.clone()).or_default();
+                    let number = occurrences.entry(description.clone()).or_default();
                     *number += 1;
                     (None, description, *number)
                 }

@@ -5,19 +5,16 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
+use crate::base::source::Span;
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{
-    ArchitectureAt, ImageReference, ProviderFieldNames, ProviderFlavor, ProviderImages,
-    ProviderVersion,
+    ImageReference, ProviderFieldNames, ProviderFlavor, ProviderImages, ProviderVersion,
 };
-use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::{self, ArtifactLookup, EntrySelection, LookupStrategy};
-use crate::gardener::provider::mapping::{
-    self, CoreVersion, EmptyImages, ImageMapping, MappedVersion,
-};
+use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
+use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
 use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{IMAGES, Provider, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -26,14 +23,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     api_version: "local.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::LOCAL_CLOUDPROFILECONFIG),
     others: &[("WorkerStatus", &worker_status::LOCAL)],
-    tolerates_missing_header: false,
-    fields: ProviderFieldNames {
-        references: &["image"],
-        in_region: None,
-        of_one_architecture: &[],
-        architecture: ArchitectureAt::Nowhere,
-    },
-    adjust: None,
+    fields: ProviderFieldNames::for_global_images(&["image"]),
     checks: ProviderChecks {
         unchecked_in_child: Some(unchecked_in_child),
         ..ProviderChecks::WEBHOOK
@@ -43,183 +33,112 @@ pub(crate) static PROVIDER: Provider = Provider {
     convert: Some(convert),
     merge: VersionMergeStrategy::ByVersion,
     finish_version: Some(finish_version),
-    finish: None,
-    derive: None,
-    shoots: None,
-    accelerates: None,
-    settings: ProviderSettings::NONE,
     lookup: ArtifactLookup {
-        way: LookupStrategy::Flavors,
-        vocabulary: &[],
-        completes_machine_types: false,
-        entries: EntrySelection::First,
-        candidates: |entry, _, out| lookup::flavors(entry, None, false, out),
+        candidates: |entry, _, candidates| lookup::flavors(entry, None, false, candidates),
         direct: Some(|entry, _| Some(lookup::legacy_format(entry, Vec::new(), None))),
-        needs_architecture: false,
-        needs_name: false,
-        judges_shoots: false,
+        ..ArtifactLookup::plain(LookupStrategy::Flavors)
     },
+    ..Provider::BASE
 };
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     if mapping.config.images.is_empty() {
-        return mapping::some_images(mapping.config, &IMAGES, faults);
+        return mapping::some_images(mapping.config, &IMAGES, errors);
     }
-    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
-        structure(mapping, entry, path, faults);
+    mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
+        structure(mapping, entry, path, errors);
     });
-    if !faults.is_empty() {
-        return;
+    if errors.is_empty() {
+        // The webhook reports `spec.machineImages` indices under the `providerConfig` path.
+        mapping::compare_images(
+            mapping,
+            &IMAGES,
+            EmptyImages::Skipped,
+            errors,
+            |core, path, errors| match core.last_entry() {
+                _ if !mapping.has_vocabulary() => {}
+                Some(entry) => core.flavors(mapping, &entry.flavors, path, errors),
+                None => core.unmapped(path, errors),
+            },
+        );
     }
-    // The webhook reports `spec.machineImages` indices under the `providerConfig` path.
-    mapping::compare_images(
-        mapping,
-        &IMAGES,
-        EmptyImages::Skipped,
-        faults,
-        |version, path, faults| {
-            if mapping.has_vocabulary() {
-                compare(mapping, version, path, faults);
-            }
-        },
-    );
 }
 
 fn structure<'t>(
     mapping: &ImageMapping<'_, 't>,
     entry: MappedVersion<'_, 't>,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     let version = entry.version;
-    let (image, flavors) = (path.field("image"), path.field("capabilityFlavors"));
     if !mapping.has_vocabulary() {
-        if !version.has_reference() {
-            faults.add(
-                &image,
-                version.at,
-                WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
-            );
-        }
-        if !version.flavors.is_empty() {
-            faults.add(
-                &flavors,
-                version.flavors.span,
-                WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
-            );
-        }
-        return;
+        require_image(&version.references, version.at, path, errors);
+        return entry.forbid_flavors(path, errors);
     }
-    if let Some(reference) = version
-        .references
-        .first()
-        .filter(|reference| !reference.value.is_empty())
-    {
-        faults.add(
-            &image,
-            reference.value.span,
-            WebhookErrorKind::ArtifactOutsideFlavors(entry.of()),
-        );
-    }
+    forbid_image(entry, path, errors);
+    let path = path.field("capabilityFlavors");
     for (index, flavor) in version.flavors.iter().enumerate() {
-        let path = flavors.index(index);
-        if !flavor.has_reference() {
-            faults.add(
-                &path.field("image"),
-                flavor.at,
-                WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
-            );
-        }
-        mapping::validate_flavor(
-            flavor,
-            mapping.vocabulary,
-            &path.field("capabilities"),
-            faults,
-        );
+        let path = path.index(index);
+        require_image(&flavor.references, flavor.at, &path, errors);
+        let path = path.field("capabilities");
+        mapping::validate_flavor(flavor, mapping.vocabulary, &path, errors);
     }
 }
 
-fn compare<'t>(
-    mapping: &ImageMapping<'_, 't>,
-    core: &CoreVersion<'_, 't>,
+/// Checks that the version or flavor at `path` has an image.
+fn require_image(
+    references: &[ImageReference<'_>],
+    span: Span,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'_>,
 ) {
-    match core.mapped.last(*core.version.version()) {
-        Some(entry) => core.flavors(mapping, &entry.flavors, path, faults),
-        None => core.unmapped(path, faults),
+    mapping::require_reference(Spanned::new(image(references), span), "image", path, errors);
+}
+
+/// Reports an image outside the flavors.
+fn forbid_image<'t>(entry: MappedVersion<'_, 't>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+    let image = entry.version.first_reference();
+    if !image.is_empty() {
+        let kind = WebhookErrorKind::ArtifactOutsideFlavors(entry.of());
+        errors.add(&path.field("image"), image.span, kind);
     }
 }
 
-fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    child.versions(faults, |version, faults| {
-        if version
-            .core
-            .mapped
-            .last(version.core.of().version)
-            .is_none()
-            && !version.in_parent
-        {
-            version.core.unmapped(&IMAGES, faults);
+fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    child.versions(errors, |version, errors| {
+        if version.core.last_entry().is_none() && !version.in_parent {
+            version.core.unmapped(&IMAGES, errors);
         }
     });
-    child.entries(faults, |_, _, _| {});
+    child.entries(errors, |_, _, _| {});
 }
 
 /// The webhook does not validate the structure of a child's `providerConfig`, so `convert` can
 /// silently drop image references or apply them more broadly.
-fn unchecked_in_child<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+fn unchecked_in_child<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
         let version = entry.version;
         match (mapping.has_vocabulary(), version.flavors.first()) {
-            (true, None) => match version
-                .references
-                .first()
-                .filter(|reference| !reference.value.is_empty())
-            {
-                None => faults.add(
-                    &path.field("image"),
-                    version.at,
-                    WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
-                ),
-                Some(reference) if mapping.vocabulary.architectures().len() > 1 => {
-                    faults.add(
-                        &path.field("image"),
-                        reference.value.span,
-                        WebhookErrorKind::ArtifactOutsideFlavors(entry.of()),
-                    );
+            (true, None) => {
+                require_image(&version.references, version.at, path, errors);
+                if mapping.vocabulary.architectures().len() > 1 {
+                    forbid_image(entry, path, errors);
                 }
-                Some(_) => {}
-            },
+            }
             (false, Some(first)) if !first.has_reference() => {
                 let path = path.field("capabilityFlavors");
-                faults.add(
-                    &path.index(0).field("image"),
-                    first.at,
-                    WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
-                );
+                require_image(&first.references, first.at, &path.index(0), errors);
             }
             (false, Some(_)) if version.flavors.len() == 1 => {}
-            (false, Some(_)) => {
-                faults.add(
-                    &path.field("capabilityFlavors"),
-                    version.flavors.span,
-                    WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
-                );
-            }
-            _ => structure(mapping, entry, path, faults),
+            (false, Some(_)) => entry.forbid_flavors(path, errors),
+            _ => structure(mapping, entry, path, errors),
         }
     });
 }
 
 /// Converts a child's `providerConfig` to the parent's format.
 fn convert(config: &mut ProviderImages<'_>, has_vocabulary: bool) {
-    for version in config
-        .images
-        .value
-        .iter_mut()
-        .flat_map(|image| &mut image.versions.value)
-    {
+    for version in config.versions_mut() {
         if has_vocabulary && version.flavors.is_empty() {
             let at = version.at;
             version.flavors.value.push(ProviderFlavor {

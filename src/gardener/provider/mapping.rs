@@ -9,6 +9,7 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
+use crate::base::source::Span;
 use crate::gardener::capability::{
     ARCHITECTURE, ARCHITECTURES, BitLayout, CapabilityRow, Vocabulary, declared_values,
 };
@@ -18,6 +19,30 @@ use crate::gardener::provider::config::{
 use crate::gardener::provider::fault::{
     ImageVersionName, MissingProviderField, WebhookErrorKind, WebhookErrors,
 };
+
+/// A profile's image versions by image name and version.
+pub(crate) type VersionsByName<'a, 't> = BTreeMap<(&'t str, &'t str), &'a MachineImageVersion<'t>>;
+
+/// Indexes the versions in `spec.machineImages`. The last duplicate wins.
+pub(crate) fn index_versions<'a, 't>(profile: &'a CloudProfile<'t>) -> VersionsByName<'a, 't> {
+    let entries = profile.machine_images.iter().flat_map(|image| {
+        let versions = image.versions.iter();
+        versions.map(|version| ((*image.name, *version.version()), version))
+    });
+    entries.collect()
+}
+
+/// Collects the versions of each image in `spec.machineImages`, combining duplicate images.
+pub(crate) fn group_versions_by_image<'t>(
+    profile: &CloudProfile<'t>,
+) -> BTreeMap<&'t str, BTreeSet<&'t str>> {
+    let mut groups: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for image in profile.machine_images.iter() {
+        let versions = image.versions.iter().map(|version| *version.version());
+        groups.entry(*image.name).or_default().extend(versions);
+    }
+    groups
+}
 
 /// A profile and its `providerConfig`, indexed for comparison.
 #[derive(Debug)]
@@ -33,7 +58,7 @@ pub struct ImageMapping<'a, 't> {
     images: BTreeMap<&'t str, usize>,
     /// Entry indices by provider image and version, in source order.
     versions: Vec<BTreeMap<&'t str, Vec<usize>>>,
-    nothing: ProviderImage<'t>,
+    empty_image: ProviderImage<'t>,
     no_versions: BTreeMap<&'t str, Vec<usize>>,
 }
 
@@ -59,7 +84,7 @@ impl<'a, 't> ImageMapping<'a, 't> {
             entries
         });
         let versions = versions.collect();
-        let nothing = ProviderImage {
+        let empty_image = ProviderImage {
             at: config.at,
             name: Spanned::new("", config.at),
             versions: Spanned::new(Vec::new(), config.at),
@@ -74,7 +99,7 @@ impl<'a, 't> ImageMapping<'a, 't> {
             part,
             images,
             versions,
-            nothing,
+            empty_image,
             no_versions: BTreeMap::new(),
         }
     }
@@ -99,7 +124,7 @@ impl<'a, 't> ImageMapping<'a, 't> {
     #[must_use]
     pub fn no_image(&self) -> MappedImage<'_, 't> {
         MappedImage {
-            image: &self.nothing,
+            image: &self.empty_image,
             versions: &self.no_versions,
         }
     }
@@ -138,6 +163,23 @@ impl<'a, 't> ImageMapping<'a, 't> {
             .unwrap_or_default();
         values.iter().map(|value| value.value).collect()
     }
+
+    /// Validates the capabilities of each flavor of the entry at `path`, then calls `validate` with
+    /// the flavor's path.
+    pub(super) fn validate_flavors(
+        &self,
+        entry: &ProviderVersion<'t>,
+        path: &Path<'_>,
+        errors: &mut WebhookErrors<'t>,
+        validate: impl Fn(&ProviderFlavor<'t>, &Path<'_>, &mut WebhookErrors<'t>),
+    ) {
+        let path = path.field("capabilityFlavors");
+        for (index, flavor) in entry.flavors.iter().enumerate() {
+            let path = path.index(index);
+            validate_flavor(flavor, self.vocabulary, &path.field("capabilities"), errors);
+            validate(flavor, &path, errors);
+        }
+    }
 }
 
 /// A flavor in `spec.machineImages`.
@@ -147,7 +189,7 @@ pub struct ListedFlavor<'t> {
     pub row: CapabilityRow<'t>,
     /// The capabilities as written in the profile.
     pub capabilities: Capabilities<'t>,
-    pub span: crate::base::source::Span,
+    pub span: Span,
 }
 
 /// A provider image and its entries by version.
@@ -178,59 +220,62 @@ impl<'a, 't> MappedImage<'a, 't> {
     }
 }
 
-/// Checks that image names and versions are set, and calls `version` for each entry.
+/// Checks that image names and versions are set, and calls `validate` for each entry.
 pub fn validate_structure<'a, 't>(
     config: &'a ProviderImages<'t>,
-    at: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
-    mut version: impl FnMut(MappedVersion<'a, 't>, &Path<'_>, &mut WebhookErrors<'t>),
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
+    mut validate: impl FnMut(MappedVersion<'a, 't>, &Path<'_>, &mut WebhookErrors<'t>),
 ) {
     for (index, image) in config.images.iter().enumerate() {
-        let path = at.index(index);
-        if image.name.is_empty() {
-            faults.add(
-                &path.field("name"),
-                image.name.span,
-                WebhookErrorKind::Missing(MissingProviderField::Name("machine image")),
-            );
-        }
-        let versions = path.field("versions");
-        if image.versions.is_empty() {
-            faults.add(
-                &versions,
-                image.versions.span,
-                WebhookErrorKind::Missing(MissingProviderField::Versions(*image.name)),
-            );
-        }
-        for (index, entry) in image.versions.iter().enumerate() {
-            let path = versions.index(index);
-            if entry.version.is_empty() {
-                faults.add(
-                    &path.field("version"),
-                    entry.version.span,
-                    WebhookErrorKind::Missing(MissingProviderField::Version),
-                );
+        let path = path.index(index);
+        errors.require_name(&path, image.name, "machine image");
+        let path = path.field("versions");
+        require_versions(image, &path, errors);
+        for (index, version) in image.versions.iter().enumerate() {
+            let path = path.index(index);
+            if version.version.is_empty() {
+                let missing = MissingProviderField::Version;
+                errors.add_missing(&path.field("version"), version.version.span, missing);
             }
-            version(
-                MappedVersion {
-                    image,
-                    version: entry,
-                },
-                &path,
-                faults,
-            );
+            validate(MappedVersion { image, version }, &path, errors);
         }
     }
 }
 
+/// Checks that an image's `versions`, which are at `path`, are not empty.
+pub(super) fn require_versions<'t>(
+    image: &ProviderImage<'t>,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
+) {
+    if image.versions.is_empty() {
+        let missing = MissingProviderField::Versions(*image.name);
+        errors.add_missing(path, image.versions.span, missing);
+    }
+}
+
+/// Checks that an image reference field of the object at `path` is not empty.
+pub(super) fn require_reference(
+    reference: Spanned<&str>,
+    field: &'static str,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'_>,
+) {
+    if reference.is_empty() {
+        let missing = MissingProviderField::Reference(field);
+        errors.add_missing(&path.field(field), reference.span, missing);
+    }
+}
+
 /// Checks that `providerConfig` lists at least one image.
-pub fn some_images<'t>(config: &ProviderImages<'t>, at: &Path<'_>, faults: &mut WebhookErrors<'t>) {
+pub fn some_images<'t>(
+    config: &ProviderImages<'t>,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
+) {
     if config.images.is_empty() {
-        faults.add(
-            at,
-            config.images.span,
-            WebhookErrorKind::Missing(MissingProviderField::Images),
-        );
+        errors.add_missing(path, config.images.span, MissingProviderField::Images);
     }
 }
 
@@ -249,6 +294,15 @@ impl<'t> MappedVersion<'_, 't> {
             version: *self.version.version,
         }
     }
+
+    /// Reports the flavors of the entry at `path`, for a profile that defines no capabilities.
+    pub(super) fn forbid_flavors(&self, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+        let flavors = &self.version.flavors;
+        if !flavors.is_empty() {
+            let kind = WebhookErrorKind::FlavorsWithoutVocabulary(self.of());
+            errors.add(&path.field("capabilityFlavors"), flavors.span, kind);
+        }
+    }
 }
 
 /// Validates a provider flavor against the capability definitions
@@ -258,43 +312,33 @@ pub fn validate_flavor<'t>(
     flavor: &ProviderFlavor<'t>,
     vocabulary: &Vocabulary<'t>,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     for capability in flavor.capabilities.iter() {
-        let Some(definition) = vocabulary.get(*capability.name) else {
-            faults.add(
-                path,
-                capability.name.span,
-                WebhookErrorKind::UnregisteredCapability(*capability.name),
-            );
+        let name = capability.name;
+        let Some(definition) = vocabulary.get(*name) else {
+            let kind = WebhookErrorKind::UnregisteredCapability(*name);
+            errors.add(path, name.span, kind);
             continue;
         };
-        let path = path.field(*capability.name);
-        for (index, value) in capability
-            .values
-            .iter()
-            .enumerate()
-            .filter(|(_, value)| !definition.has(value.value))
-        {
-            let what = WebhookErrorKind::UnregisteredValue {
-                capability: *capability.name,
-                value: value.value,
-            };
-            faults.add(&path.index(index), value.span, what);
+        let path = path.field(*name);
+        for (index, value) in capability.values.iter().enumerate() {
+            if !definition.has(value.value) {
+                let kind = WebhookErrorKind::UnregisteredValue {
+                    capability: *name,
+                    value: value.value,
+                };
+                errors.add(&path.index(index), value.span, kind);
+            }
         }
     }
     let count = declared_values(&flavor.capabilities, ARCHITECTURE).len();
     if vocabulary.architectures().len() > 1 && count != 1 {
-        let named = flavor
-            .capabilities
-            .iter()
-            .find(|capability| *capability.name == ARCHITECTURE);
-        let span = named.map_or(flavor.capabilities.span, |capability| capability.name.span);
-        faults.add(
-            &path.field(ARCHITECTURE),
-            span,
-            WebhookErrorKind::NotOneArchitecture { count },
-        );
+        let mut names = flavor.capabilities.iter().map(|capability| capability.name);
+        let name = names.find(|name| name.value == ARCHITECTURE);
+        let span = name.map_or(flavor.capabilities.span, |name| name.span);
+        let kind = WebhookErrorKind::NotOneArchitecture { count };
+        errors.add(&path.field(ARCHITECTURE), span, kind);
     }
 }
 
@@ -305,40 +349,19 @@ pub fn validate_regions<'t>(
     reference: &'static str,
     architecture: InRegion,
     version_id: ImageVersionName<'t>,
-    at: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     for (index, region) in regions.iter().enumerate() {
-        let path = at.index(index);
-        if region.name.is_empty() {
-            faults.add(
-                &path.field("name"),
-                region.name.span,
-                WebhookErrorKind::Missing(MissingProviderField::Name("region")),
-            );
-        }
-        if region.reference.is_empty() {
-            faults.add(
-                &path.field(reference),
-                region.reference.span,
-                WebhookErrorKind::Missing(MissingProviderField::Reference(reference)),
-            );
-        }
-        let path = path.field("architecture");
-        match architecture {
-            InRegion::Forbidden if region.architecture.is_some() => {
-                faults.add(
-                    &path,
-                    region.architecture.span,
-                    WebhookErrorKind::ArchitectureOutsideCapabilities(version_id),
-                );
-            }
-            InRegion::Known => known_architecture(
-                Spanned::new(region.architecture(), region.architecture.span),
-                &path,
-                faults,
-            ),
-            InRegion::Forbidden => {}
+        let path = path.index(index);
+        errors.require_name(&path, region.name, "region");
+        require_reference(region.reference, reference, &path, errors);
+        let (path, span) = (path.field("architecture"), region.architecture.span);
+        if architecture == InRegion::Known {
+            known_architecture(Spanned::new(region.architecture(), span), &path, errors);
+        } else if region.architecture.is_some() {
+            let kind = WebhookErrorKind::ArchitectureOutsideCapabilities(version_id);
+            errors.add(&path, span, kind);
         }
     }
 }
@@ -355,53 +378,41 @@ pub enum InRegion {
 pub fn known_architecture<'t>(
     architecture: Spanned<&'t str>,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     if !ARCHITECTURES.contains(&*architecture) {
-        faults.add(
-            path,
-            architecture.span,
-            WebhookErrorKind::UnknownArchitecture(*architecture),
-        );
+        let kind = WebhookErrorKind::UnknownArchitecture(*architecture);
+        errors.add(path, architecture.span, kind);
     }
 }
 
-/// Reports profile images that are missing from `providerConfig`, and calls `version` for each
-/// version of the remaining images. `at` is the list path used in errors.
+/// Reports profile images that are missing from `providerConfig`, and calls `compare` for each
+/// version of the remaining images. `path` is the list path used in errors.
 pub fn compare_images<'t>(
     mapping: &ImageMapping<'_, 't>,
-    at: &Path<'_>,
+    path: &Path<'_>,
     empty_images: EmptyImages,
-    faults: &mut WebhookErrors<'t>,
-    mut version: impl FnMut(&CoreVersion<'_, 't>, &Path<'_>, &mut WebhookErrors<'t>),
+    errors: &mut WebhookErrors<'t>,
+    mut compare: impl FnMut(&CoreVersion<'_, 't>, &Path<'_>, &mut WebhookErrors<'t>),
 ) {
     for (index, image) in mapping.core.machine_images.iter().enumerate() {
         if image.versions.is_empty() && empty_images == EmptyImages::Skipped {
             continue;
         }
-        let path = at.index(index);
+        let path = path.index(index);
         let Some(mapped) = mapping.image(*image.name) else {
-            faults.add(
-                &path,
-                image.name.span,
-                WebhookErrorKind::UnmappedImage(ImageVersionName {
-                    image: *image.name,
-                    version: "",
-                }),
-            );
+            let kind = WebhookErrorKind::UnmappedImage(ImageVersionName::for_image(*image.name));
+            errors.add(&path, image.name.span, kind);
             continue;
         };
         let path = path.field("versions");
-        for (index, listed) in image.versions.iter().enumerate() {
-            version(
-                &CoreVersion {
-                    image,
-                    version: listed,
-                    mapped,
-                },
-                &path.index(index),
-                faults,
-            );
+        for (index, version) in image.versions.iter().enumerate() {
+            let core = CoreVersion {
+                image,
+                version,
+                mapped,
+            };
+            compare(&core, &path.index(index), errors);
         }
     }
 }
@@ -422,7 +433,7 @@ pub struct CoreVersion<'a, 't> {
     pub mapped: MappedImage<'a, 't>,
 }
 
-impl<'t> CoreVersion<'_, 't> {
+impl<'a, 't> CoreVersion<'a, 't> {
     #[must_use]
     pub fn of(&self) -> ImageVersionName<'t> {
         ImageVersionName {
@@ -431,13 +442,29 @@ impl<'t> CoreVersion<'_, 't> {
         }
     }
 
+    /// Returns the version's last entry in `providerConfig`.
+    pub(super) fn last_entry(&self) -> Option<&'a ProviderVersion<'t>> {
+        self.mapped.last(*self.version.version())
+    }
+
     /// Reports the version as missing from `providerConfig`.
-    pub fn unmapped(&self, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
-        faults.add(
-            path,
-            self.version.version().span,
-            WebhookErrorKind::UnmappedVersion(self.of()),
-        );
+    pub fn unmapped(&self, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+        let kind = WebhookErrorKind::UnmappedVersion(self.of());
+        errors.add(path, self.version.version().span, kind);
+    }
+
+    /// Reports one of the version's architectures as missing from `providerConfig`.
+    pub(super) fn report_unmapped_architecture(
+        &self,
+        architecture: Spanned<&'t str>,
+        path: &Path<'_>,
+        errors: &mut WebhookErrors<'t>,
+    ) {
+        let kind = WebhookErrorKind::UnmappedArchitecture {
+            of: self.of(),
+            architecture: *architecture,
+        };
+        errors.add(path, architecture.span, kind);
     }
 
     /// Checks that each flavor has an equal provider flavor.
@@ -446,18 +473,18 @@ impl<'t> CoreVersion<'_, 't> {
         mapping: &ImageMapping<'_, 't>,
         provider: &[ProviderFlavor<'t>],
         path: &Path<'_>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
         let rows: BTreeSet<CapabilityRow<'t>> =
             provider.iter().map(|flavor| mapping.row(flavor)).collect();
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {
             if !rows.contains(&flavor.row) {
-                let what = WebhookErrorKind::UnmappedFlavor {
+                let kind = WebhookErrorKind::UnmappedFlavor {
                     of: self.of(),
                     flavor: flavor.capabilities,
                 };
-                faults.add(&path.index(index), flavor.span, what);
+                errors.add(&path.index(index), flavor.span, kind);
             }
         }
     }
@@ -467,28 +494,18 @@ impl<'t> CoreVersion<'_, 't> {
     pub fn flavor_architectures(
         &self,
         mapping: &ImageMapping<'_, 't>,
-        has: impl Fn(&str) -> bool,
+        is_mapped: impl Fn(&str) -> bool,
         first_only: bool,
         path: &Path<'_>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {
-            let architectures = mapping.architectures(&flavor.capabilities);
-            let looked_at = if first_only {
-                architectures.get(..1).unwrap_or_default()
-            } else {
-                &architectures
-            };
-            for architecture in looked_at.iter().filter(|architecture| !has(architecture)) {
-                faults.add(
-                    &path.index(index),
-                    flavor.span,
-                    WebhookErrorKind::UnmappedArchitecture {
-                        of: self.of(),
-                        architecture,
-                    },
-                );
+            let architectures = mapping.architectures(&flavor.capabilities).into_iter();
+            let checked = architectures.take(if first_only { 1 } else { usize::MAX });
+            for architecture in checked.filter(|architecture| !is_mapped(architecture)) {
+                let architecture = Spanned::new(architecture, flavor.span);
+                self.report_unmapped_architecture(architecture, &path.index(index), errors);
             }
         }
     }

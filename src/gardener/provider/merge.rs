@@ -10,6 +10,8 @@ use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::schema::Type;
 use crate::base::source::Span;
+use crate::base::yaml::NodeId;
+use crate::gardener::merge::{array_or_null, keep_last_duplicates};
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::config::{
     MachineType, ProviderImage, ProviderImages, ProviderVersion,
@@ -39,68 +41,38 @@ pub fn merge_images<'t>(
     if merge == VersionMergeStrategy::Never {
         return parent.clone();
     }
-    let name = |image: &ProviderImage<'t>| *image.name;
-    let mut images = last_of_each(&parent.images, name);
-    let positions: BTreeMap<&str, usize> = images
-        .iter()
-        .enumerate()
-        .map(|(at, image)| (*image.name, at))
-        .collect();
-    for image in last_of_each(&child.images, name) {
-        match positions
-            .get(*image.name)
-            .and_then(|at| images.get_mut(*at))
-        {
-            Some(known) => {
-                known.versions = Spanned::new(
-                    versions(merge, &known.versions, &image.versions),
-                    known.versions.span,
-                );
-            }
-            None => images.push(image),
+    let [mut images, child_images] = [parent, child].map(|config| {
+        let mut images = config.images.value.clone();
+        keep_last_duplicates(&mut images, |image| *image.name);
+        images
+    });
+    let positions: BTreeMap<&str, usize> =
+        images.iter().map(|image| *image.name).zip(0..).collect();
+    for image in child_images {
+        let Some(&index) = positions.get(*image.name) else {
+            images.push(image);
+            continue;
+        };
+        let versions = &mut images[index].versions.value;
+        versions.extend(image.versions.value);
+        if merge == VersionMergeStrategy::ByVersion {
+            keep_last_duplicates(versions, |version| *version.version);
         }
+        // A landscape keeps hundreds of merged lists in memory.
+        versions.shrink_to_fit();
     }
     let name = |machine_type: &MachineType<'t>| *machine_type.name;
-    let mut machine_types = last_of_each(&parent.machine_types, name);
-    let names: BTreeSet<&str> = machine_types.iter().map(name).collect();
-    machine_types.extend(
-        last_of_each(&child.machine_types, name)
-            .into_iter()
-            .filter(|machine_type| !names.contains(*machine_type.name)),
-    );
+    let in_parent: BTreeSet<&str> = parent.machine_types.iter().map(name).collect();
+    let added = child.machine_types.iter();
+    let added = added.filter(|machine_type| !in_parent.contains(*machine_type.name));
+    let mut machine_types = parent.machine_types.iter().chain(added).copied().collect();
+    keep_last_duplicates(&mut machine_types, name);
     ProviderImages {
         at: parent.at,
         images: Spanned::new(images, parent.images.span),
         of_regions: parent.of_regions.clone(),
         machine_types,
     }
-}
-
-fn versions<'t>(
-    merge: VersionMergeStrategy,
-    parent: &[ProviderVersion<'t>],
-    child: &[ProviderVersion<'t>],
-) -> Vec<ProviderVersion<'t>> {
-    let all = parent.iter().chain(child);
-    if merge == VersionMergeStrategy::Appended {
-        return all.cloned().collect();
-    }
-    let all: Vec<ProviderVersion<'t>> = all.cloned().collect();
-    last_of_each(&all, |version| *version.version)
-}
-
-/// Deduplicates by name, keeping the last entry at the position of the first.
-fn last_of_each<'t, T: Clone>(all: &[T], name: impl Fn(&T) -> &'t str) -> Vec<T> {
-    let mut kept: Vec<T> = Vec::new();
-    let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
-    for entry in all {
-        let at = *positions.entry(name(entry)).or_insert(kept.len());
-        match kept.get_mut(at) {
-            Some(known) => *known = entry.clone(),
-            None => kept.push(entry.clone()),
-        }
-    }
-    kept
 }
 
 /// A version entry that the merge discards.
@@ -120,49 +92,33 @@ pub struct LostEntry<'c, 't> {
 pub fn lost_entries<'c, 't>(
     provider: &Provider,
     merged: &'c ProviderImages<'t>,
-    part: &'c ProviderConfigSection<'t>,
+    section: &'c ProviderConfigSection<'t>,
 ) -> Vec<LostEntry<'c, 't>> {
-    let entries = || {
-        merged.images.iter().flat_map(|image| {
-            image
-                .versions
-                .iter()
-                .map(move |version| (*image.name, version))
-        })
-    };
-    let stay: BTreeSet<(&str, Span)> = entries()
-        .map(|(image, version)| (image, version.at))
-        .collect();
-    let kept: BTreeMap<(&str, &str), &ProviderVersion<'t>> = entries()
-        .map(|(image, version)| ((image, *version.version), version))
-        .collect();
+    let mut merged_spans: BTreeSet<(&str, Span)> = BTreeSet::new();
+    let mut merged_versions = BTreeMap::new();
+    for (_, image, version) in merged.entries() {
+        merged_spans.insert((*image.name, version.at));
+        merged_versions.insert((*image.name, *version.version), version);
+    }
     let schema_type = provider
         .config
         .and_then(|config| config.at(&["machineImages", "versions"]));
-    let content = |version: &ProviderVersion<'t>| {
-        Some(canonical::object_to_json(
-            part.cursor.tree(),
-            version.node?,
-            schema_type?,
-            SerializationPurpose::Encode,
-        ))
-    };
+    let content = |version: &ProviderVersion<'t>| encode(section, version.node, schema_type?);
     let mut lost = Vec::new();
-    for (at, image) in part.config.images.iter().enumerate() {
-        for (index, version) in image.versions.iter().enumerate() {
-            let kept = kept.get(&(*image.name, *version.version)).copied();
-            let replaced = |kept: &ProviderVersion<'t>| {
-                kept.at.is_elsewhere() != version.at.is_elsewhere()
-                    || content(kept) == content(version)
-            };
-            if !stay.contains(&(*image.name, version.at)) && !kept.is_some_and(replaced) {
-                lost.push(LostEntry {
-                    position: (at, index),
-                    image,
-                    version,
-                    kept,
-                });
-            }
+    for (position, image, version) in section.config.entries() {
+        let kept = merged_versions
+            .get(&(*image.name, *version.version))
+            .copied();
+        let replaces = |kept: &ProviderVersion<'t>| {
+            kept.at.is_elsewhere() != version.at.is_elsewhere() || content(kept) == content(version)
+        };
+        if !merged_spans.contains(&(*image.name, version.at)) && !kept.is_some_and(replaces) {
+            lost.push(LostEntry {
+                position,
+                image,
+                version,
+                kept,
+            });
         }
     }
     lost
@@ -178,68 +134,39 @@ pub fn render(
 ) -> Option<Json> {
     let schema_type = provider.config?;
     let version_type = schema_type.at(&["machineImages", "versions"])?;
-    let mut map = canonical::object_to_json(
-        parent.cursor.tree(),
-        parent.cursor.node()?,
-        schema_type,
-        SerializationPurpose::Encode,
-    );
-    let images = merged.images.iter().map(|image| {
-        let versions = image.versions.iter().map(|version| {
-            let part = if version.at.is_elsewhere() {
-                parent
-            } else {
-                child
-            };
-            self::version(provider, version, part, version_type)
-        });
-        let mut map = Map::new();
-        map.insert("name".to_owned(), Json::from(*image.name));
-        let versions: Vec<Json> = versions.collect();
-        let listed = !versions.is_empty() || image.lists_versions;
-        map.insert(
-            "versions".to_owned(),
-            if listed {
-                Json::Array(versions)
-            } else {
-                Json::Null
-            },
-        );
+    let mut map = encode(parent, parent.cursor.node(), schema_type)?;
+    let render_version = |version: &ProviderVersion<'_>| {
+        let is_inherited = version.at.is_elsewhere();
+        let section = if is_inherited { parent } else { child };
+        let mut map = encode(section, version.node, version_type).unwrap_or_default();
+        if let Some(finish) = provider.finish_version {
+            finish(version, &mut map);
+        }
         Json::Object(map)
+    };
+    let images = merged.images.iter().map(|image| {
+        let versions: Vec<Json> = image.versions.iter().map(render_version).collect();
+        let is_listed = !versions.is_empty() || image.lists_versions;
+        Json::from_iter([
+            ("name", Json::from(*image.name)),
+            ("versions", is_listed.then_some(versions).into()),
+        ])
     });
-    map.insert("machineImages".to_owned(), list(images.collect()));
+    map.insert("machineImages".to_owned(), array_or_null(images));
     if let Some(finish) = provider.finish {
         finish(&mut map, merged, child);
     }
     Some(Json::Object(map))
 }
 
-fn version(
-    provider: &Provider,
-    version: &ProviderVersion<'_>,
-    part: &ProviderConfigSection<'_>,
+/// Serializes an object of a `providerConfig` as the webhook does.
+fn encode(
+    section: &ProviderConfigSection<'_>,
+    node: Option<NodeId>,
     schema_type: &'static Type,
-) -> Json {
-    let mut map = version.node.map_or_else(Map::new, |node| {
-        canonical::object_to_json(
-            part.cursor.tree(),
-            node,
-            schema_type,
-            SerializationPurpose::Encode,
-        )
-    });
-    if let Some(finish) = provider.finish_version {
-        finish(version, &mut map);
-    }
-    Json::Object(map)
-}
-
-fn list(items: Vec<Json>) -> Json {
-    if items.is_empty() {
-        Json::Null
-    } else {
-        Json::Array(items)
-    }
+) -> Option<Map<String, Json>> {
+    let (tree, purpose) = (section.cursor.tree(), SerializationPurpose::Encode);
+    Some(canonical::object_to_json(tree, node?, schema_type, purpose))
 }
 
 // Names from earlier releases.

@@ -55,7 +55,7 @@ use checks::{ProviderChecks, ValidatingComponent};
 use child::NamespacedProfileConfig;
 use config::{ProviderFieldNames, ProviderImages, ProviderVersion};
 use fault::{MissingProviderField, WebhookError, WebhookErrorKind, WebhookErrors};
-use lookup::{Artifact, ArtifactLookup};
+use lookup::{Artifact, ArtifactLookup, LookupStrategy};
 use mapping::ImageMapping;
 use merge::VersionMergeStrategy;
 use part::{ProviderConfigSection, Undecodable, Webhook};
@@ -121,6 +121,31 @@ impl fmt::Debug for Provider {
 }
 
 impl Provider {
+    /// A provider with no validation, NamespacedCloudProfile support or image lookup. Each provider
+    /// overrides what it implements.
+    const BASE: Self = Self {
+        name: "",
+        title: "",
+        api_version: "",
+        config: None,
+        others: &[],
+        tolerates_missing_header: false,
+        fields: ProviderFieldNames::for_global_images(&[]),
+        adjust: None,
+        checks: ProviderChecks::WEBHOOK,
+        validate: |_, _| {},
+        validate_child: None,
+        convert: None,
+        merge: VersionMergeStrategy::Never,
+        finish_version: None,
+        finish: None,
+        derive: None,
+        shoots: None,
+        accelerates: None,
+        settings: ProviderSettings::NONE,
+        lookup: ArtifactLookup::plain(LookupStrategy::Elsewhere),
+    };
+
     /// Applies the mutating webhook. Legacy profiles are unchanged.
     ///
     /// # Errors
@@ -130,16 +155,12 @@ impl Provider {
         core: &mut CloudProfile<'t>,
         part: Option<&ProviderConfigSection<'t>>,
     ) -> Result<(), Undecodable> {
-        let (Some(derive), Some(part)) = (self.derive, part) else {
-            return Ok(());
-        };
-        if core.machine_capabilities.is_empty() {
-            return Ok(());
+        if let (Some(derive), Some(section)) = (self.derive, part)
+            && !core.machine_capabilities.is_empty()
+        {
+            require_decodable(part, Webhook::Mutator)?;
+            derive::overwrite_flavors(core, &section.config, derive);
         }
-        if let Some(why) = part.undecodable(Webhook::Mutator) {
-            return Err(why);
-        }
-        derive::overwrite_flavors(core, &part.config, derive);
         Ok(())
     }
 
@@ -153,10 +174,8 @@ impl Provider {
         vocabulary: &Vocabulary<'t>,
         part: Option<&ProviderConfigSection<'t>>,
     ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
-        match part.and_then(|part| part.undecodable(Webhook::Validator)) {
-            Some(why) => Err(why),
-            None => Ok(self.faults(core, vocabulary, part)),
-        }
+        require_decodable(part, Webhook::Validator)?;
+        Ok(self.faults(core, vocabulary, part))
     }
 
     /// Returns the validation errors, ignoring any decoding failure.
@@ -167,22 +186,16 @@ impl Provider {
         vocabulary: &Vocabulary<'t>,
         part: Option<&ProviderConfigSection<'t>>,
     ) -> Vec<WebhookError<'t>> {
-        let mut faults = WebhookErrors::default();
+        let mut errors = WebhookErrors::default();
         if part.is_none() && self.checks.needs_config {
-            faults.add(
-                &PROVIDER_CONFIG,
-                core.at,
-                WebhookErrorKind::Missing(MissingProviderField::Config),
-            );
-            return faults.into_found();
+            errors.add_missing(&PROVIDER_CONFIG, core.at, MissingProviderField::Config);
+            return errors.into_found();
         }
-        let nothing = child::no_config(core.at);
-        let config = part.map_or(&nothing, |part| &*part.config);
-        (self.validate)(
-            &ImageMapping::new(core, vocabulary, config, part.map(|part| part.cursor)),
-            &mut faults,
-        );
-        faults.into_found()
+        let empty = child::no_config(core.at);
+        let config = part.map_or(&empty, |part| &*part.config);
+        let mapping = ImageMapping::new(core, vocabulary, config, part.map(|part| part.cursor));
+        (self.validate)(&mapping, &mut errors);
+        errors.into_found()
     }
 
     /// Runs the additional update checks on the old and new `providerConfig`. An undecodable old
@@ -195,10 +208,8 @@ impl Provider {
         old: Option<&ProviderConfigSection<'t>>,
         part: Option<&ProviderConfigSection<'t>>,
     ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
-        match part.and_then(|part| part.undecodable(Webhook::Validator)) {
-            Some(why) => Err(why),
-            None => Ok(self.update_faults(old, part)),
-        }
+        require_decodable(part, Webhook::Validator)?;
+        Ok(self.update_faults(old, part))
     }
 
     /// Returns the update validation errors, ignoring any decoding failure.
@@ -208,19 +219,19 @@ impl Provider {
         old: Option<&ProviderConfigSection<'t>>,
         part: Option<&ProviderConfigSection<'t>>,
     ) -> Vec<WebhookError<'t>> {
-        let mut faults = WebhookErrors::default();
+        let mut errors = WebhookErrors::default();
         let old = old.filter(|old| old.undecodable(Webhook::Validator).is_none());
         if let (Some(validate), Some(old), Some(part)) = (self.checks.update, old, part) {
-            validate(old.cursor, part.cursor, &mut faults);
+            validate(old.cursor, part.cursor, &mut errors);
         }
-        faults.into_found()
+        errors.into_found()
     }
 
     /// Returns the field error type that the API server reports, or `None` if no webhook reports a
     /// field error.
     #[must_use]
-    pub fn error_type(&self, what: &WebhookErrorKind<'_>) -> Option<ErrorType> {
-        (self.checks.judge == ValidatingComponent::Webhook).then(|| what.error())
+    pub fn error_type(&self, kind: &WebhookErrorKind<'_>) -> Option<ErrorType> {
+        (self.checks.judge == ValidatingComponent::Webhook).then(|| kind.error())
     }
 
     /// Applies the mutating webhook to a NamespacedCloudProfile, given the parent's capability
@@ -234,14 +245,11 @@ impl Provider {
         vocabulary: &Vocabulary<'_>,
         part: Option<&ProviderConfigSection<'t>>,
     ) -> Result<(), Undecodable> {
-        let (Some(derive), Some(part)) = (self.derive, part) else {
-            return Ok(());
-        };
-        if let Some(why) = part.undecodable(Webhook::Mutator) {
-            return Err(why);
-        }
-        if !vocabulary.is_empty() {
-            derive::overwrite_flavors(core, &part.config, derive);
+        if let (Some(derive), Some(section)) = (self.derive, part) {
+            require_decodable(part, Webhook::Mutator)?;
+            if !vocabulary.is_empty() {
+                derive::overwrite_flavors(core, &section.config, derive);
+            }
         }
         Ok(())
     }
@@ -257,13 +265,10 @@ impl Provider {
         vocabulary: &Vocabulary<'t>,
         part: Option<&ProviderConfigSection<'t>>,
     ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
-        match part
-            .filter(|_| self.validate_child.is_some())
-            .and_then(|part| part.undecodable(Webhook::Validator))
-        {
-            Some(why) => Err(why),
-            None => Ok(self.child_faults(core, parent, vocabulary, part)),
+        if self.validate_child.is_some() {
+            require_decodable(part, Webhook::Validator)?;
         }
+        Ok(self.child_faults(core, parent, vocabulary, part))
     }
 
     /// Returns the validation errors, ignoring any decoding failure.
@@ -285,10 +290,10 @@ impl Provider {
         if let Some(convert) = self.convert {
             convert(&mut config, !vocabulary.is_empty());
         }
-        let mut faults = WebhookErrors::default();
+        let mut errors = WebhookErrors::default();
         let mapping = ImageMapping::new(core, vocabulary, &config, part.map(|part| part.cursor));
-        validate(&NamespacedProfileConfig::new(mapping, parent), &mut faults);
-        faults.into_found()
+        validate(&NamespacedProfileConfig::new(mapping, parent), &mut errors);
+        errors.into_found()
     }
 
     /// Returns the errors that the webhook would report for a CloudProfile but misses in a
@@ -300,14 +305,12 @@ impl Provider {
         vocabulary: &Vocabulary<'t>,
         part: &ProviderConfigSection<'t>,
     ) -> Vec<WebhookError<'t>> {
-        let mut faults = WebhookErrors::default();
+        let mut errors = WebhookErrors::default();
         if let Some(check) = self.checks.unchecked_in_child {
-            check(
-                &ImageMapping::new(core, vocabulary, &part.config, Some(part.cursor)),
-                &mut faults,
-            );
+            let mapping = ImageMapping::new(core, vocabulary, &part.config, Some(part.cursor));
+            check(&mapping, &mut errors);
         }
-        faults.into_found()
+        errors.into_found()
     }
 
     /// Whether the extension handles NamespacedCloudProfiles.
@@ -330,6 +333,16 @@ impl Provider {
         }
         merge::merge_images(self.merge, parent, &child)
     }
+}
+
+/// Fails if there is a `providerConfig` and the webhook cannot decode it.
+fn require_decodable(
+    section: Option<&ProviderConfigSection<'_>>,
+    webhook: Webhook,
+) -> Result<(), Undecodable> {
+    section
+        .and_then(|section| section.undecodable(webhook))
+        .map_or(Ok(()), Err)
 }
 
 pub static ALL: &[&Provider] = &[

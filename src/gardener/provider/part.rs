@@ -68,13 +68,13 @@ impl<'t> ProviderConfigSection<'t> {
         let node = cursor.node().filter(|_| cursor.is_set())?;
         let header = ConfigHeader::read(cursor);
         let schema_type = header.named_type(provider);
-        let at = Path::new("spec");
+        let spec_path = Path::new("spec");
         let mut problems = schema_type.map_or_else(Vec::new, |schema_type| {
             shape::check_at(
                 cursor.tree(),
                 node,
                 schema_type,
-                &at.field("providerConfig"),
+                &spec_path.field("providerConfig"),
             )
         });
         if provider.checks.decoding == Decoding::Lenient {
@@ -100,11 +100,11 @@ impl<'t> ProviderConfigSection<'t> {
             return None;
         }
         let by_header = webhook == Webhook::Validator && !self.provider.tolerates_missing_header;
-        let named = self.header.names(self.provider);
+        let header_type = self.header.names(self.provider);
         if !self.header.is_readable() {
             return Some(Undecodable::Value);
         }
-        if matches!(named, HeaderField::Unknown) || by_header && !self.header.is_complete() {
+        if matches!(header_type, HeaderField::Unknown) || by_header && !self.header.is_complete() {
             return Some(Undecodable::Kind);
         }
         if self
@@ -114,10 +114,10 @@ impl<'t> ProviderConfigSection<'t> {
         {
             return Some(Undecodable::Value);
         }
-        let other = matches!(named, HeaderField::Other(_));
+        let is_other_kind = matches!(header_type, HeaderField::Other(_));
         // Unless the header determines the type, converting a different kind fails before unknown
         // fields are reported.
-        if other && (!by_header || self.problems.is_empty()) {
+        if is_other_kind && (!by_header || self.problems.is_empty()) {
             return Some(Undecodable::Kind);
         }
         if webhook == Webhook::Controller
@@ -137,12 +137,12 @@ impl<'t> ProviderConfigSection<'t> {
                 .collect();
             return (!fields.is_empty()).then_some(Undecodable::UnknownFields(fields));
         }
-        let own = |problem: &ShapeProblem| {
-            let own = problem.field.after(["spec", "providerConfig"]);
-            FieldPath::of(own.unwrap_or(problem.field.steps())).to_string()
+        let relative_path = |problem: &ShapeProblem| {
+            let steps = problem.field.after(["spec", "providerConfig"]);
+            FieldPath::of(steps.unwrap_or(problem.field.steps())).to_string()
         };
         (!self.problems.is_empty())
-            .then(|| Undecodable::UnknownFields(self.problems.iter().map(own).collect()))
+            .then(|| Undecodable::UnknownFields(self.problems.iter().map(relative_path).collect()))
     }
 
     /// Whether the header specifies a type other than this provider's `CloudProfileConfig`.

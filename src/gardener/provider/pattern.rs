@@ -7,10 +7,10 @@ pub fn pattern_error(pattern: &str) -> Option<&'static str> {
     let mut open = 0_usize;
     // Whether the previous token can be repeated, and whether it is itself a repetition.
     let (mut operand, mut repeated) = (false, false);
-    let mut rest = pattern.chars().peekable();
-    while let Some(letter) = rest.next() {
+    let mut chars = pattern.chars().peekable();
+    while let Some(letter) = chars.next() {
         match letter {
-            '\\' => match rest.next() {
+            '\\' => match chars.next() {
                 None => return Some("nothing follows the last backslash"),
                 Some('1'..='9') => {
                     return Some("it refers back to a group, which RE2 does not know");
@@ -20,17 +20,17 @@ pub fn pattern_error(pattern: &str) -> Option<&'static str> {
                 Some(_) => (operand, repeated) = (true, false),
             },
             '[' => {
-                if rest.peek() == Some(&'^') {
-                    rest.next();
+                if chars.peek() == Some(&'^') {
+                    chars.next();
                 }
                 // A bracket at the start of a character class is literal.
                 let mut first = true;
                 loop {
-                    match rest.next() {
+                    match chars.next() {
                         None => return Some("a bracket is not closed"),
                         Some(']') if !first => break,
-                        Some('\\') => drop(rest.next()),
-                        Some('[') if rest.peek() == Some(&':') => return None,
+                        Some('\\') => drop(chars.next()),
+                        Some('[') if chars.peek() == Some(&':') => return None,
                         Some(_) => {}
                     }
                     first = false;
@@ -40,17 +40,17 @@ pub fn pattern_error(pattern: &str) -> Option<&'static str> {
             '(' => {
                 open += 1;
                 (operand, repeated) = (false, false);
-                if rest.peek() == Some(&'?') {
-                    rest.next();
-                    match rest.peek() {
+                if chars.peek() == Some(&'?') {
+                    chars.next();
+                    match chars.peek() {
                         Some('=' | '!') => return Some("it looks ahead, which RE2 does not know"),
                         // Flags and named groups.
                         _ => {
-                            while rest
+                            while chars
                                 .next_if(|letter| !matches!(letter, ':' | '>' | ')'))
                                 .is_some()
                             {}
-                            rest.next_if(|letter| *letter != ')');
+                            chars.next_if(|letter| *letter != ')');
                         }
                     }
                 }
@@ -88,7 +88,7 @@ mod tests {
 
     #[test]
     fn tells_regular_expressions_from_others() {
-        for right in [
+        for valid in [
             "",
             "^fp-.*$",
             "a|b",
@@ -102,12 +102,12 @@ mod tests {
             r"\d+",
             "x??",
         ] {
-            assert_eq!(pattern_error(right), None, "{right}");
+            assert_eq!(pattern_error(valid), None, "{valid}");
         }
-        for wrong in [
+        for invalid in [
             "(", "a)", "[a", "*", "a|*b", "a**", "+", r"a\", "(a", "[", "(?=a)", r"(a)\1", "a++",
         ] {
-            assert!(pattern_error(wrong).is_some(), "{wrong}");
+            assert!(pattern_error(wrong).is_some(), "{invalid}");
         }
     }
 }

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::base::source::Span;
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::merge::architecture_only;
 use crate::gardener::provider::child::{ChildVersion, NamespacedProfileConfig};
@@ -16,9 +15,9 @@ use crate::gardener::provider::fault::{
 };
 use crate::gardener::provider::lookup::{self, FlavorCandidate};
 use crate::gardener::provider::mapping::{
-    self, CoreVersion, ImageMapping, InRegion, ListedFlavor, MappedVersion,
+    self, CoreVersion, EmptyImages, ImageMapping, InRegion, MappedVersion,
 };
-use crate::gardener::provider::{IMAGES, derive};
+use crate::gardener::provider::{CORE_IMAGES, IMAGES, derive};
 
 /// Provider-specific options for regional image validation.
 #[derive(Debug)]
@@ -36,139 +35,107 @@ pub(crate) struct RegionalProvider {
 }
 
 impl RegionalProvider {
+    /// Validates the provider images of a CloudProfile, and checks that its images are mapped.
+    /// `compare_legacy` checks a version if the profile defines no capabilities.
+    pub(crate) fn validate<'t>(
+        &self,
+        mapping: &ImageMapping<'_, 't>,
+        errors: &mut WebhookErrors<'t>,
+        compare_legacy: impl Fn(&CoreVersion<'_, 't>, &Path<'_>, &mut WebhookErrors<'t>),
+    ) {
+        mapping::some_images(mapping.config, &IMAGES, errors);
+        mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
+            self.structure(mapping, entry, path, errors);
+        });
+        mapping::compare_images(
+            mapping,
+            &CORE_IMAGES,
+            EmptyImages::Skipped,
+            errors,
+            |core, path, errors| match core.last_entry() {
+                _ if !mapping.has_vocabulary() => compare_legacy(core, path, errors),
+                None => core.unmapped(path, errors),
+                Some(entry) if entry.is_legacy_format() => {
+                    let is_mapped = |architecture: &str| has_legacy_artifact(entry, architecture);
+                    let first_only = self.first_architecture_only;
+                    core.flavor_architectures(mapping, is_mapped, first_only, path, errors);
+                }
+                Some(entry) => core.flavors(mapping, &entry.flavors, path, errors),
+            },
+        );
+    }
+
     /// Validates the structure of a `providerConfig` version entry.
-    pub(crate) fn structure<'t>(
+    fn structure<'t>(
         &self,
         mapping: &ImageMapping<'_, 't>,
         entry: MappedVersion<'_, 't>,
         path: &Path<'_>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
-        let version = entry.version;
-        let (regions, flavors) = (path.field("regions"), path.field("capabilityFlavors"));
+        let (version, version_id) = (entry.version, entry.of());
         if !mapping.has_vocabulary() || version.flavors.is_empty() {
-            self.regions(
-                &version.regions,
-                InRegion::Known,
-                entry.of(),
-                &regions,
-                faults,
-            );
-            if !version.flavors.is_empty() {
-                faults.add(
-                    &flavors,
-                    version.flavors.span,
-                    WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
-                );
-            }
-            return;
-        }
-        if !version.regions.is_empty() {
+            self.regions(&version.regions, InRegion::Known, version_id, path, errors);
+            entry.forbid_flavors(path, errors);
+        } else if !version.regions.is_empty() {
             let path = self
                 .both_formats_at
                 .map_or(*path, |field| path.field(field));
-            faults.add(
-                &path,
-                version.regions.span,
-                WebhookErrorKind::BothFormats(entry.of()),
-            );
-            return;
-        }
-        for (index, flavor) in version.flavors.iter().enumerate() {
-            let path = flavors.index(index);
-            mapping::validate_flavor(
-                flavor,
-                mapping.vocabulary,
-                &path.field("capabilities"),
-                faults,
-            );
-            self.regions(
-                &flavor.regions,
-                InRegion::Forbidden,
-                entry.of(),
-                &path.field("regions"),
-                faults,
-            );
+            let kind = WebhookErrorKind::BothFormats(version_id);
+            errors.add(&path, version.regions.span, kind);
+        } else {
+            mapping.validate_flavors(version, path, errors, |flavor, path, errors| {
+                let regions = &flavor.regions;
+                self.regions(regions, InRegion::Forbidden, version_id, path, errors);
+            });
         }
     }
 
+    /// Validates the `regions` of the version or flavor at `path`.
     fn regions<'t>(
         &self,
         regions: &Spanned<Vec<RegionMapping<'t>>>,
         architecture: InRegion,
         version_id: ImageVersionName<'t>,
         path: &Path<'_>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
+        let (path, field) = (path.field("regions"), self.reference);
         if self.needs_regions && regions.is_empty() {
-            faults.add(
-                path,
-                regions.span,
-                WebhookErrorKind::Missing(MissingProviderField::Regions(version_id)),
-            );
+            let missing = MissingProviderField::Regions(version_id);
+            errors.add_missing(&path, regions.span, missing);
         }
-        mapping::validate_regions(
-            regions,
-            self.reference,
-            architecture,
-            version_id,
-            path,
-            faults,
-        );
-    }
-
-    /// Checks that a version of a profile with capabilities is mapped in `providerConfig`.
-    pub(crate) fn compare<'t>(
-        &self,
-        mapping: &ImageMapping<'_, 't>,
-        core: &CoreVersion<'_, 't>,
-        path: &Path<'_>,
-        faults: &mut WebhookErrors<'t>,
-    ) {
-        let Some(entry) = core.mapped.last(*core.version.version()) else {
-            return core.unmapped(path, faults);
-        };
-        if entry.is_legacy_format() {
-            core.flavor_architectures(
-                mapping,
-                |architecture| has_legacy_artifact(entry, architecture),
-                self.first_architecture_only,
-                path,
-                faults,
-            );
-        } else {
-            core.flavors(mapping, &entry.flavors, path, faults);
-        }
+        mapping::validate_regions(regions, field, architecture, version_id, &path, errors);
     }
 
     /// Checks the images of a NamespacedCloudProfile.
     pub(crate) fn validate_child<'t>(
         &self,
         child: &NamespacedProfileConfig<'_, 't>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
         let mapping = &child.mapping;
-        mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
-            self.structure(mapping, entry, path, faults);
+        mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {
+            self.structure(mapping, entry, path, errors);
         });
-        child.versions(faults, |version, faults| {
-            let Some(entry) = version.core.mapped.last(version.core.of().version) else {
+        child.versions(errors, |version, errors| {
+            let Some(entry) = version.core.last_entry() else {
                 if !version.in_parent {
-                    version.core.unmapped(&IMAGES, faults);
+                    version.core.unmapped(&IMAGES, errors);
                 }
                 return;
             };
             if !mapping.has_vocabulary() {
                 if self.compares_legacy_children {
-                    legacy_architectures(version, entry, faults);
+                    legacy_architectures(child, &version.core, entry, errors);
                 }
             } else if entry.is_legacy_format() {
-                self.architectures(child, version, entry, faults);
+                self.architectures(child, version, entry, errors);
             } else {
-                flavors_by_region(child, version, entry, faults);
+                flavors_by_region(child, version, entry, errors);
             }
         });
-        child.entries(faults, |_, _, _| {});
+        child.entries(errors, |_, _, _| {});
     }
 
     /// Reports missing and excess architectures in a legacy entry when the parent defines
@@ -178,40 +145,30 @@ impl RegionalProvider {
         child: &NamespacedProfileConfig<'_, 't>,
         version: &ChildVersion<'_, 't>,
         entry: &ProviderVersion<'t>,
-        faults: &mut WebhookErrors<'t>,
+        errors: &mut WebhookErrors<'t>,
     ) {
         let version_id = version.core.of();
-        let core = child.mapping.core_flavors(version.core.version);
-        let named = |flavor: &ListedFlavor<'t>| {
+        let mut listed = BTreeSet::new();
+        let mut unmapped = Vec::new();
+        for flavor in child.mapping.core_flavors(version.core.version) {
             let mut architectures = child.mapping.architectures(&flavor.capabilities);
             if self.first_architecture_only {
                 architectures.truncate(1);
             }
-            architectures
-        };
-        let named: Vec<(Vec<&str>, &ListedFlavor<'t>)> =
-            core.iter().map(|flavor| (named(flavor), flavor)).collect();
+            let is_unmapped = |architecture: &&str| !has_legacy_artifact(entry, architecture);
+            if architectures.iter().any(is_unmapped) {
+                unmapped.push(flavor);
+            }
+            listed.extend(architectures);
+        }
         for region in entry.regions.iter() {
-            let architecture = region.architecture();
-            if !named
-                .iter()
-                .any(|(architectures, _)| architectures.contains(&architecture))
-            {
-                child.excess_architecture(
-                    version_id,
-                    Spanned::new(architecture, region.at),
-                    None,
-                    faults,
-                );
+            let architecture = Spanned::new(region.architecture(), region.at);
+            if !listed.contains(*architecture) {
+                child.excess_architecture(version_id, architecture, None, errors);
             }
         }
-        for (architectures, flavor) in named {
-            if architectures
-                .iter()
-                .any(|architecture| !has_legacy_artifact(entry, architecture))
-            {
-                child.missing_flavor(version_id, flavor, faults);
-            }
+        for flavor in &unmapped {
+            child.missing_flavor(version_id, flavor, errors);
         }
     }
 }
@@ -246,14 +203,14 @@ pub(crate) fn last_derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<C
 pub(crate) fn candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,
-    out: &mut Vec<FlavorCandidate<'a, 't>>,
+    candidates: &mut Vec<FlavorCandidate<'a, 't>>,
 ) {
     if !entry.flavors.is_empty() {
-        return lookup::flavors(entry, Some(region), false, out);
+        return lookup::flavors(entry, Some(region), false, candidates);
     }
     for (architecture, mapping) in lookup::by_architecture(entry, region) {
         let capabilities = vec![architecture_only(Spanned::new(architecture, mapping.at))];
-        out.push(lookup::legacy_format(entry, capabilities, Some(mapping)));
+        candidates.push(lookup::legacy_format(entry, capabilities, Some(mapping)));
     }
 }
 
@@ -263,11 +220,11 @@ fn flavors_by_region<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     version: &ChildVersion<'_, 't>,
     entry: &ProviderVersion<'t>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     let version_id = version.core.of();
     let core = child.mapping.core_flavors(version.core.version);
-    child.excess_flavors(version_id, &core, &entry.flavors, faults);
+    child.excess_flavors(version_id, &core, &entry.flavors, errors);
     let mut rows: BTreeMap<CapabilityRow<'t>, BTreeSet<&'t str>> = BTreeMap::new();
     for flavor in entry.flavors.iter() {
         rows.entry(child.mapping.row(flavor))
@@ -277,16 +234,10 @@ fn flavors_by_region<'t>(
     let regions: BTreeSet<&'t str> = rows.values().flatten().copied().collect();
     for flavor in &core {
         match rows.get(&flavor.row) {
-            None => child.missing_flavor(version_id, flavor, faults),
-            Some(has) => {
-                missing_regions(
-                    version_id,
-                    flavor.span,
-                    &flavor.capabilities,
-                    &regions,
-                    has,
-                    faults,
-                );
+            None => child.missing_flavor(version_id, flavor, errors),
+            Some(mapped) => {
+                let flavor = Spanned::new(&flavor.capabilities, flavor.span);
+                missing_regions(version_id, flavor, &regions, mapped, errors);
             }
         }
     }
@@ -296,72 +247,47 @@ fn flavors_by_region<'t>(
 /// flavors times regions.
 fn missing_regions<'t>(
     version_id: ImageVersionName<'t>,
-    at: Span,
-    flavor: &Capabilities<'t>,
-    all: &BTreeSet<&'t str>,
-    has: &BTreeSet<&'t str>,
-    faults: &mut WebhookErrors<'t>,
+    flavor: Spanned<&Capabilities<'t>>,
+    required: &BTreeSet<&'t str>,
+    mapped: &BTreeSet<&'t str>,
+    errors: &mut WebhookErrors<'t>,
 ) {
-    if has.len() < all.len() {
-        let lacks = all.iter().filter(|region| !has.contains(*region)).copied();
-        let regions = TruncatedNames::new(lacks, all.len() - has.len());
-        faults.add(
-            &IMAGES,
-            at,
-            WebhookErrorKind::UnmappedRegion {
-                of: version_id,
-                regions,
-                flavor: flavor.clone(),
-            },
-        );
+    if mapped.len() < required.len() {
+        let unmapped = required.difference(mapped).copied();
+        let kind = WebhookErrorKind::UnmappedRegion {
+            of: version_id,
+            regions: TruncatedNames::new(unmapped, required.len() - mapped.len()),
+            flavor: flavor.value.clone(),
+        };
+        errors.add(&IMAGES, flavor.span, kind);
     }
 }
 
 /// Compares architectures when the parent is a legacy profile.
 fn legacy_architectures<'t>(
-    version: &ChildVersion<'_, 't>,
+    child: &NamespacedProfileConfig<'_, 't>,
+    core: &CoreVersion<'_, 't>,
     entry: &ProviderVersion<'t>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
-    let version_id = version.core.of();
-    let listed = &version.core.version.architectures;
+    let listed = &core.version.architectures;
     let regions: BTreeSet<&'t str> = entry.regions.iter().map(|region| *region.name).collect();
-    let mut has: BTreeMap<&'t str, BTreeSet<&'t str>> = BTreeMap::new();
+    let mut mapped: BTreeMap<&'t str, BTreeSet<&'t str>> = BTreeMap::new();
     for region in entry.regions.iter() {
         let architecture = region.architecture();
-        has.entry(architecture).or_default().insert(*region.name);
+        mapped.entry(architecture).or_default().insert(*region.name);
         if !listed.iter().any(|value| value.value == architecture) {
-            faults.add(
-                &IMAGES,
-                region.at,
-                WebhookErrorKind::ExcessArchitecture {
-                    of: version_id,
-                    architecture,
-                    region: Some(*region.name),
-                },
-            );
+            let architecture = Spanned::new(architecture, region.at);
+            child.excess_architecture(core.of(), architecture, Some(*region.name), errors);
         }
     }
-    let nowhere = BTreeSet::new();
     for architecture in listed.iter() {
         if regions.is_empty() {
-            faults.add(
-                &IMAGES,
-                architecture.span,
-                WebhookErrorKind::UnmappedArchitecture {
-                    of: version_id,
-                    architecture: architecture.value,
-                },
-            );
+            core.report_unmapped_architecture(*architecture, &IMAGES, errors);
         }
-        let has = has.get(architecture.value).unwrap_or(&nowhere);
-        missing_regions(
-            version_id,
-            architecture.span,
-            &vec![architecture_only(*architecture)],
-            &regions,
-            has,
-            faults,
-        );
+        let capabilities = vec![architecture_only(*architecture)];
+        let flavor = Spanned::new(&capabilities, architecture.span);
+        let mapped = mapped.entry(architecture.value).or_default();
+        missing_regions(core.of(), flavor, &regions, mapped, errors);
     }
 }

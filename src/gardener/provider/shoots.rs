@@ -27,17 +27,10 @@ pub struct ShootWebhookRequest<'r, 't> {
 }
 
 impl<'r, 't> ShootWebhookRequest<'r, 't> {
-    /// Visits each pool with its index, its path and the stored pool of the same name. The first
-    /// duplicate is used, as in the API server.
-    pub(super) fn pools(
-        self,
-        mut each: impl FnMut(usize, &'r Worker<'t>, &Path<'_>, Option<&'r Worker<'t>>),
-    ) {
-        for (at, worker) in self.shoot.workers.iter().enumerate() {
-            let stored = self
-                .old
-                .and_then(|old| old.workers.iter().find(|old| *old.name == *worker.name));
-            each(at, worker, &PROVIDER.field("workers").index(at), stored);
+    /// Visits each pool with its index and its path.
+    pub(super) fn pools(self, mut visit: impl FnMut(usize, &'r Worker<'t>, &Path<'_>)) {
+        for (index, worker) in self.shoot.workers.iter().enumerate() {
+            visit(index, worker, &PROVIDER.field("workers").index(index));
         }
     }
 }
@@ -87,60 +80,22 @@ pub struct ShootWebhookErrors<'t> {
 }
 
 impl<'t> ShootWebhookErrors<'t> {
-    /// Records a field error.
-    pub(super) fn error(
+    /// Records an error. `error` is `None` if the webhook's error type is unknown, and `worker` is
+    /// `None` outside the worker pools.
+    pub(super) fn add(
         &mut self,
-        error: ErrorType,
-        worker: usize,
-        path: &Path<'_>,
-        value: Spanned<&'t str>,
-        what: ShootWebhookErrorKind<'t>,
-    ) {
-        let Spanned { value, span } = value;
-        self.found.push(ShootWebhookError {
-            field: path.into(),
-            span,
-            error: Some(error),
-            value,
-            worker: Some(worker),
-            what,
-        });
-    }
-
-    /// Records a rejection for which the webhook's exact error is unknown.
-    pub(super) fn reject_untyped(
-        &mut self,
+        error: Option<ErrorType>,
         worker: Option<usize>,
         path: &Path<'_>,
         value: Spanned<&'t str>,
         what: ShootWebhookErrorKind<'t>,
     ) {
-        let Spanned { value, span } = value;
         self.found.push(ShootWebhookError {
             field: path.into(),
-            span,
-            error: None,
-            value,
+            span: value.span,
+            error,
+            value: *value,
             worker,
-            what,
-        });
-    }
-
-    /// Records an error outside the worker pools.
-    pub(super) fn config_error(
-        &mut self,
-        error: ErrorType,
-        path: &Path<'_>,
-        value: Spanned<&'t str>,
-        what: ShootWebhookErrorKind<'t>,
-    ) {
-        let Spanned { value, span } = value;
-        self.found.push(ShootWebhookError {
-            field: path.into(),
-            span,
-            error: Some(error),
-            value,
-            worker: None,
             what,
         });
     }

@@ -5,16 +5,13 @@
 use serde_json::{Map, Value as Json};
 
 use crate::base::model::canonical::{self, SerializationPurpose};
-use crate::gardener::provider::Provider;
-use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::config::ProviderImages;
 use crate::gardener::provider::fault::WebhookErrors;
 use crate::gardener::provider::lookup::ArtifactLookup;
 use crate::gardener::provider::mapping::ImageMapping;
 use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::openstack;
 use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
-use crate::gardener::provider::schema;
+use crate::gardener::provider::{Provider, openstack, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "stackit",
@@ -28,38 +25,32 @@ pub(crate) static PROVIDER: Provider = Provider {
     ],
     tolerates_missing_header: true,
     fields: openstack::FIELDS,
-    adjust: None,
-    checks: ProviderChecks::WEBHOOK,
     validate,
-    validate_child: Some(|child, faults| {
+    validate_child: Some(|child, errors| {
         openstack::only_images(
             child,
             &schema::STACKIT_CLOUDPROFILECONFIG,
             &[ENDPOINTS],
-            faults,
+            errors,
         );
-        openstack::REGIONAL.validate_child(child, faults);
+        openstack::REGIONAL.validate_child(child, errors);
     }),
-    convert: None,
     merge: VersionMergeStrategy::ByVersion,
-    finish_version: None,
     finish: Some(finish),
     derive: Some(openstack::derived),
-    shoots: None,
-    accelerates: None,
     settings: openstack::SETTINGS,
-    lookup: ArtifactLookup {
-        candidates: |entry, region, out| openstack::candidates(entry, known_as(region), out),
-        ..openstack::LOOKUP
-    },
+    lookup: ArtifactLookup::by_flavor(|entry, region, candidates| {
+        openstack::candidates(entry, known_as(region), candidates);
+    }),
+    ..Provider::BASE
 };
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    if let Some(part) = mapping.part {
-        openstack::pools(part, faults);
-        openstack::settings(part, faults);
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    if let Some(config) = mapping.part {
+        openstack::pools(config, errors);
+        openstack::settings(config, errors);
     }
-    openstack::validate_images(mapping, faults);
+    openstack::validate_images(mapping, errors);
 }
 
 /// Maps the legacy region name to the current one for image lookups.

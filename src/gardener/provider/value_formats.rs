@@ -39,13 +39,13 @@ pub(crate) fn is_cidr(text: &str) -> bool {
     let Some((address, bits)) = text.split_once('/') else {
         return false;
     };
-    let most = match address.parse() {
+    let max_bits = match address.parse() {
         Ok(IpAddr::V4(_)) => 32,
         Ok(IpAddr::V6(_)) => 128,
         Err(_) => return false,
     };
     bits.bytes().all(|byte| byte.is_ascii_digit())
-        && bits.parse::<u8>().is_ok_and(|bits| bits <= most)
+        && bits.parse::<u8>().is_ok_and(|bits| bits <= max_bits)
 }
 
 /// Parses a string as a URL.
@@ -98,17 +98,17 @@ pub(crate) fn is_name_prefix(text: &str) -> bool {
         && bytes.iter().all(|byte| inner(*byte) || *byte == b'-')
 }
 
-/// Returns the part before the first colon if it is a valid scheme, otherwise an empty string.
+/// Returns the part before the first colon if it is empty or a valid scheme.
 fn scheme(text: &str) -> Option<&str> {
     let (scheme, _) = text.split_once(':')?;
-    let letter = scheme
+    let starts_with_letter = scheme
         .bytes()
         .next()
         .is_none_or(|byte| byte.is_ascii_alphabetic());
-    let all = scheme
+    let has_valid_characters = scheme
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'-' | b'.'));
-    (letter && all).then_some(scheme)
+    (starts_with_letter && has_valid_characters).then_some(scheme)
 }
 
 /// Whether every `%` is followed by two hexadecimal digits.

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
-use crate::gardener::provider::Provider;
 use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
 use crate::gardener::provider::config::{
     ArchitectureAt, ProviderFieldNames, ProviderImage, ProviderImages, ProviderVersion,
@@ -15,13 +14,13 @@ use crate::gardener::provider::config::{
 use crate::gardener::provider::fault::{
     MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
 };
-use crate::gardener::provider::legacy_only::{self, KnownVersions};
+use crate::gardener::provider::legacy_only::KnownVersions;
 use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
 use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::schema;
 use crate::gardener::provider::value_formats::is_name_prefix;
+use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "vsphere",
@@ -40,7 +39,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     },
     validate,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
-    ..legacy_only::BASE
+    ..Provider::BASE
 };
 
 const FIELDS: ProviderFieldNames = ProviderFieldNames {
@@ -62,7 +61,7 @@ const OF_REGION: [&str; 7] = [
 ];
 
 /// Converts the per-region image lists to region mappings.
-fn of_regions<'t>(config: &mut ProviderImages<'t>, part: Cursor<'t>) {
+fn of_regions<'t>(provider_images: &mut ProviderImages<'t>, config: Cursor<'t>) {
     let in_region = |region: Cursor<'t>| {
         let name = region.field("name").string();
         let mut images = region
@@ -77,24 +76,15 @@ fn of_regions<'t>(config: &mut ProviderImages<'t>, part: Cursor<'t>) {
         }
         images
     };
-    config.of_regions = part
-        .field("regions")
-        .list(in_region)
-        .value
-        .into_iter()
-        .flatten()
-        .collect();
+    let images = config.field("regions").list(in_region).value;
+    provider_images.of_regions = images.into_iter().flatten().collect();
 }
 
 fn for_region<'t>(version: &ProviderVersion<'t>, region: Spanned<&'t str>) -> ProviderVersion<'t> {
-    let reference = version
-        .references
-        .first()
-        .map_or(Spanned::new("", version.at), |reference| reference.value);
     let mapping = RegionMapping {
         at: version.at,
         name: region,
-        reference,
+        reference: version.first_reference(),
         architecture: Spanned::new(None, version.at),
     };
     ProviderVersion {
@@ -109,201 +99,121 @@ fn choose<'a, 't>(
     region: &str,
     _: &str,
 ) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
-    let by_region = entries.iter().find_map(|entry| {
-        Some((
-            *entry,
-            entry
-                .regions
-                .iter()
-                .find(|mapping| *mapping.name == region)?,
-        ))
-    });
-    if let Some((entry, mapping)) = by_region {
-        return Some(Ok(lookup::legacy_format(entry, Vec::new(), Some(mapping))));
+    for entry in entries {
+        let mut mappings = entry.regions.iter();
+        if let Some(mapping) = mappings.find(|mapping| *mapping.name == region) {
+            return Some(Ok(lookup::legacy_format(entry, Vec::new(), Some(mapping))));
+        }
     }
     let global = entries.iter().find(|entry| entry.regions.is_empty())?;
     Some(Ok(lookup::legacy_format(global, Vec::new(), None)))
 }
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    let Some(part) = mapping.part else { return };
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    let Some(config) = mapping.part else { return };
     let known = KnownVersions::new(mapping.core);
-    let at = Path::new("machineImages");
-    mapping::some_images(mapping.config, &at, faults);
-    known.compare(&mapping.config.images, "path", &at, faults);
-    settings(part, faults);
-    machine_types(mapping, part, faults);
-    let regions = Path::new("regions");
-    for (index, entry) in part
-        .field("regions")
-        .list(|region| region)
-        .iter()
-        .enumerate()
-    {
-        let path = regions.index(index);
-        region(*entry, part, &path, faults);
+    let images_path = Path::new("machineImages");
+    mapping::some_images(mapping.config, &images_path, errors);
+    known.compare(&mapping.config.images, "path", &images_path, errors);
+    settings(config, errors);
+    machine_types(mapping, config, errors);
+    let regions_path = Path::new("regions");
+    let regions = config.field("regions").list(|region| region);
+    for (index, entry) in regions.iter().enumerate() {
+        let path = regions_path.index(index);
+        region(*entry, config, &path, errors);
         let images = entry
             .field("machineImages")
             .list(|image| ProviderImage::read(image, &FIELDS));
-        known.compare(&images, "path", &path.field("machineImages"), faults);
+        known.compare(&images, "path", &path.field("machineImages"), errors);
     }
 }
 
-fn settings<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
-    let config = part.field("constraints").field("loadBalancerConfig");
-    let size = config.field("size").string();
+fn settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+    let load_balancer = config.field("constraints").field("loadBalancerConfig");
+    let size = load_balancer.field("size").string();
     if !SIZES.contains(&*size) {
         let path = Path::new("constraints");
         let path = path.field("loadBalancerConfig");
-        let what = WebhookErrorKind::NotAllowed {
+        let kind = WebhookErrorKind::NotAllowed {
             what: "load balancer size",
             value: *size,
             allowed: SIZES,
         };
-        faults.add(&path.field("size"), size.span, what);
+        errors.add(&path.field("size"), size.span, kind);
     }
-    let prefix = part.field("namePrefix").string();
+    let prefix = config.field("namePrefix").string();
     if !is_name_prefix(*prefix) {
-        faults.add(
-            &Path::new("namePrefix"),
-            prefix.span,
-            WebhookErrorKind::Malformed {
-                what: ValueFormat::NamePrefix,
-                value: *prefix,
-            },
-        );
+        errors.add_malformed(&Path::new("namePrefix"), prefix, ValueFormat::NamePrefix);
     }
-    required(part, "defaultClassStoragePolicyName", &Path::ROOT, faults);
-}
-
-/// Checks that a required string field is set.
-fn required<'t>(
-    parent: Cursor<'t>,
-    field: &'static str,
-    path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
-) {
-    let text = parent.field(field).string();
-    if text.is_empty() {
-        faults.add(
-            &path.field(field),
-            text.span,
-            WebhookErrorKind::Missing(MissingProviderField::Value(field)),
-        );
-    }
+    errors.require_string(&Path::ROOT, config, "defaultClassStoragePolicyName");
 }
 
 fn machine_types<'t>(
     mapping: &ImageMapping<'_, 't>,
-    part: Cursor<'t>,
-    faults: &mut WebhookErrors<'t>,
+    config: Cursor<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
-    let known: BTreeSet<&str> = mapping
-        .core
-        .machine_types
-        .iter()
-        .map(|machine_type| *machine_type.name)
-        .collect();
+    let listed = mapping.core.machine_types.iter();
+    let listed: BTreeSet<&str> = listed.map(|machine_type| *machine_type.name).collect();
     let (path, mut seen) = (Path::new("machineTypeOptions"), BTreeMap::new());
-    for (index, name) in part
-        .field("machineTypeOptions")
-        .list(|options| options.field("name").string())
-        .iter()
-        .enumerate()
-    {
+    let options = config.field("machineTypeOptions").list(|entry| entry);
+    for (index, entry) in options.iter().enumerate() {
         let path = path.index(index);
-        if let Some(first) = seen.get(**name) {
-            faults.add(
-                &path.field("name"),
-                name.span,
-                WebhookErrorKind::Repeated {
-                    value: **name,
-                    first: *first,
-                },
-            );
-        } else if !known.contains(**name) {
-            faults.add(
-                &path.field("name"),
-                name.span,
-                WebhookErrorKind::MachineTypeNotInProfile(**name),
-            );
+        let (path, name) = (path.field("name"), entry.field("name").string());
+        if errors.require_unique(&path, name, *name, &mut seen) && !listed.contains(*name) {
+            let kind = WebhookErrorKind::MachineTypeNotInProfile(*name);
+            errors.add(&path, name.span, kind);
         }
-        seen.entry(**name).or_insert(name.span);
     }
 }
 
 fn region<'t>(
     region: Cursor<'t>,
-    part: Cursor<'t>,
+    config: Cursor<'t>,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     for field in OF_REGION {
-        required(region, field, path, faults);
+        errors.require_string(path, region, field);
     }
     let [own, global] =
-        [region, part].map(|parent| parent.field("dnsServers").list(|server| server));
-    if own.is_empty() && global.is_empty() {
-        faults.add(
-            &path.field("dnsServers"),
-            own.span,
-            WebhookErrorKind::Missing(MissingProviderField::Value("dnsServers")),
-        );
+        [region, config].map(|parent| parent.field("dnsServers").list(|server| server));
+    if global.is_empty() {
+        errors.require_list(&path.field("dnsServers"), &own, "dnsServers");
     }
     // The extension runs this check per region, so it is skipped if there are no regions.
-    for (index, code) in part
-        .field("dhcpOptions")
-        .list(|option| option.field("code").integer())
-        .iter()
-        .enumerate()
-    {
+    let options = config.field("dhcpOptions").list(|option| option);
+    for (index, option) in options.iter().enumerate() {
+        let code = option.field("code").integer();
         if code.is_none_or(|code| code <= 0) {
             let path = Path::new("dhcpOptions");
-            let path = path.index(index);
-            faults.add(
-                &path.field("code"),
-                code.span,
-                WebhookErrorKind::NotPositive(code.unwrap_or_default()),
-            );
+            let kind = WebhookErrorKind::NotPositive(code.unwrap_or_default());
+            errors.add(&path.index(index).field("code"), code.span, kind);
         }
     }
     let (zones, path) = (region.field("zones").list(|zone| zone), path.field("zones"));
-    if zones.is_empty() {
-        faults.add(
-            &path,
-            zones.span,
-            WebhookErrorKind::Missing(MissingProviderField::Value("zones")),
-        );
-    }
+    errors.require_list(&path, &zones, "zones");
     for (index, entry) in zones.iter().enumerate() {
-        zone(*entry, region, &path.index(index), faults);
+        zone(*entry, region, &path.index(index), errors);
     }
 }
 
 /// Checks that a zone sets each field, unless its region does.
-fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
-    required(zone, "name", path, faults);
+fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+    errors.require_string(path, zone, "name");
     let is_set = |parent: Cursor<'t>, field: &&str| !parent.field(field).string().is_empty();
     if !is_set(region, &"datacenter") {
-        required(zone, "datacenter", path, faults);
+        errors.require_string(path, zone, "datacenter");
     }
     let stores: &[&str] = &["datastore", "datastoreCluster"];
-    if !stores
-        .iter()
-        .any(|field| is_set(zone, field) || is_set(region, field))
-    {
-        faults.add(
-            &path.field("datastore"),
-            zone.at(),
-            WebhookErrorKind::Missing(MissingProviderField::OneOf(stores)),
-        );
+    let is_inherited_or_set = |field| is_set(zone, field) || is_set(region, field);
+    if !stores.iter().any(is_inherited_or_set) {
+        let missing = MissingProviderField::OneOf(stores);
+        errors.add_missing(&path.field("datastore"), zone.at(), missing);
     }
     let hosts: &[&str] = &["computeCluster", "resourcePool", "hostSystem"];
     if !hosts.iter().any(|field| is_set(zone, field)) {
-        faults.add(
-            path,
-            zone.at(),
-            WebhookErrorKind::Missing(MissingProviderField::OneOf(hosts)),
-        );
+        errors.add_missing(path, zone.at(), MissingProviderField::OneOf(hosts));
     }
 }

@@ -4,34 +4,22 @@
 
 use crate::base::model::schema::{Field, Omit, Shape, Type};
 
+const fn field(name: &'static str, shape: Shape) -> Field {
+    Field {
+        name,
+        shape,
+        omit: Omit::Empty,
+    }
+}
+
 const fn text(name: &'static str) -> Field {
-    Field {
-        name,
-        shape: Shape::String,
-        omit: Omit::Empty,
-    }
+    field(name, Shape::String)
 }
 
-const fn flag(name: &'static str) -> Field {
-    Field {
-        name,
-        shape: Shape::Bool,
-        omit: Omit::Empty,
-    }
-}
-
-const CAPABILITIES: Field = Field {
-    name: "capabilities",
-    shape: Shape::Map(&Shape::List(&Shape::String)),
-    omit: Omit::Empty,
-};
+const CAPABILITIES: Field = field("capabilities", Shape::Map(&Shape::List(&Shape::String)));
 
 const fn images(element: &'static Shape) -> Field {
-    Field {
-        name: "machineImages",
-        shape: Shape::List(element),
-        omit: Omit::Empty,
-    }
+    field("machineImages", Shape::List(element))
 }
 
 pub(crate) static LOCAL: Type = Type {
@@ -74,11 +62,7 @@ pub(crate) static AZURE: Type = Type {
         text("kind"),
         text("apiVersion"),
         images(&Shape::Object(&AZURE_IMAGE)),
-        Field {
-            name: "vmoDependencies",
-            shape: Shape::Raw,
-            omit: Omit::Empty,
-        },
+        field("vmoDependencies", Shape::Raw),
     ],
 };
 
@@ -87,9 +71,9 @@ static AZURE_IMAGE: Type = Type {
     fields: &[
         text("name"),
         text("version"),
-        flag("acceleratedNetworking"),
+        field("acceleratedNetworking", Shape::Bool),
         text("architecture"),
-        flag("skipMarketplaceAgreement"),
+        field("skipMarketplaceAgreement", Shape::Bool),
         text("urn"),
         text("id"),
         text("communityGalleryImageID"),
@@ -124,11 +108,7 @@ pub(crate) static OPENSTACK: Type = Type {
         text("kind"),
         text("apiVersion"),
         images(&Shape::Object(&OPENSTACK_IMAGE)),
-        Field {
-            name: "serverGroupDependencies",
-            shape: Shape::Raw,
-            omit: Omit::Empty,
-        },
+        field("serverGroupDependencies", Shape::Raw),
     ],
 };
 
@@ -159,7 +139,7 @@ static ALICLOUD_IMAGE: Type = Type {
         text("name"),
         text("version"),
         text("id"),
-        flag("encrypted"),
+        field("encrypted", Shape::Bool),
         CAPABILITIES,
     ],
 };

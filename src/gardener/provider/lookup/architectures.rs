@@ -26,7 +26,8 @@ pub(crate) fn list_uses<'t>(
         |references: &[ImageReference<'t>],
          regions: &[RegionMapping<'t>],
          architecture_in: &dyn Fn(Option<&RegionMapping<'t>>) -> Option<&'t str>| {
-            let global = (references.iter()).map(|named| (Some(named.field), named.value, None));
+            let global =
+                (references.iter()).map(|reference| (Some(reference.field), reference.value, None));
             let regional =
                 (regions.iter()).map(|region| (fields.in_region, region.reference, Some(region)));
             for (field, artifact, region) in global.chain(regional) {
@@ -73,11 +74,11 @@ fn find_only_architecture<'t>(
 
 /// Returns the architecture in a reference such as `gardenlinux-arm64-1877`, if it names only one.
 pub(crate) fn find_named_architecture(reference: &str) -> Option<&'static str> {
-    let mut named = traits::words(reference).filter_map(|word| match word.as_str() {
+    let mut architectures = traits::words(reference).filter_map(|word| match word.as_str() {
         "amd64" | "x86" | "x64" => Some("amd64"),
         "arm64" | "aarch64" => Some("arm64"),
         _ => None,
     });
-    let first = named.next()?;
-    named.all(|other| other == first).then_some(first)
+    let first = architectures.next()?;
+    architectures.all(|other| other == first).then_some(first)
 }

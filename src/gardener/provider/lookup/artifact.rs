@@ -76,10 +76,24 @@ impl NoArtifact {
     #[must_use]
     pub fn place(&self) -> Option<Span> {
         match self {
-            Self::Incompatible { flavors } => flavors.first().map(|(at, _)| *at),
+            Self::Incompatible { flavors } => flavors.first().map(|(span, _)| *span),
             Self::Ambiguous(flavors) => flavors.first().copied(),
-            Self::NoArchitecture(at) | Self::Nameless(at) => Some(*at),
+            Self::NoArchitecture(span) | Self::Nameless(span) => Some(*span),
             Self::UnknownMachineType | Self::Absent(_) | Self::Elsewhere => None,
+        }
+    }
+
+    /// Compares two errors, ignoring flavor spans, which differ per region in the legacy format.
+    fn is_equivalent(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Incompatible { flavors: a }, Self::Incompatible { flavors: b }) => a
+                .iter()
+                .map(|(_, clashes)| clashes)
+                .eq(b.iter().map(|(_, clashes)| clashes)),
+            (Self::Ambiguous(a), Self::Ambiguous(b)) => a.len() == b.len(),
+            (Self::NoArchitecture(_), Self::NoArchitecture(_))
+            | (Self::Nameless(_), Self::Nameless(_)) => true,
+            _ => self == other,
         }
     }
 }
@@ -116,22 +130,6 @@ pub enum AbsentEntry {
         /// Whether the version is mapped in other regions.
         elsewhere: bool,
     },
-}
-
-impl NoArtifact {
-    /// Compares two errors, ignoring flavor spans, which differ per region in the legacy format.
-    fn is_equivalent(&self, other: &Self) -> bool {
-        match (self, other) {
-            (Self::Incompatible { flavors: a }, Self::Incompatible { flavors: b }) => a
-                .iter()
-                .map(|(_, clashes)| clashes)
-                .eq(b.iter().map(|(_, clashes)| clashes)),
-            (Self::Ambiguous(a), Self::Ambiguous(b)) => a.len() == b.len(),
-            (Self::NoArchitecture(_), Self::NoArchitecture(_))
-            | (Self::Nameless(_), Self::Nameless(_)) => true,
-            _ => self == other,
-        }
-    }
 }
 
 impl<'t> Artifact<'t> {

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::base::model::cloudprofile::MachineType;
 use crate::gardener::capability::{CapabilityRow, RowCache, SelectionOutcome, choose_flavor};
 use crate::gardener::provider::lookup::artifact::same_result;
-use crate::gardener::provider::lookup::{Catalog, FlavorCandidate, InRegions, NoArtifact};
+use crate::gardener::provider::lookup::{Artifact, Catalog, FlavorCandidate, NoArtifact};
 
 /// A version's lookup candidates in several regions.
 #[derive(Debug)]
@@ -30,6 +30,13 @@ pub struct EquivalentRegions<'a, 't, 'r> {
     flavors: Vec<Result<Vec<FlavorCandidate<'a, 't>>, NoArtifact>>,
 }
 
+/// A lookup result shared by several regions.
+#[derive(Clone, Debug)]
+pub struct InRegions<'r, 't> {
+    pub regions: Vec<&'r str>,
+    pub found: Result<Artifact<'t>, NoArtifact>,
+}
+
 impl<'a, 't> Catalog<'a, 't> {
     /// Precomputes a version's candidates for the given regions.
     #[must_use]
@@ -41,13 +48,11 @@ impl<'a, 't> Catalog<'a, 't> {
     ) -> RegionalArtifacts<'c, 'a, 't, 'r> {
         let mut alike: Vec<EquivalentRegions<'a, 't, 'r>> = Vec::new();
         let mut by_rows: BTreeMap<(bool, Vec<usize>), usize> = BTreeMap::new();
-        let mut known = RowCache::new(&self.layout);
-        for (position, region) in if self.is_by_flavor() { regions } else { &[] }
-            .iter()
-            .enumerate()
-        {
+        let mut row_cache = RowCache::new(&self.layout);
+        let grouped_regions = if self.is_by_flavor() { regions } else { &[] };
+        for (position, region) in grouped_regions.iter().enumerate() {
             let flavors = match self.lookup_without_flavors(image, version, region, "") {
-                Some(found) => found.map(|flavor| vec![flavor]),
+                Some(result) => result.map(|flavor| vec![flavor]),
                 None => self
                     .candidates(image, version, region)
                     .map_err(NoArtifact::Absent),
@@ -55,24 +60,23 @@ impl<'a, 't> Catalog<'a, 't> {
             let rows: Vec<usize> = flavors
                 .iter()
                 .flatten()
-                .map(|flavor| flavor.number(&mut known))
+                .map(|flavor| flavor.number(&mut row_cache))
                 .collect();
-            let at = *by_rows
+            let index = *by_rows
                 .entry((flavors.is_ok(), rows))
                 .or_insert_with_key(|(_, rows)| {
                     alike.push(EquivalentRegions {
                         regions: Vec::new(),
                         positions: Vec::new(),
-                        rows: known.of(rows),
+                        rows: row_cache.of(rows),
                         flavors: Vec::new(),
                     });
                     alike.len() - 1
                 });
-            if let Some(group) = alike.get_mut(at) {
-                group.regions.push(region);
-                group.positions.push(position);
-                group.flavors.push(flavors);
-            }
+            let group = &mut alike[index];
+            group.regions.push(region);
+            group.positions.push(position);
+            group.flavors.push(flavors);
         }
         RegionalArtifacts {
             catalog: self,
@@ -100,21 +104,21 @@ impl<'a, 't> Catalog<'a, 't> {
                 found,
             }];
         }
-        let mut answers: Vec<InRegions<'r, 't>> = Vec::new();
+        let mut groups: Vec<InRegions<'r, 't>> = Vec::new();
         for region in regions {
             let found = self.for_machine_type(image, version, region, machine_type, architecture);
-            match answers
+            match groups
                 .iter_mut()
-                .find(|answer| same_result(&answer.found, &found))
+                .find(|group| same_result(&group.found, &found))
             {
-                Some(answer) => answer.regions.push(region),
-                None => answers.push(InRegions {
+                Some(group) => group.regions.push(region),
+                None => groups.push(InRegions {
                     regions: vec![region],
                     found,
                 }),
             }
         }
-        answers
+        groups
     }
 }
 
@@ -125,27 +129,27 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
         &self,
         machine_type: &MachineType<'t>,
         architecture: &'t str,
-        mut take: impl FnMut(usize, Result<&FlavorCandidate<'a, 't>, NoArtifact>),
+        mut visit: impl FnMut(usize, Result<&FlavorCandidate<'a, 't>, NoArtifact>),
     ) {
         if !self.catalog.is_by_flavor() {
             for (position, region) in self.regions.iter().enumerate() {
-                let found = self.catalog.lookup_without_flavors(
+                let result = self.catalog.lookup_without_flavors(
                     self.image,
                     self.version,
                     region,
                     architecture,
                 );
-                if let Some(found) = found {
-                    take(position, found.as_ref().map_err(Clone::clone));
+                if let Some(result) = result {
+                    visit(position, result.as_ref().map_err(Clone::clone));
                 }
             }
             return;
         }
         let machine = self.catalog.machine_row(machine_type, architecture);
         for alike in &self.alike {
-            let chosen = self.choose(alike, &machine);
+            let outcome = self.choose(alike, &machine);
             for (position, flavors) in alike.positions.iter().zip(&alike.flavors) {
-                take(*position, self.settle(alike, flavors, &machine, &chosen));
+                visit(*position, self.settle(alike, flavors, &machine, &outcome));
             }
         }
     }
@@ -190,12 +194,12 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
         alike: &EquivalentRegions<'a, 't, 'r>,
         flavors: &'o Result<Vec<FlavorCandidate<'a, 't>>, NoArtifact>,
         machine: &CapabilityRow<'t>,
-        chosen: &SelectionOutcome,
+        outcome: &SelectionOutcome,
     ) -> Result<&'o FlavorCandidate<'a, 't>, NoArtifact> {
         match flavors {
             Ok(flavors) if self.catalog.is_direct() => flavors.first().ok_or(NoArtifact::Elsewhere),
-            Ok(flavors) => self.catalog.settle(flavors, &alike.rows, machine, chosen),
-            Err(why) => Err(why.clone()),
+            Ok(flavors) => self.catalog.settle(flavors, &alike.rows, machine, outcome),
+            Err(error) => Err(error.clone()),
         }
     }
 }

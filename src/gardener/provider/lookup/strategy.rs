@@ -24,8 +24,7 @@ pub struct ArtifactLookup {
     /// Which entries are used when an image version has several.
     pub entries: EntrySelection,
     /// The candidates of an entry for a region.
-    pub candidates:
-        for<'a, 't> fn(&'a ProviderVersion<'t>, &str, &mut Vec<FlavorCandidate<'a, 't>>),
+    pub candidates: ListCandidates,
     /// The lookup for legacy profiles. Its first result is used regardless of the machine type.
     pub direct: Option<FindInEntry>,
     /// Whether the selected flavor must specify an architecture.
@@ -48,6 +47,10 @@ pub enum LookupStrategy {
     /// Images are configured outside the profile, or the lookup algorithm is unknown.
     Elsewhere,
 }
+
+/// Appends an entry's candidates for a region.
+type ListCandidates =
+    for<'a, 't> fn(&'a ProviderVersion<'t>, &str, &mut Vec<FlavorCandidate<'a, 't>>);
 
 /// Finds an entry's image reference for a region.
 pub type FindInEntry =
@@ -87,8 +90,8 @@ impl ArtifactLookup {
     /// Whether a webhook rejects a Shoot for this lookup error. Only the controller checks the
     /// architecture of the resolved image.
     #[must_use]
-    pub fn rejects(&self, why: &NoArtifact) -> bool {
-        self.judges_shoots && !matches!(why, NoArtifact::NoArchitecture(_))
+    pub fn rejects(&self, error: &NoArtifact) -> bool {
+        self.judges_shoots && !matches!(error, NoArtifact::NoArchitecture(_))
     }
 
     /// Builds the configuration for a provider without capability support.
@@ -104,6 +107,18 @@ impl ArtifactLookup {
             needs_architecture: false,
             needs_name: false,
             judges_shoots: false,
+        }
+    }
+
+    /// Builds the usual configuration of a provider with capability support, which selects among the
+    /// flavors of all entries even for legacy profiles.
+    pub(crate) const fn by_flavor(candidates: ListCandidates) -> Self {
+        Self {
+            vocabulary: ARCHITECTURE_ONLY,
+            completes_machine_types: true,
+            entries: EntrySelection::Merged,
+            candidates,
+            ..Self::plain(LookupStrategy::Flavors)
         }
     }
 }

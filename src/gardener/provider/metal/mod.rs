@@ -13,7 +13,7 @@ use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErr
 use crate::gardener::provider::mapping::ImageMapping;
 use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::value_formats::{self, ParsedUrl};
-use crate::gardener::provider::{PROVIDER_CONFIG, Provider, legacy_only, schema};
+use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "metal",
@@ -30,17 +30,16 @@ pub(crate) static PROVIDER: Provider = Provider {
         in_text: control_plane_in_text,
         ..ProviderSettings::NONE
     },
-    ..legacy_only::BASE
+    ..Provider::BASE
 };
 
 /// Maps an error path to its control plane. The webhook omits `partitions` from its paths, so the
 /// remainder does not exist in the manifest.
 fn control_plane_in_text(path: &FieldPath) -> Vec<FieldPath> {
     let below = path.after(["spec", "providerConfig", "metalControlPlanes"]);
-    let beyond = below.map_or(0, |below| below.len().saturating_sub(1));
-    match beyond {
+    match below.map_or(0, |below| below.len().saturating_sub(1)) {
         0 => Vec::new(),
-        _ => vec![FieldPath::of(&path.steps()[..path.steps().len() - beyond])],
+        excess => vec![FieldPath::of(&path.steps()[..path.steps().len() - excess])],
     }
 }
 
@@ -49,7 +48,7 @@ const MOST_DNS_SERVERS: usize = 3;
 /// The classifications of firewall controller versions, sorted.
 const CLASSIFICATIONS: &[&str] = &["deprecated", "preview", "supported"];
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     let zones: BTreeSet<&str> = mapping
         .core
         .regions
@@ -57,33 +56,30 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) 
         .flat_map(|region| region.zones.iter())
         .map(|zone| *zone.name)
         .collect();
-    let Some(part) = mapping.part else { return };
-    control_planes(part, |_, plane, path| {
-        controller_versions(plane.field("firewallControllerVersions"), path, faults);
+    let Some(config) = mapping.part else { return };
+    control_planes(config, |_, plane, path| {
+        controller_versions(plane.field("firewallControllerVersions"), path, errors);
         partitions(plane, path, |name, partition, isolation| {
             if !zones.contains(*name) {
-                let what = WebhookErrorKind::NotAZone {
+                let kind = WebhookErrorKind::NotAZone {
                     partition: *name,
                     zones: zones.iter().copied().collect(),
                 };
-                faults.add(path, name.span, what);
+                errors.add(path, name.span, kind);
             }
             if partition.field("networkIsolation").is_set() {
-                self::isolation(partition.field("networkIsolation"), isolation, faults);
+                self::isolation(partition.field("networkIsolation"), isolation, errors);
             }
         });
     });
 }
 
 /// Visits each control plane with its name and path.
-fn control_planes<'t>(part: Cursor<'t>, mut each: impl FnMut(&'t str, Cursor<'t>, &Path<'_>)) {
+fn control_planes<'t>(config: Cursor<'t>, mut visit: impl FnMut(&'t str, Cursor<'t>, &Path<'_>)) {
     let path = PROVIDER_CONFIG.field("metalControlPlanes");
-    for (name, plane) in part
-        .field("metalControlPlanes")
-        .map(|name, plane| (name, plane))
-        .iter()
-    {
-        each(**name, *plane, &path.field(**name));
+    let planes = config.field("metalControlPlanes");
+    for (name, plane) in planes.map(|name, plane| (*name, plane)).value {
+        visit(name, plane, &path.field(name));
     }
 }
 
@@ -91,22 +87,16 @@ fn control_planes<'t>(part: Cursor<'t>, mut each: impl FnMut(&'t str, Cursor<'t>
 fn partitions<'t>(
     plane: Cursor<'t>,
     path: &Path<'_>,
-    mut each: impl FnMut(Spanned<&'t str>, Cursor<'t>, &Path<'_>),
+    mut visit: impl FnMut(Spanned<&'t str>, Cursor<'t>, &Path<'_>),
 ) {
-    for (name, partition) in plane
-        .field("partitions")
-        .map(|name, partition| (name, partition))
-        .iter()
-    {
-        each(
-            *name,
-            *partition,
-            &path.field(**name).field("networkIsolation"),
-        );
+    let partitions = plane.field("partitions");
+    for (name, partition) in partitions.map(|name, partition| (name, partition)).value {
+        let path = path.field(*name);
+        visit(name, partition, &path.field("networkIsolation"));
     }
 }
 
-fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
+fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     let mut seen = BTreeSet::new();
     for entry in versions.list(|entry| entry).iter() {
         let (version, classification) = (
@@ -117,21 +107,16 @@ fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut W
             .value
             .filter(|value| !CLASSIFICATIONS.contains(value))
         {
-            let what = WebhookErrorKind::NotKnown {
+            let kind = WebhookErrorKind::NotKnown {
                 what: "firewall controller version classification",
                 value,
                 known: CLASSIFICATIONS,
             };
-            faults.add(
-                &path
-                    .field("firewallControllerVersions")
-                    .field("classification"),
-                classification.span,
-                what,
-            );
+            let path = path.field("firewallControllerVersions");
+            errors.add(&path.field("classification"), classification.span, kind);
         }
         if !seen.insert(*version) {
-            faults.add(
+            errors.add(
                 &path.field("firewallcontrollerversions"),
                 version.span,
                 WebhookErrorKind::RepeatedVersion(*version),
@@ -140,157 +125,95 @@ fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut W
     }
 }
 
-/// Checks that a string list is non-empty and that each element has the required format.
-fn texts<'t>(
-    list: Cursor<'t>,
+/// Reads a list field of the object at `path`, and checks that it is not empty.
+fn read_required_list<'t>(
+    object: Cursor<'t>,
     name: &'static str,
-    what: ValueFormat,
-    has_form: fn(&str) -> bool,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
-) -> usize {
-    let (list, path) = (list.field(name).list(Cursor::string), path.field(name));
+    errors: &mut WebhookErrors<'t>,
+) -> Vec<Cursor<'t>> {
+    let list = object.field(name).list(|entry| entry);
     if list.is_empty() {
-        faults.add(&path, list.span, WebhookErrorKind::Empty(name));
+        errors.add(&path.field(name), list.span, WebhookErrorKind::Empty(name));
     }
-    for (index, text) in list.iter().enumerate().filter(|(_, text)| !has_form(text)) {
-        faults.add(
-            &path.index(index),
-            text.span,
-            WebhookErrorKind::Malformed {
-                what,
-                value: **text,
-            },
-        );
+    list.value
+}
+
+/// Validates a required list of IP addresses or networks, and returns its length.
+fn validate_addresses<'t>(
+    object: Cursor<'t>,
+    name: &'static str,
+    format: ValueFormat,
+    path: &Path<'_>,
+    errors: &mut WebhookErrors<'t>,
+) -> usize {
+    let list = read_required_list(object, name, path, errors);
+    for (index, address) in list.iter().map(|entry| entry.string()).enumerate() {
+        let is_valid = match format {
+            ValueFormat::Cidr => value_formats::is_cidr(*address),
+            _ => value_formats::is_ip(*address),
+        };
+        if !is_valid {
+            errors.add_malformed(&path.field(name).index(index), address, format);
+        }
     }
     list.len()
 }
 
-fn isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
-    let count = texts(
-        isolation,
-        "dnsServers",
-        ValueFormat::Ip,
-        value_formats::is_ip,
-        path,
-        faults,
-    );
+fn isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+    let count = validate_addresses(isolation, "dnsServers", ValueFormat::Ip, path, errors);
     if count > MOST_DNS_SERVERS {
-        let what = WebhookErrorKind::TooMany {
-            list: "dnsServers",
-            limit: MOST_DNS_SERVERS,
-            count,
-        };
-        faults.add(
-            &path.field("dnsServers"),
-            isolation.field("dnsServers").at(),
-            what,
-        );
+        let (list, limit) = ("dnsServers", MOST_DNS_SERVERS);
+        let kind = WebhookErrorKind::TooMany { list, limit, count };
+        errors.add(&path.field(list), isolation.field(list).at(), kind);
     }
-    texts(
-        isolation,
-        "ntpServers",
-        ValueFormat::Ip,
-        value_formats::is_ip,
-        path,
-        faults,
-    );
-    let networks = path.field("allowedNetworks");
+    validate_addresses(isolation, "ntpServers", ValueFormat::Ip, path, errors);
+    let networks = isolation.field("allowedNetworks");
     for direction in ["egress", "ingress"] {
-        texts(
-            isolation.field("allowedNetworks"),
-            direction,
-            ValueFormat::Cidr,
-            value_formats::is_cidr,
-            &networks,
-            faults,
-        );
+        let path = path.field("allowedNetworks");
+        validate_addresses(networks, direction, ValueFormat::Cidr, &path, errors);
     }
-    let (mirrors, path) = (
-        isolation.field("registryMirrors").list(|mirror| mirror),
-        path.field("registryMirrors"),
-    );
-    if mirrors.is_empty() {
-        faults.add(
-            &path,
-            mirrors.span,
-            WebhookErrorKind::Empty("registryMirrors"),
-        );
-    }
-    for (index, entry) in mirrors.iter().enumerate() {
-        mirror(*entry, &path.index(index), faults);
+    let mirrors = read_required_list(isolation, "registryMirrors", path, errors);
+    for (index, entry) in mirrors.into_iter().enumerate() {
+        mirror(entry, &path.field("registryMirrors").index(index), errors);
     }
 }
 
-fn mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
+fn mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     let [name, endpoint, ip] = ["name", "endpoint", "ip"].map(|field| mirror.field(field).string());
     if name.is_empty() {
-        faults.add(
-            &path.field("name"),
-            name.span,
-            WebhookErrorKind::Empty("name"),
-        );
+        let kind = WebhookErrorKind::Empty("name");
+        errors.add(&path.field("name"), name.span, kind);
     }
-    let wrong = match value_formats::parse_url(*endpoint) {
-        ParsedUrl::Http => None,
-        ParsedUrl::Other => Some(ValueFormat::HttpUrl),
-        ParsedUrl::Broken => Some(ValueFormat::Url),
-    };
-    if let Some(what) = wrong {
-        faults.add(
-            &path.field("endpoint"),
-            endpoint.span,
-            WebhookErrorKind::Malformed {
-                what,
-                value: *endpoint,
-            },
-        );
+    let endpoint_path = path.field("endpoint");
+    match value_formats::parse_url(*endpoint) {
+        ParsedUrl::Http => {}
+        ParsedUrl::Other => errors.add_malformed(&endpoint_path, endpoint, ValueFormat::HttpUrl),
+        ParsedUrl::Broken => errors.add_malformed(&endpoint_path, endpoint, ValueFormat::Url),
     }
     if !value_formats::is_ip(*ip) {
-        faults.add(
-            &path.field("ip"),
-            ip.span,
-            WebhookErrorKind::Malformed {
-                what: ValueFormat::Ip,
-                value: *ip,
-            },
-        );
+        errors.add_malformed(&path.field("ip"), ip, ValueFormat::Ip);
     }
     let port = mirror.field("port").integer();
     if port.value.is_none_or(|port| port == 0) {
-        faults.add(
-            &path.field("port"),
-            port.span,
-            WebhookErrorKind::Empty("port"),
-        );
+        let kind = WebhookErrorKind::Empty("port");
+        errors.add(&path.field("port"), port.span, kind);
     }
-    let (replaced, path) = (
-        mirror.field("mirrorOf").list(Cursor::string),
-        path.field("mirrorOf"),
-    );
-    if replaced.is_empty() {
-        faults.add(&path, replaced.span, WebhookErrorKind::Empty("mirrorOf"));
-    }
-    for (index, host) in replaced.iter().enumerate() {
+    let hosts = read_required_list(mirror, "mirrorOf", path, errors);
+    let path = path.field("mirrorOf");
+    for (index, host) in hosts.into_iter().map(Cursor::string).enumerate() {
         let path = path.index(index);
         if host.is_empty() {
-            faults.add(&path, host.span, WebhookErrorKind::Empty("registry"));
-        } else if !value_formats::is_host(host) {
-            faults.add(
-                &path,
-                host.span,
-                WebhookErrorKind::Malformed {
-                    what: ValueFormat::RegistryHost,
-                    value: **host,
-                },
-            );
+            errors.add(&path, host.span, WebhookErrorKind::Empty("registry"));
+        } else if !value_formats::is_host(*host) {
+            errors.add_malformed(&path, host, ValueFormat::RegistryHost);
         }
     }
 }
 
 /// Checks that isolated partitions keep their isolation and DNS servers. Removed partitions are not
 /// checked.
-fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
+fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     control_planes(old, |plane, old, path| {
         let new = new.field("metalControlPlanes").field(plane);
         partitions(old, path, |partition, old, path| {
@@ -300,39 +223,29 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut WebhookErr
                 return;
             }
             if !isolation.is_set() {
-                return faults.add(
-                    path,
-                    isolation.at(),
-                    WebhookErrorKind::IsolationRemoved {
-                        partition: *partition,
-                    },
-                );
+                let partition = *partition;
+                let kind = WebhookErrorKind::IsolationRemoved { partition };
+                return errors.add(path, isolation.at(), kind);
             }
             let [old, new] = [old, isolation]
                 .map(|isolation| isolation.field("dnsServers").list(Cursor::string));
             let path = path.field("dnsServers");
             if old.len() != new.len() {
-                let what = WebhookErrorKind::CountChanged {
+                let kind = WebhookErrorKind::CountChanged {
                     list: "dnsServers",
                     old: old.len(),
                     new: new.len(),
                 };
-                return faults.add(&path, new.span, what);
+                return errors.add(&path, new.span, kind);
             }
-            for (index, (old, new)) in old
-                .iter()
-                .zip(new.iter())
-                .enumerate()
-                .filter(|(_, (old, new))| old.value != new.value)
-            {
-                faults.add(
-                    &path.index(index),
-                    new.span,
-                    WebhookErrorKind::Changed {
+            for (index, (old, new)) in old.iter().zip(new.iter()).enumerate() {
+                if old.value != new.value {
+                    let kind = WebhookErrorKind::Changed {
                         old: **old,
                         new: **new,
-                    },
-                );
+                    };
+                    errors.add(&path.index(index), new.span, kind);
+                }
             }
         });
     });

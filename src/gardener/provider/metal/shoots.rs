@@ -106,12 +106,8 @@ pub(crate) fn check_partition<'t>(
     let known: Vec<_> = partitions.iter().map(|partition| partition.name).collect();
     if is_unlisted(*name, &known) {
         let known = Spanned::new(known, profile_config.field("metalControlPlanes").at());
-        errors.reject_untyped(
-            None,
-            &INFRASTRUCTURE.field("partitionID"),
-            name,
-            not_allowed("partition", known),
-        );
+        let path = INFRASTRUCTURE.field("partitionID");
+        errors.add(None, None, &path, name, not_allowed("partition", known));
     }
 }
 
@@ -145,18 +141,14 @@ fn compare_firewall<'t>(
         return;
     };
     let firewall = infrastructure.field("firewall");
-    for (name, what, allowed) in [
+    for (name, noun, allowed) in [
         ("image", "firewall image", partition.firewall_images()),
         ("size", "firewall size", partition.firewall_types()),
     ] {
         let value = firewall.field(name).string();
         if !allowed.is_empty() && is_unlisted(*value, &allowed) {
-            errors.config_error(
-                ErrorType::Invalid,
-                &path.field(name),
-                value,
-                not_allowed(what, allowed),
-            );
+            let (path, kind) = (path.field(name), not_allowed(noun, allowed));
+            errors.add(Some(ErrorType::Invalid), None, &path, value, kind);
         }
     }
     let entries = partition.control_plane.field("firewallControllerVersions");
@@ -174,13 +166,9 @@ fn compare_firewall<'t>(
     };
     // A template in place of the whole section may still set a version.
     if is_missing && firewall.optional_string().is_none() {
-        let what = not_allowed("firewall controller version", versions);
-        errors.config_error(
-            ErrorType::Required,
-            &Path::new("controllerVersion"),
-            version,
-            what,
-        );
+        let kind = not_allowed("firewall controller version", versions);
+        let path = Path::new("controllerVersion");
+        errors.add(Some(ErrorType::Required), None, &path, version, kind);
     }
 }
 
@@ -190,7 +178,7 @@ pub(crate) fn check_pools<'t>(
     request: &ShootWebhookRequest<'_, 't>,
     errors: &mut ShootWebhookErrors<'t>,
 ) {
-    request.pools(|index, worker, path, _| {
+    request.pools(|index, worker, path| {
         if let Some(image) = worker
             .image
             .filter(|image| !image.name.is_empty() && !request.is_merged)
@@ -201,9 +189,9 @@ pub(crate) fn check_pools<'t>(
                 .filter(|known| *known.name == *image.name)
                 .flat_map(|known| known.versions.iter());
             if !versions.any(|known| *known.version() == version) {
-                errors.error(
-                    ErrorType::Required,
-                    index,
+                errors.add(
+                    Some(ErrorType::Required),
+                    Some(index),
                     &path.field("machine").field("image"),
                     Spanned::new(version, image.version.span),
                     ShootWebhookErrorKind::LostImage { image: *image.name },
@@ -214,9 +202,9 @@ pub(crate) fn check_pools<'t>(
         let zones = (!worker.zones.is_empty()).then_some(("zones", worker.zones.span));
         for (name, span) in volume.into_iter().chain(zones) {
             // The webhook omits `workers` from these paths.
-            errors.error(
-                ErrorType::Required,
-                index,
+            errors.add(
+                Some(ErrorType::Required),
+                Some(index),
                 &PROVIDER.index(index).field(name),
                 Spanned::new("", span),
                 ShootWebhookErrorKind::Unsupported(name),

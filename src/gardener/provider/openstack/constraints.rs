@@ -2,11 +2,9 @@
 //! (`docs/gardener/providers/openstack.md#cloudprofiles`).
 
 use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
-use crate::base::source::Span;
 use crate::gardener::provider::PROVIDER_CONFIG;
 use crate::gardener::provider::fault::{
     MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
@@ -23,151 +21,83 @@ const DEFAULTS: [&str; 2] = ["default", "private"];
 /// The maximum length of a string field in a load balancer class.
 const LIMIT: usize = 255;
 
-pub(crate) fn validate<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
-    let constraints = part.field("constraints");
-    let listed = constraints
-        .field("floatingPools")
-        .list(|pool| pool.field("loadBalancerClasses"));
-    if listed.is_empty() {
-        faults.add(
-            &POOLS,
-            listed.span,
-            WebhookErrorKind::Missing(MissingProviderField::Value("floatingPools")),
-        );
+pub(crate) fn validate<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+    let constraints = config.field("constraints");
+    let floating_pools = constraints.field("floatingPools").list(|pool| pool);
+    errors.require_list(&POOLS, &floating_pools, "floatingPools");
+    pools(config, errors);
+    for (index, pool) in floating_pools.iter().enumerate() {
+        let (path, field) = (POOLS.index(index), "loadBalancerClasses");
+        classes(pool.field(field), &path.field(field), errors);
     }
-    pools(part, faults);
-    for (index, list) in listed.iter().enumerate() {
-        classes(
-            *list,
-            &POOLS.index(index).field("loadBalancerClasses"),
-            faults,
-        );
-    }
-    providers(constraints, faults);
+    providers(constraints, errors);
 }
 
 /// Validates the floating pools, excluding their load balancer classes. The list may be empty.
-pub(crate) fn pools<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
+pub(crate) fn pools<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let mut seen = BTreeMap::new();
-    for (index, pool) in part
-        .field("constraints")
-        .field("floatingPools")
-        .list(|pool| pool)
-        .iter()
-        .enumerate()
-    {
+    let pools = config.field("constraints").field("floatingPools");
+    for (index, pool) in pools.list(|pool| pool).iter().enumerate() {
         let path = POOLS.index(index);
         let name = pool.field("name").string();
-        if name.is_empty() {
-            faults.add(
-                &path.field("name"),
-                name.span,
-                WebhookErrorKind::Missing(MissingProviderField::Name("floating pool")),
-            );
-        }
-        let (region, domain) = (
-            filled(*pool, "region", &path, faults),
-            filled(*pool, "domain", &path, faults),
-        );
-        let limited = region.is_some() || domain.is_some();
-        if limited {
-            require_unique(
-                &mut seen,
-                (*name, domain.unwrap_or("*"), region.unwrap_or("*")),
-                name,
-                &path.field("name"),
-                faults,
-            );
+        errors.require_name(&path, name, "floating pool");
+        let region = filled(*pool, "region", &path, errors);
+        let domain = filled(*pool, "domain", &path, errors);
+        if region.is_some() || domain.is_some() {
+            let key = (*name, domain.unwrap_or("*"), region.unwrap_or("*"));
+            errors.require_unique(&path.field("name"), name, key, &mut seen);
         }
     }
 }
 
-fn providers<'t>(constraints: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
+fn providers<'t>(constraints: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     let providers = constraints
         .field("loadBalancerProviders")
         .list(|provider| provider);
-    if providers.is_empty() {
-        faults.add(
-            &PROVIDERS,
-            providers.span,
-            WebhookErrorKind::Missing(MissingProviderField::Value("loadBalancerProviders")),
-        );
-    }
+    errors.require_list(&PROVIDERS, &providers, "loadBalancerProviders");
     let mut seen = BTreeMap::new();
     for (index, provider) in providers.iter().enumerate() {
         let path = PROVIDERS.index(index);
         let name = provider.field("name").string();
-        if name.is_empty() {
-            faults.add(
-                &path.field("name"),
-                name.span,
-                WebhookErrorKind::Missing(MissingProviderField::Name("load balancer provider")),
-            );
-        }
-        if let Some(region) = filled(*provider, "region", &path, faults) {
-            require_unique(&mut seen, (*name, region), name, &path, faults);
+        errors.require_name(&path, name, "load balancer provider");
+        if let Some(region) = filled(*provider, "region", &path, errors) {
+            errors.require_unique(&path, name, (*name, region), &mut seen);
         }
     }
 }
 
 /// Checks that an optional field is not empty if set.
-fn filled<'t>(
+pub(super) fn filled<'t>(
     parent: Cursor<'t>,
     field: &'static str,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) -> Option<&'t str> {
     let text = parent.field(field).optional_string();
     if text.value == Some("") {
-        faults.add(
-            &path.field(field),
-            text.span,
-            WebhookErrorKind::Missing(MissingProviderField::Filled(field)),
-        );
+        let missing = MissingProviderField::Filled(field);
+        errors.add_missing(&path.field(field), text.span, missing);
     }
     text.value
 }
 
-/// Reports a duplicate value.
-pub(super) fn require_unique<'t, K: Ord>(
-    seen: &mut BTreeMap<K, Span>,
-    key: K,
-    name: Spanned<&'t str>,
-    path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
-) {
-    match seen.entry(key) {
-        Entry::Vacant(new) => {
-            new.insert(name.span);
-        }
-        Entry::Occupied(known) => faults.add(
-            path,
-            name.span,
-            WebhookErrorKind::Repeated {
-                value: *name,
-                first: *known.get(),
-            },
-        ),
-    }
-}
-
-fn classes<'t>(list: Cursor<'t>, at: &Path<'_>, faults: &mut WebhookErrors<'t>) {
+fn classes<'t>(list: Cursor<'t>, list_path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     let mut names = BTreeMap::new();
     let mut defaults = [None; DEFAULTS.len()];
     for (index, entry) in list.list(|entry| entry).iter().enumerate() {
-        let path = at.index(index);
+        let path = list_path.index(index);
         let name = entry.field("name").string();
-        class(*entry, name, &path, faults);
-        require_unique(&mut names, *name, name, &path.field("name"), faults);
+        class(*entry, name, &path, errors);
+        errors.require_unique(&path.field("name"), name, *name, &mut names);
         let purpose = entry.field("purpose").string();
-        for (role, known) in DEFAULTS.into_iter().zip(&mut defaults) {
+        for (role, first_span) in DEFAULTS.into_iter().zip(&mut defaults) {
             let Some(text) = [purpose, name].into_iter().find(|text| text.value == role) else {
                 continue;
             };
-            match *known {
-                None => *known = Some(text.span),
-                Some(first) => faults.add(
-                    at,
+            match *first_span {
+                None => *first_span = Some(text.span),
+                Some(first) => errors.add(
+                    list_path,
                     text.span,
                     WebhookErrorKind::SeveralDefaults { of: role, first },
                 ),
@@ -180,7 +110,7 @@ fn class<'t>(
     class: Cursor<'t>,
     name: Spanned<&'t str>,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     let present = |field: &'static str| {
         let text = class.field(field).optional_string();
@@ -189,12 +119,12 @@ fn class<'t>(
     if let Some((_, purpose)) =
         present("purpose").filter(|(_, purpose)| !PURPOSES.contains(&purpose.value))
     {
-        let what = WebhookErrorKind::NotAllowed {
+        let kind = WebhookErrorKind::NotAllowed {
             what: "purpose",
             value: *purpose,
             allowed: PURPOSES,
         };
-        faults.add(path, purpose.span, what);
+        errors.add(path, purpose.span, kind);
     }
     let (by_id, by_name, by_tags) = (
         present("floatingSubnetID"),
@@ -203,18 +133,11 @@ fn class<'t>(
     );
     for (field, id) in present("floatingNetworkID").into_iter().chain(by_id) {
         if !is_uuid(*id) {
-            faults.add(
-                &path.field(field),
-                id.span,
-                WebhookErrorKind::Malformed {
-                    what: ValueFormat::Uuid,
-                    value: *id,
-                },
-            );
+            errors.add_malformed(&path.field(field), id, ValueFormat::Uuid);
         }
     }
     for (field, text) in [("name", name)].into_iter().chain(by_name).chain(by_tags) {
-        class_text(field, text, &path.field(field), faults);
+        class_text(field, text, &path.field(field), errors);
     }
     let fields: &[&str] = match (by_id.is_some(), by_name.is_some(), by_tags.is_some()) {
         (true, true, true) => &[
@@ -228,7 +151,7 @@ fn class<'t>(
         _ => return,
     };
     if let Some((_, last)) = by_tags.or(by_name) {
-        faults.add(path, last.span, WebhookErrorKind::Exclusive { fields });
+        errors.add(path, last.span, WebhookErrorKind::Exclusive { fields });
     }
 }
 
@@ -236,7 +159,7 @@ fn class_text<'t>(
     field: &'static str,
     text: Spanned<&'t str>,
     path: &Path<'_>,
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
     if text.is_empty() {
         let missing = if field == "name" {
@@ -244,20 +167,13 @@ fn class_text<'t>(
         } else {
             MissingProviderField::Filled(field)
         };
-        return faults.add(path, text.span, WebhookErrorKind::Missing(missing));
+        return errors.add_missing(path, text.span, missing);
     }
     if text.contains(['{', '}', '[', ']', '\n']) {
-        faults.add(
-            path,
-            text.span,
-            WebhookErrorKind::Malformed {
-                what: ValueFormat::ClassText,
-                value: *text,
-            },
-        );
+        errors.add_malformed(path, text, ValueFormat::ClassText);
     }
     if text.chars().count() > LIMIT {
-        faults.add(path, text.span, WebhookErrorKind::TooLong { limit: LIMIT });
+        errors.add(path, text.span, WebhookErrorKind::TooLong { limit: LIMIT });
     }
 }
 
@@ -266,7 +182,7 @@ fn class_text<'t>(
 pub(crate) fn is_uuid(text: &str) -> bool {
     let text = text.as_bytes();
     let dashed = |text: &[u8]| {
-        text.iter().enumerate().all(|(at, byte)| match at {
+        text.iter().enumerate().all(|(index, byte)| match index {
             8 | 13 | 18 | 23 => *byte == b'-',
             _ => byte.is_ascii_hexdigit(),
         })

@@ -18,24 +18,19 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::schema::Type;
 use crate::gardener::merge::{DEFAULT_ARCHITECTURE, architecture_only};
-use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::{
-    self, ArtifactLookup, EntrySelection, FlavorCandidate, LookupStrategy,
-};
-use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, ImageMapping};
+use crate::gardener::provider::lookup::{self, ArtifactLookup, FlavorCandidate};
+use crate::gardener::provider::mapping::{self, CoreVersion, ImageMapping};
 use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
 use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
-use crate::gardener::provider::{
-    CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema, worker_status,
-};
+use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema, worker_status};
+use settings::keystone_in_text;
 
 pub(crate) use constraints::pools;
-use settings::keystone_in_text;
 pub(crate) use settings::settings;
 
 /// The settings shared with stackit.
@@ -57,22 +52,15 @@ pub(crate) static PROVIDER: Provider = Provider {
         ("InfrastructureStatus", &OTHER_KIND),
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
-    tolerates_missing_header: false,
     fields: FIELDS,
-    adjust: None,
-    checks: ProviderChecks::WEBHOOK,
     validate,
-    validate_child: Some(|child, faults| {
-        only_images(child, &schema::OPENSTACK_CLOUDPROFILECONFIG, &[], faults);
-        REGIONAL.validate_child(child, faults);
+    validate_child: Some(|child, errors| {
+        only_images(child, &schema::OPENSTACK_CLOUDPROFILECONFIG, &[], errors);
+        REGIONAL.validate_child(child, errors);
     }),
-    convert: None,
     merge: VersionMergeStrategy::ByVersion,
-    finish_version: None,
-    finish: None,
     derive: Some(derived),
     shoots: Some(shoots::validate_shoot),
-    accelerates: None,
     settings: ProviderSettings {
         of_regions: &[OfRegions {
             name: "keystoneURLs",
@@ -82,10 +70,8 @@ pub(crate) static PROVIDER: Provider = Provider {
         }],
         ..SETTINGS
     },
-    lookup: ArtifactLookup {
-        candidates,
-        ..LOOKUP
-    },
+    lookup: ArtifactLookup::by_flavor(candidates),
+    ..Provider::BASE
 };
 
 pub(crate) const FIELDS: ProviderFieldNames = ProviderFieldNames {
@@ -93,19 +79,6 @@ pub(crate) const FIELDS: ProviderFieldNames = ProviderFieldNames {
     in_region: Some("id"),
     of_one_architecture: &["id"],
     architecture: ArchitectureAt::Region,
-};
-
-/// How images are looked up.
-pub(crate) const LOOKUP: ArtifactLookup = ArtifactLookup {
-    way: LookupStrategy::Flavors,
-    vocabulary: lookup::ARCHITECTURE_ONLY,
-    completes_machine_types: true,
-    entries: EntrySelection::Merged,
-    candidates,
-    direct: None,
-    needs_architecture: false,
-    needs_name: false,
-    judges_shoots: false,
 };
 
 /// Both region mappings and the global image name are optional.
@@ -117,53 +90,30 @@ pub(crate) static REGIONAL: RegionalProvider = RegionalProvider {
     compares_legacy_children: true,
 };
 
-fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    if let Some(part) = mapping.part {
-        constraints::validate(part, faults);
-        settings::some_keystone(part, faults);
-        settings(part, faults);
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    if let Some(config) = mapping.part {
+        constraints::validate(config, errors);
+        settings::some_keystone(config, errors);
+        settings(config, errors);
     }
-    validate_images(mapping, faults);
+    validate_images(mapping, errors);
 }
 
 /// Validates the provider images and checks that the profile's images are mapped.
-pub(crate) fn validate_images<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
-    mapping::some_images(mapping.config, &IMAGES, faults);
-    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
-        REGIONAL.structure(mapping, entry, path, faults);
-    });
-    mapping::compare_images(
-        mapping,
-        &CORE_IMAGES,
-        EmptyImages::Skipped,
-        faults,
-        |version, path, faults| {
-            if mapping.has_vocabulary() {
-                REGIONAL.compare(mapping, version, path, faults);
-            } else {
-                compare_legacy(version, path, faults);
-            }
-        },
-    );
+pub(crate) fn validate_images<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
+    REGIONAL.validate(mapping, errors, compare_legacy);
 }
 
-fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
+fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     for architecture in core.version.architectures.iter() {
-        mapping::known_architecture(*architecture, &path.field("architectures"), faults);
-        let Some(entry) = core.mapped.last(*core.version.version()) else {
-            core.unmapped(path, faults);
+        mapping::known_architecture(*architecture, &path.field("architectures"), errors);
+        let Some(entry) = core.last_entry() else {
+            core.unmapped(path, errors);
             continue;
         };
         // A global image name covers every architecture.
         if !entry.regions.is_empty() && !regional::has_legacy_artifact(entry, architecture.value) {
-            faults.add(
-                path,
-                architecture.span,
-                WebhookErrorKind::UnmappedArchitecture {
-                    of: core.of(),
-                    architecture: architecture.value,
-                },
-            );
+            core.report_unmapped_architecture(*architecture, path, errors);
         }
     }
 }
@@ -173,22 +123,22 @@ pub(crate) fn only_images<'t>(
     child: &NamespacedProfileConfig<'_, 't>,
     schema_type: &'static Type,
     allowed: &'static [&'static str],
-    faults: &mut WebhookErrors<'t>,
+    errors: &mut WebhookErrors<'t>,
 ) {
-    let Some(part) = child.mapping.part else {
+    let Some(config) = child.mapping.part else {
         return;
     };
-    let Some(node) = part.node() else { return };
-    let belongs = |field: &str| {
+    let Some(node) = config.node() else { return };
+    let is_allowed = |field: &str| {
         ["apiVersion", "kind", "machineImages"].contains(&field) || allowed.contains(&field)
     };
-    let fields: Vec<&'static str> = canonical::set_fields(part.tree(), node, schema_type)
-        .filter(|field| !belongs(field))
+    let fields: Vec<&'static str> = canonical::set_fields(config.tree(), node, schema_type)
+        .filter(|field| !is_allowed(field))
         .collect();
     if let Some(first) = fields.first() {
-        faults.add(
+        errors.add(
             &PROVIDER_CONFIG,
-            part.field(first).at(),
+            config.field(first).at(),
             WebhookErrorKind::OnlyImages { fields, allowed },
         );
     }
@@ -204,27 +154,26 @@ pub(crate) fn derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFl
 pub(crate) fn candidates<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,
-    out: &mut Vec<FlavorCandidate<'a, 't>>,
+    candidates: &mut Vec<FlavorCandidate<'a, 't>>,
 ) {
     if !entry.flavors.is_empty() {
-        return lookup::flavors(entry, Some(region), true, out);
+        return lookup::flavors(entry, Some(region), true, candidates);
     }
-    let mut first = BTreeMap::new();
+    let mut architectures = BTreeMap::new();
     for mapping in entry.regions.iter() {
-        first.entry(mapping.architecture()).or_insert(mapping.at);
+        architectures
+            .entry(mapping.architecture())
+            .or_insert(mapping.at);
     }
     if entry.regions.is_empty() {
-        first.insert(DEFAULT_ARCHITECTURE, entry.at);
+        architectures.insert(DEFAULT_ARCHITECTURE, entry.at);
     }
-    let here = lookup::by_architecture(entry, region);
-    for (architecture, at) in first {
-        let mapping = here.get(architecture).copied();
+    let in_region = lookup::by_architecture(entry, region);
+    for (architecture, span) in architectures {
+        let mapping = in_region.get(architecture).copied();
         if mapping.is_some() || entry.has_reference() {
-            out.push(lookup::legacy_format(
-                entry,
-                vec![architecture_only(Spanned::new(architecture, at))],
-                mapping,
-            ));
+            let capabilities = vec![architecture_only(Spanned::new(architecture, span))];
+            candidates.push(lookup::legacy_format(entry, capabilities, mapping));
         }
     }
 }

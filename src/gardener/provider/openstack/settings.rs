@@ -5,139 +5,81 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use crate::base::model::cursor::{Cursor, Spanned};
+use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::pem;
 use crate::gardener::provider::PROVIDER_CONFIG;
-use crate::gardener::provider::fault::{
-    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
-};
-use crate::gardener::provider::openstack::constraints::require_unique;
+use crate::gardener::provider::fault::{MissingProviderField, ValueFormat, WebhookErrors};
+use crate::gardener::provider::openstack::constraints::filled;
 
 static KEYSTONES: Path<'static> = PROVIDER_CONFIG.field("keyStoneURLs");
 
 /// Maps a misspelled error path to the actual fields. Returns an empty list for other paths.
 pub(super) fn keystone_in_text(path: &FieldPath) -> Vec<FieldPath> {
     let steps = path.steps();
-    let misspelt = steps.iter().enumerate().find_map(|(at, step)| {
-        let rest = step.name()?.strip_prefix("keyStoneURL")?;
+    let misspelled = steps.iter().enumerate().find_map(|(index, step)| {
+        let suffix = step.name()?.strip_prefix("keyStoneURL")?;
         Some((
-            FieldPath::of(&steps[..at]),
-            rest,
-            FieldPath::of(&steps[at + 1..]),
+            FieldPath::of(&steps[..index]),
+            suffix,
+            FieldPath::of(&steps[index + 1..]),
         ))
     });
-    match misspelt {
+    match misspelled {
         // Either field satisfies the requirement.
         Some((before, "", _)) => ["keystoneURL", "keystoneURLs"]
             .map(|name| before.clone().field(name))
             .to_vec(),
-        Some((before, rest, below)) => {
-            vec![before.field(&format!("keystoneURL{rest}")).join(&below)]
+        Some((before, suffix, below)) => {
+            vec![before.field(&format!("keystoneURL{suffix}")).join(&below)]
         }
         None => Vec::new(),
     }
 }
 
 /// Checks that at least one Keystone URL is set.
-pub(crate) fn some_keystone<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
-    let url = part.field("keystoneURL").string();
-    if url.is_empty() && part.field("keystoneURLs").list(|_| ()).is_empty() {
-        faults.add(
-            &PROVIDER_CONFIG.field("keyStoneURL"),
-            url.span,
-            WebhookErrorKind::Missing(MissingProviderField::Value("keystoneURL")),
-        );
+pub(crate) fn some_keystone<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+    let url = config.field("keystoneURL").string();
+    if url.is_empty() && config.field("keystoneURLs").list(|_| ()).is_empty() {
+        let missing = MissingProviderField::Value("keystoneURL");
+        errors.add_missing(&PROVIDER_CONFIG.field("keyStoneURL"), url.span, missing);
     }
 }
 
-pub(crate) fn settings<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
-    certificate(
-        part.field("keystoneCACert").string(),
-        &PROVIDER_CONFIG.field("caCert"),
-        faults,
-    );
+pub(crate) fn settings<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+    certificate(config.field("keystoneCACert"), &PROVIDER_CONFIG, errors);
     let mut regions = BTreeMap::new();
-    for (index, keystone) in part
-        .field("keystoneURLs")
-        .list(|keystone| keystone)
-        .iter()
-        .enumerate()
-    {
+    let keystones = config.field("keystoneURLs").list(|keystone| keystone);
+    for (index, keystone) in keystones.iter().enumerate() {
         let path = KEYSTONES.index(index);
-        let (region, url) = (
-            keystone.field("region").string(),
-            keystone.field("url").string(),
-        );
-        for (field, text) in [("region", region), ("url", url)] {
-            if text.is_empty() {
-                faults.add(
-                    &path.field(field),
-                    text.span,
-                    WebhookErrorKind::Missing(MissingProviderField::Value(field)),
-                );
-            }
-        }
-        certificate(
-            keystone.field("caCert").string(),
-            &path.field("caCert"),
-            faults,
-        );
-        require_unique(&mut regions, *region, region, &path.field("region"), faults);
+        errors.require_string(&path, *keystone, "region");
+        errors.require_string(&path, *keystone, "url");
+        certificate(keystone.field("caCert"), &path, errors);
+        let region = keystone.field("region").string();
+        errors.require_unique(&path.field("region"), region, *region, &mut regions);
     }
-    for (index, address) in part
-        .field("dnsServers")
-        .list(Cursor::string)
-        .iter()
-        .enumerate()
-    {
+    let path = PROVIDER_CONFIG.field("dnsServers");
+    let servers = config.field("dnsServers").list(Cursor::string);
+    for (index, address) in servers.iter().enumerate() {
         if address.parse::<IpAddr>().is_err() {
-            let what = WebhookErrorKind::Malformed {
-                what: ValueFormat::Ip,
-                value: address.value,
-            };
-            faults.add(
-                &PROVIDER_CONFIG.field("dnsServers").index(index),
-                address.span,
-                what,
-            );
+            errors.add_malformed(&path.index(index), *address, ValueFormat::Ip);
         }
     }
-    let domain = part.field("dhcpDomain").optional_string();
-    if domain.value == Some("") {
-        faults.add(
-            &PROVIDER_CONFIG.field("dhcpDomain"),
-            domain.span,
-            WebhookErrorKind::Missing(MissingProviderField::Filled("dhcpDomain")),
-        );
-    }
-    let policies = PROVIDER_CONFIG.field("serverGroupPolicies");
-    for (index, policy) in part
-        .field("serverGroupPolicies")
-        .list(Cursor::string)
-        .iter()
-        .enumerate()
-    {
+    filled(config, "dhcpDomain", &PROVIDER_CONFIG, errors);
+    let path = PROVIDER_CONFIG.field("serverGroupPolicies");
+    let policies = config.field("serverGroupPolicies").list(Cursor::string);
+    for (index, policy) in policies.iter().enumerate() {
         if policy.is_empty() {
-            faults.add(
-                &policies.index(index),
-                policy.span,
-                WebhookErrorKind::Missing(MissingProviderField::Name("server group policy")),
-            );
+            let missing = MissingProviderField::Name("server group policy");
+            errors.add_missing(&path.index(index), policy.span, missing);
         }
     }
 }
 
-/// Validates a certificate unless it is unset or empty.
-fn certificate<'t>(text: Spanned<&'t str>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
+/// Validates a certificate of the object at `path`, unless it is unset or empty.
+fn certificate<'t>(field: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+    let text = field.string();
     if !text.is_empty() && pem::first_certificate(*text).is_err() {
-        faults.add(
-            path,
-            text.span,
-            WebhookErrorKind::Malformed {
-                what: ValueFormat::Certificate,
-                value: *text,
-            },
-        );
+        errors.add_malformed(&path.field("caCert"), text, ValueFormat::Certificate);
     }
 }

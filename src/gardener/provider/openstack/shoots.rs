@@ -30,30 +30,25 @@ pub(crate) fn validate_shoot<'t>(
     request: &ShootWebhookRequest<'_, 't>,
     errors: &mut ShootWebhookErrors<'t>,
 ) {
-    let Some(part) = request.part else { return };
-    let constraints = part.field("constraints");
+    let Some(profile_config) = request.part else {
+        return;
+    };
+    let constraints = profile_config.field("constraints");
+    let new = &request.shoot.provider;
     let old = request.old.map(|old| &old.provider);
-    if let Some(config) = decoded(
-        request.shoot.provider.infrastructure_config.as_deref(),
-        "InfrastructureConfig",
-    ) {
-        let old = old
-            .and_then(|old| old.infrastructure_config.as_deref())
-            .map(|old| old.whole);
+    if let Some(config) = decoded(new.infrastructure_config.as_deref(), "InfrastructureConfig") {
+        let old = old.and_then(|old| Some(old.infrastructure_config.as_ref()?.whole));
         check_floating_pool(request, (config, old), constraints, errors);
     }
-    if let Some(config) = decoded(
-        request.shoot.provider.control_plane_config.as_deref(),
-        "ControlPlaneConfig",
-    ) {
-        let old = old
-            .and_then(|old| old.control_plane_config.as_deref())
-            .map(|old| old.whole);
+    if let Some(config) = decoded(new.control_plane_config.as_deref(), "ControlPlaneConfig") {
+        let old = old.and_then(|old| Some(old.control_plane_config.as_ref()?.whole));
         check_load_balancer_provider(request, (config, old), constraints, errors);
         check_load_balancer_classes(request, (config, old), constraints, errors);
     }
-    let policies = part.field("serverGroupPolicies").list(Cursor::string);
-    request.pools(|at, worker, path, _| check_server_group((at, worker, path), &policies, errors));
+    let policies = profile_config
+        .field("serverGroupPolicies")
+        .list(|policy| *policy.string());
+    request.pools(|index, worker, path| check_server_group(index, worker, path, &policies, errors));
 }
 
 /// Returns a Shoot's provider config if the webhook decodes it as `kind`.
@@ -69,6 +64,7 @@ fn changed<'t>(parent: Cursor<'t>, old: Option<Cursor<'t>>, field: &str) -> Opti
     (!old.is_some_and(|old| old.field(field).same_as(value))).then_some(value)
 }
 
+/// A provider config of the Shoot, and the stored one if this is an update.
 type ShootConfigChange<'t> = (Cursor<'t>, Option<Cursor<'t>>);
 
 /// Returns the error for a floating pool that the profile offers to no domain in the region.
@@ -78,21 +74,19 @@ fn find_pool_error<'t>(
     constraints: Cursor<'t>,
 ) -> Option<ShootWebhookErrorKind<'t>> {
     let pools = FloatingPool::list(constraints, *request.shoot.region);
-    let none_at_all = constraints.field("floatingPools").list(|_| ()).is_empty();
-    if none_at_all
+    let has_no_pools = constraints.field("floatingPools").list(|_| ()).is_empty();
+    if has_no_pools
         || template(*name).is_some()
         || !floating_pools::select_pools(&pools, *name).is_empty()
     {
         return None;
     }
-    let allowed = floating_pools::list_usable_patterns(&pools);
-    let what = ShootWebhookErrorKind::NotAllowed {
+    Some(ShootWebhookErrorKind::NotAllowed {
         what: "floating pool",
-        allowed,
+        allowed: floating_pools::list_usable_patterns(&pools),
         in_region: true,
         at: pools.span,
-    };
-    Some(what)
+    })
 }
 
 fn check_floating_pool<'t>(
@@ -104,17 +98,11 @@ fn check_floating_pool<'t>(
     let Some(name) = changed(config, old, "floatingPoolName").and_then(decoded_string) else {
         return;
     };
-    let Some(what) = find_pool_error(request, name, constraints) else {
-        return;
-    };
-    errors.config_error(
-        ErrorType::NotSupported,
-        &shoots::PROVIDER
-            .field("infrastructureConfig")
-            .field("floatingPoolName"),
-        name,
-        what,
-    );
+    if let Some(kind) = find_pool_error(request, name, constraints) {
+        let path = shoots::PROVIDER.field("infrastructureConfig");
+        let path = path.field("floatingPoolName");
+        errors.add(Some(ErrorType::NotSupported), None, &path, name, kind);
+    }
 }
 
 fn check_load_balancer_provider<'t>(
@@ -129,38 +117,30 @@ fn check_load_balancer_provider<'t>(
     let providers = constraints
         .field("loadBalancerProviders")
         .list(|provider| provider);
-    // Providers for the Shoot's region replace those without a region.
-    let in_region =
-        |provider: &Cursor<'_>, region: &str| *provider.field("region").string() == region;
-    let region = *request.shoot.region;
-    let region = if providers.iter().any(|provider| in_region(provider, region)) {
-        region
-    } else {
-        ""
+    let names_in = |region: &str| -> Vec<&'t str> {
+        let providers = providers.iter();
+        providers
+            .filter(|provider| *provider.field("region").string() == region)
+            .map(|provider| *provider.field("name").string())
+            .collect()
     };
-    let here = providers
-        .iter()
-        .filter(|provider| in_region(provider, region));
-    let allowed: Vec<&str> = here
-        .map(|provider| *provider.field("name").string())
-        .collect();
+    // Providers for the Shoot's region replace those without a region.
+    let mut allowed = names_in(*request.shoot.region);
+    if allowed.is_empty() {
+        allowed = names_in("");
+    }
     if providers.is_empty() || allowed.contains(&*name) {
         return;
     }
-    let what = ShootWebhookErrorKind::NotAllowed {
+    let kind = ShootWebhookErrorKind::NotAllowed {
         what: "load balancer provider",
         allowed,
         in_region: true,
         at: providers.span,
     };
-    errors.config_error(
-        ErrorType::NotSupported,
-        &shoots::PROVIDER
-            .field("controlPlaneConfig")
-            .field("loadBalancerProvider"),
-        name,
-        what,
-    );
+    let path = shoots::PROVIDER.field("controlPlaneConfig");
+    let path = path.field("loadBalancerProvider");
+    errors.add(Some(ErrorType::NotSupported), None, &path, name, kind);
 }
 
 fn check_load_balancer_classes<'t>(
@@ -178,9 +158,9 @@ fn check_load_balancer_classes<'t>(
         return;
     };
     let name = infrastructure.whole.field("floatingPoolName").string();
-    if let Some(what) = find_pool_error(request, name, constraints) {
+    if let Some(kind) = find_pool_error(request, name, constraints) {
         let path = Path::new("floatingPoolName");
-        return errors.config_error(ErrorType::Invalid, &path, name, what);
+        return errors.add(Some(ErrorType::Invalid), None, &path, name, kind);
     }
     let pools = FloatingPool::list(constraints, *request.shoot.region);
     // The domain is unknown, so assume the one in which the fewest classes are rejected.
@@ -195,14 +175,15 @@ fn check_load_balancer_classes<'t>(
     let path = path.field("loadBalancerClasses");
     for index in unlisted {
         let allowed = pool.classes.list(|class| *class.field("name").string());
-        let what = ShootWebhookErrorKind::NotAllowed {
+        let kind = ShootWebhookErrorKind::NotAllowed {
             what: "settings of load balancer class",
             allowed: allowed.value,
             in_region: true,
             at: allowed.span,
         };
         let name = classes[index].field("name").string();
-        errors.config_error(ErrorType::NotSupported, &path.index(index), name, what);
+        let path = path.index(index);
+        errors.add(Some(ErrorType::NotSupported), None, &path, name, kind);
     }
 }
 
@@ -225,8 +206,10 @@ fn find_unlisted_classes(classes: &[Cursor<'_>], pool: FloatingPool<'_>) -> Vec<
 }
 
 fn check_server_group<'t>(
-    (at, worker, path): (usize, &Worker<'t>, &Path<'_>),
-    policies: &Spanned<Vec<Spanned<&'t str>>>,
+    index: usize,
+    worker: &Worker<'t>,
+    path: &Path<'_>,
+    policies: &Spanned<Vec<&'t str>>,
     errors: &mut ShootWebhookErrors<'t>,
 ) {
     // The webhook skips a pool without zones, and infers an omitted `kind`.
@@ -249,38 +232,30 @@ fn check_server_group<'t>(
         return;
     }
     let policy = config.field("serverGroup").field("policy").string();
-    let allowed = || policies.iter().map(|policy| policy.value).collect();
-    let path = path.field("providerConfig");
-    let path = path.field("serverGroup");
-    let path = path.field("policy");
-    if policy.is_empty() {
-        errors.error(
-            ErrorType::Invalid,
-            at,
-            &path,
-            policy,
-            ShootWebhookErrorKind::NoPolicy {
-                allowed: allowed(),
-                at: policies.span,
-            },
-        );
-    } else if !policies.iter().any(|allowed| allowed.value == *policy) {
-        let what = ShootWebhookErrorKind::NotAllowed {
+    let (error_type, kind) = if policy.is_empty() {
+        let kind = ShootWebhookErrorKind::NoPolicy {
+            allowed: policies.value.clone(),
+            at: policies.span,
+        };
+        (ErrorType::Invalid, kind)
+    } else if !policies.contains(&*policy) {
+        let kind = ShootWebhookErrorKind::NotAllowed {
             what: "server group policy",
-            allowed: allowed(),
+            allowed: policies.value.clone(),
             in_region: false,
             at: policies.span,
         };
-        errors.error(ErrorType::Invalid, at, &path, policy, what);
+        (ErrorType::Invalid, kind)
     } else if *policy == AFFINITY && worker.zones.len() > 1 {
-        errors.error(
-            ErrorType::Forbidden,
-            at,
-            &path,
-            policy,
-            ShootWebhookErrorKind::SeveralZones(worker.zones.len()),
-        );
-    }
+        let kind = ShootWebhookErrorKind::SeveralZones(worker.zones.len());
+        (ErrorType::Forbidden, kind)
+    } else {
+        return;
+    };
+    let path = path.field("providerConfig");
+    let path = path.field("serverGroup");
+    let path = path.field("policy");
+    errors.add(Some(error_type), Some(index), &path, policy, kind);
 }
 
 /// The value of a string field, or `None` if it is a list or map and fails decoding.
