@@ -73,8 +73,8 @@ impl FixResult {
         self.fixed.retain(|file, _| !files.contains(file));
     }
 
-    /// Lints all files together and reverts those that cause errors elsewhere. `cached_outcome` is the
-    /// current lint result, if available.
+    /// Lints all files together and reverts those that cause errors elsewhere. `cached_outcome` is
+    /// the current lint result, if available.
     fn revert_regressions(
         &mut self,
         dependencies: &FileDependencies,
@@ -161,10 +161,7 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
         // Without fixes, the previous result still applies.
         let after = if fixed_files.is_empty() { later } else { after };
         cached_outcome = after.map(|outcome| (scope, outcome));
-        let changed: BTreeSet<FileId> = fixed_files
-            .iter()
-            .map(|fixed_files| fixed_files.file)
-            .collect();
+        let changed: BTreeSet<FileId> = fixed_files.iter().map(|result| result.file).collect();
         for result in fixed_files {
             fixed.sources.replace(result.file, result.text);
             fixed
@@ -312,9 +309,7 @@ impl<'a> FixRound<'a> {
                 ..self
             }
             .search(*only_file)
-            .map_or_else(Default::default, |(fixed_files, after)| {
-                (vec![fixed_files], Some(after))
-            });
+            .map_or_else(Default::default, |(file, after)| (vec![file], Some(after)));
         }
         let mut together = self.without_side_effects(selected, &mut rejected);
         let mut alone: BTreeSet<FileId> = rejected.iter().map(|(file, ..)| *file).collect();
@@ -356,7 +351,7 @@ impl<'a> FixRound<'a> {
                 sources: self.sources,
             }
             .search(file);
-            fixed_files.extend(result.map(|(fixed_files, _)| fixed_files));
+            fixed_files.extend(result.map(|(fixed_file, _)| fixed_file));
         }
         (fixed_files, after)
     }

@@ -211,11 +211,9 @@ fn lines_below(source: &Source) -> Vec<usize> {
 
 fn annotation(item: &DecodedObject<'_>) -> Option<Suppression> {
     let tree = &item.document.tree;
-    let get_value = |node, key| tree.get(node, key).map(|entry| entry.value);
-    let value = get_value(
-        get_value(get_value(item.object.node, "metadata")?, "annotations")?,
-        ANNOTATION,
-    )?;
+    let value = ["metadata", "annotations", ANNOTATION]
+        .into_iter()
+        .try_fold(item.object.node, |map, key| Some(tree.get(map, key)?.value))?;
     let NodeValue::String(text) = tree.value(value) else {
         return None;
     };

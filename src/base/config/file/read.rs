@@ -204,12 +204,7 @@ impl<'t> ConfigParser<'t, '_> {
             let list = || format!("valid keys are {}", valid_keys.join(", "));
             let hyphenated = key.replace('_', "-");
             let help = near(&hyphenated, valid_keys.iter().copied())
-                .or_else(|| {
-                    valid_keys
-                        .iter()
-                        .copied()
-                        .find(|valid_keys| *valid_keys == hyphenated)
-                })
+                .or_else(|| valid_keys.iter().copied().find(|name| *name == hyphenated))
                 .map_or_else(list, |name| format!("did you mean `{name}`?"));
             let path = match field {
                 "" => key.to_owned(),
