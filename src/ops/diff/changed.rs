@@ -70,21 +70,24 @@ impl ChangedObject<'_> {
     /// The worker pools and Shoots for which every later update is rejected. The flag is set if
     /// updates end in an internal error instead, because the machine type is missing.
     pub fn broken(&self) -> impl Iterator<Item = (&AffectedPool<'_>, bool)> {
-        let breaks = |impact: &&Impact<'_>| match impact.rejection_scope() {
+        let blocks_updates = |impact: &&Impact<'_>| match impact.rejection_scope() {
             Some(RejectionScope::EveryUpdate) => true,
             // If only the maintenance target lacks a provider image, updates still work today.
             Some(RejectionScope::Webhook) => impact.kind() != ImpactKind::Maintenance,
             Some(RejectionScope::NewPools | RejectionScope::Change) | None => false,
         };
-        self.impacts.iter().filter(breaks).flat_map(|impact| {
-            let fails = impact.fails_updates();
-            impact.pools.iter().map(move |pool| (pool, fails))
-        })
+        self.impacts
+            .iter()
+            .filter(blocks_updates)
+            .flat_map(|impact| {
+                let fails = impact.fails_updates();
+                impact.pools.iter().map(move |pool| (pool, fails))
+            })
     }
 
     /// Whether the verdict or the impacts may depend on the objects that use this profile.
     pub(super) fn may_concern_users(&self) -> bool {
-        let concerns = |impact: &Impact<'_>| match impact.kind() {
+        let may_affect = |impact: &Impact<'_>| match impact.kind() {
             ImpactKind::Impossible
             | ImpactKind::NoArtifact
             | ImpactKind::Incompatible
@@ -97,7 +100,7 @@ impl ChangedObject<'_> {
             _ => false,
         };
         self.item.object.kind != ObjectKind::Shoot
-            && (self.state == ChangeState::Removed || self.impacts.iter().any(concerns))
+            && (self.state == ChangeState::Removed || self.impacts.iter().any(may_affect))
     }
 
     /// Whether the profile is removed while it is still referenced.

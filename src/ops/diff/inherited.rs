@@ -1,5 +1,6 @@
 //! Reports the impacts on unchanged NamespacedCloudProfiles together with their changed parent.
 
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::{ChangeMerger, Impact, ImpactKind};
@@ -11,52 +12,53 @@ use crate::ops::diff::{ChangeState, ChangedObject, ObjectDetails};
 /// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
 /// on its own entries.
 pub(super) fn merge_into_parents<'m, 'p>(
-    mut views: Vec<(ChangedObject<'m>, ObjectDetails<'m>)>,
+    mut objects: Vec<(ChangedObject<'m>, ObjectDetails<'m>)>,
     parent_of: impl Fn(&'m DecodedObject<'m>) -> Option<ObjectId<'p>>,
 ) -> Vec<(ChangedObject<'m>, ObjectDetails<'m>)> {
     let mut families: BTreeMap<ObjectId<'p>, Vec<usize>> = BTreeMap::new();
-    for (at, (view, _)) in views.iter().enumerate() {
-        if view.state == ChangeState::Same
-            && let Some(parent) = parent_of(view.item)
+    for (index, (object, _)) in objects.iter().enumerate() {
+        if object.state == ChangeState::Same
+            && let Some(parent) = parent_of(object.item)
         {
-            families.entry(parent).or_default().push(at);
+            families.entry(parent).or_default().push(index);
         }
     }
     for (id, children) in families {
-        let is_parent = |(view, _): &(ChangedObject<'_>, _)| {
-            view.state == ChangeState::Changed && view.item.object_id() == id
+        let is_parent = |(object, _): &(ChangedObject<'_>, _)| {
+            object.state == ChangeState::Changed && object.item.object_id() == id
         };
-        let Some(parent) = views.iter().position(is_parent) else {
+        let Some(parent) = objects.iter().position(is_parent) else {
             continue;
         };
-        let mut all = ChangeMerger::from_parent(std::mem::take(&mut views[parent].1.changes));
+        let mut merger = ChangeMerger::from_parent(std::mem::take(&mut objects[parent].1.changes));
         for child in children {
-            let (view, details) = &mut views[child];
-            let own = child_entries(view.item);
-            all.take(&mut details.changes, |change| own.concerns(change));
+            let (object, details) = &mut objects[child];
+            let entries = child_entries(object.item);
+            merger.take(&mut details.changes, |change| entries.concerns(change));
             let risks = std::mem::take(&mut details.risks);
-            views[parent].1.risks.extend(risks);
+            objects[parent].1.risks.extend(risks);
         }
-        views[parent].1.changes = all.done();
+        objects[parent].1.changes = merger.done();
     }
-    views.retain(|(view, details)| {
-        view.state != ChangeState::Same || !details.changes.is_empty() || !details.risks.is_empty()
+    objects.retain(|(object, details)| {
+        object.state != ChangeState::Same
+            || !details.changes.is_empty()
+            || !details.risks.is_empty()
     });
-    views.sort_by(|(a, _), (b, _)| {
-        let key =
-            |view: &ChangedObject<'_>| (view.state == ChangeState::Same, view.item.object.kind);
-        let (left, right) = (&a.item.object.meta, &b.item.object.meta);
-        key(a)
-            .cmp(&key(b))
-            .then_with(|| {
-                natural_all(
-                    [*left.namespace, *left.name],
-                    [*right.namespace, *right.name],
-                )
-            })
+    let key =
+        |object: &ChangedObject<'_>| (object.state == ChangeState::Same, object.item.object.kind);
+    objects.sort_by(|(a, _), (b, _)| {
+        (key(a).cmp(&key(b)))
+            .then_with(|| compare_names(a.item, b.item))
             .then_with(|| a.item.source.place().cmp(b.item.source.place()))
     });
-    views
+    objects
+}
+
+/// Orders objects naturally by namespace and name.
+pub(super) fn compare_names(a: &DecodedObject<'_>, b: &DecodedObject<'_>) -> Ordering {
+    let [a, b] = [&a.object.meta, &b.object.meta];
+    natural_all([*a.namespace, *a.name], [*b.namespace, *b.name])
 }
 
 /// The entries that a NamespacedCloudProfile defines itself.
@@ -76,7 +78,7 @@ impl ChildEntries<'_> {
     /// Whether an impact involves one of these entries.
     fn concerns(&self, impact: &Impact<'_>) -> bool {
         // No wildcard, so that a new kind has to be classified here.
-        let pairs = match impact.kind() {
+        let is_about_combinations = match impact.kind() {
             ImpactKind::Incompatible
             | ImpactKind::Compatible
             | ImpactKind::NoArtifact
@@ -93,42 +95,26 @@ impl ChildEntries<'_> {
             | ImpactKind::Vocabulary
             | ImpactKind::Added => false,
         };
-        let describe_image = |image: &(&str, &str)| {
-            if image.1.is_empty() {
-                self.images.contains(image.0)
-            } else {
-                self.versions.contains(image)
-            }
+        let has_type = |name: &&str| self.types.contains(name);
+        let has_image = |&(image, version): &(&str, &str)| match version {
+            "" => self.images.contains(image),
+            _ => self.versions.contains(&(image, version)),
         };
-        pairs
-            && (impact
-                .machine_types
-                .iter()
-                .any(|machine| self.types.contains(machine))
-                || impact.images.iter().any(describe_image))
+        is_about_combinations
+            && (impact.machine_types.iter().any(has_type) || impact.images.iter().any(has_image))
     }
 }
 
 pub(super) fn child_entries<'a>(item: &'a DecodedObject<'a>) -> ChildEntries<'a> {
-    let ObjectSpec::NamespacedCloudProfile(child) = &item.body else {
-        return ChildEntries::default();
-    };
-    let images = || child.spec.machine_images.iter();
-    ChildEntries {
-        types: child
-            .spec
-            .machine_types
-            .iter()
-            .map(|machine| *machine.name)
-            .collect(),
-        images: images().map(|image| *image.name).collect(),
-        versions: images()
-            .flat_map(|image| {
-                image
-                    .versions
-                    .iter()
-                    .map(|version| (*image.name, *version.version()))
-            })
-            .collect(),
+    let mut entries = ChildEntries::default();
+    if let ObjectSpec::NamespacedCloudProfile(child) = &item.body {
+        let types = child.spec.machine_types.iter();
+        entries.types.extend(types.map(|machine| *machine.name));
+        for image in child.spec.machine_images.iter() {
+            entries.images.insert(*image.name);
+            let versions = image.versions.iter();
+            (entries.versions).extend(versions.map(|version| (*image.name, *version.version())));
+        }
     }
+    entries
 }

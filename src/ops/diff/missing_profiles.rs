@@ -87,7 +87,7 @@ fn depends_on_profile(pair: &ObjectPair<'_>) -> bool {
 }
 
 /// Turns the missing profiles that no change depends on into notes, and reports those that the
-/// lint rules leave out because an unreadable document may contain them.
+/// lint rules omit because an unreadable document may contain them.
 pub(super) fn sort_missing_profiles<'a>(
     pairs: &[ObjectPair<'a>],
     after: &Snapshot<'a>,

@@ -1,6 +1,6 @@
 //! Compares two revisions of profiles and Shoots. `objects` pairs them, `findings` applies the
-//! change to the simulated API server (`check::apply`), `open_questions` lists what cannot be
-//! determined, and `verdict` decides the result in [`Diff::verdict`].
+//! change to the simulated API server (`check::apply`), and `open_questions` lists what cannot be
+//! determined. `ops::assessment` decides what the result means.
 
 mod changed;
 mod comparison;
@@ -12,12 +12,12 @@ mod node_planner;
 mod nodes;
 mod objects;
 mod open_questions;
-mod removed;
 mod rendering;
 mod shadows;
 mod shoots;
 mod stored_shoots;
 mod unanalyzed;
+mod unnamed_versions;
 mod unreadable;
 mod unreadable_values;
 mod verdict;
@@ -25,7 +25,6 @@ mod verdict;
 use std::collections::BTreeSet;
 
 use crate::analysis::Snapshot;
-
 use crate::analysis::landscape::coverage::Coverage;
 use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::base::config::Settings;
@@ -135,9 +134,9 @@ pub(crate) fn compare<T>(
     consume: impl FnOnce(&Comparison<'_>) -> T,
 ) -> T {
     let sources = revisions.sources;
-    let stays = unreadable::unchanged_documents(&revisions.old, &revisions.new);
+    let unchanged = unreadable::unchanged_documents(&revisions.old, &revisions.new);
     let with_users =
-        unreadable::possible_user_documents(&revisions.new, &revisions.context, &stays);
+        unreadable::possible_user_documents(&revisions.new, &revisions.context, &unchanged);
     let mut unreadable = unreadable::explain_unreadable(sources, &revisions.texts());
     let Revisions {
         old,
@@ -147,13 +146,9 @@ pub(crate) fn compare<T>(
         asked: selected,
         ..
     } = &mut revisions;
-    let is_selected = |file: FileId| {
-        selected
-            .as_ref()
-            .is_none_or(|selected| selected.contains(&file))
-    };
+    let is_selected = |file: FileId| (selected.as_ref()).is_none_or(|files| files.contains(&file));
     let [hidden_before, hidden_after, _] = [&mut *old, &mut *new, &mut *context]
-        .map(|files| unreadable::remove_unreadable(files, &stays));
+        .map(|files| unreadable::remove_unreadable(files, &unchanged));
     let context = &*context;
     let mut shared = Landscape::new(context);
     shared.remove_create_only(sources);
@@ -163,37 +158,38 @@ pub(crate) fn compare<T>(
     let origins = shared.give_way(&sides[0], &sides[1]);
     if !origins.is_empty() {
         drop(sides);
-        for read in old.iter_mut().chain(new.iter_mut()) {
-            read.home = origins.get(&read.file).copied().unwrap_or(read.home);
+        for parsed in old.iter_mut().chain(new.iter_mut()) {
+            parsed.home = origins.get(&parsed.file).copied().unwrap_or(parsed.home);
         }
         sides = [&*old, &*new].map(|files| Landscape::new(files));
     }
     let (old, new, [mut old_side, mut new_side]) = (&*old, &*new, sides);
     new_side.recreate_shoots(&mut old_side, sources);
-    let whole = hidden_before.is_empty() && hidden_after.is_empty();
-    let (mut all, ambiguous) = pair_objects(&old_side, &new_side, whole && *are_files, is_selected);
+    let is_fully_readable = hidden_before.is_empty() && hidden_after.is_empty();
+    let (mut pairs, ambiguous) = pair_objects(
+        &old_side,
+        &new_side,
+        is_fully_readable && *are_files,
+        is_selected,
+    );
     // An object is not added or removed if it may be in an unreadable document.
-    all.retain(|pair| !pair.may_be_hidden(&hidden_before, &hidden_after));
+    pairs.retain(|pair| !pair.may_be_hidden(&hidden_before, &hidden_after));
     let revisions = [&old_side, &new_side, &shared];
-    let (mut found, contents) =
-        findings::predict_apply(&all, &ambiguous, &exports, revisions, sources, settings);
+    let (mut findings, contents) =
+        findings::predict_apply(&pairs, &ambiguous, &exports, revisions, sources, settings);
     let shoots = contents.each_ref().map(MaterializedObjects::landscape);
     let revision = |files, landscape| RevisionFiles {
         files: [files, context],
         landscapes: [landscape, &shared],
     };
-    found.extend(shadows::newly_shadowed_entries(
-        sources,
-        revision(old, &old_side),
-        revision(new, &new_side),
-        &all,
-        settings,
-    ));
-    let (rejected, mut unchecked, mut notes) = findings::partition_findings(found);
+    let (before, after) = (revision(old, &old_side), revision(new, &new_side));
+    let shadowed = shadows::newly_shadowed_entries(sources, before, after, &pairs, settings);
+    findings.extend(shadowed);
+    let (rejected, mut unchecked, mut notes) = findings::partition_findings(findings);
     let mut open = open_questions::unpaired_objects(&ambiguous, is_selected);
-    let has_objects = all.iter().any(|pair| pair.asked) || !open.is_empty();
+    let has_objects = pairs.iter().any(|pair| pair.asked) || !open.is_empty();
 
-    let landscapes = objects::ComparedRevisions {
+    let compared = objects::ComparedRevisions {
         old: &old_side,
         new: &new_side,
         context: &shared,
@@ -203,29 +199,28 @@ pub(crate) fn compare<T>(
         sources,
         settings,
     };
-    sort_missing_profiles(&all, &landscapes.snapshots[1], &mut unchecked, &mut notes);
-    open.extend(open_questions::find_open_questions(&all, &landscapes));
-    open.extend(unreadable_values::find_unreadable_values(&all, &landscapes));
-    let jobs = landscapes.prepare_comparisons(&all);
+    sort_missing_profiles(&pairs, &compared.snapshots[1], &mut unchecked, &mut notes);
+    open.extend(open_questions::find_open_questions(&pairs, &compared));
+    open.extend(unreadable_values::find_unreadable_values(&pairs, &compared));
+    let jobs = compared.prepare_comparisons(&pairs);
     let matchers = objects::build_matchers(&jobs);
-    let referred = landscapes.shoot_profiles(&all);
-    let shoot_matchers = referred
+    let shoot_profiles = compared.shoot_profiles(&pairs);
+    let shoot_matchers = shoot_profiles
         .as_ref()
         .map(|sides| sides.each_ref().map(|side| side.matchers(settings.preview)));
-    let sides = referred.as_ref().zip(shoot_matchers.as_ref());
+    let sides = shoot_profiles.as_ref().zip(shoot_matchers.as_ref());
     let now = settings.now;
     let sides = sides
         .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
-    let (mut objects, mut details) = landscapes.compare(&jobs, &matchers, sides.as_ref());
-    let [_, after] = &landscapes.snapshots;
-    let nodes = NodePlan::new(&all, &landscapes, &exports, &rejected);
+    let (mut objects, mut details) = compared.compare(&jobs, &matchers, sides.as_ref());
+    let [_, after] = &compared.snapshots;
+    let nodes = NodePlan::new(&pairs, &compared, &exports, &rejected);
     nodes.mark_explained(&mut objects, &mut details, after);
-    notes.extend(
-        (objects.iter().zip(&details))
-            .filter_map(|(object, details)| missing_shoots::note(object, &details.changes, after)),
-    );
+    for (object, details) in objects.iter().zip(&details) {
+        notes.extend(missing_shoots::note(object, &details.changes, after));
+    }
     // An unchanged unreadable document matters only if it may use something that changes.
-    let needs_users = open_questions::any_removes_entries(&all)
+    let needs_users = open_questions::any_removes_entries(&pairs)
         || objects.iter().any(ChangedObject::may_concern_users);
     unreadable.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
@@ -233,10 +228,7 @@ pub(crate) fn compare<T>(
         may_use.is_none_or(|may_use| needs_users && *may_use)
     });
     // Unreadable context does not stop the comparison.
-    let (context_findings, unreadable) = unreadable
-        .into_iter()
-        .partition(|finding| !is_selected(finding.place.file));
-    unchecked.extend::<Vec<Finding>>(context_findings);
+    unchecked.extend(unreadable.extract_if(.., |finding| !is_selected(finding.place.file)));
     let diff = Diff {
         objects,
         has_objects,

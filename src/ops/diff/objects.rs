@@ -14,7 +14,6 @@ use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex};
 use crate::base::config::Settings;
-use crate::base::model::natural::natural_all;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
@@ -23,7 +22,7 @@ use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
-use crate::ops::diff::inherited;
+use crate::ops::diff::inherited::{self, compare_names};
 use crate::ops::diff::shoots::{OneSide, ShootComparer};
 use crate::ops::diff::stored_shoots::StoredShoots;
 use crate::ops::diff::unanalyzed::find_unanalyzed_fields;
@@ -35,34 +34,49 @@ pub(super) struct ObjectPair<'a> {
     pub state: ChangeState,
     pub old: Option<&'a DecodedObject<'a>>,
     pub new: Option<&'a DecodedObject<'a>>,
-    /// Whether the user asked about the object, as opposed to supplying it as context.
+    /// Whether the object is selected for the report, rather than context.
     pub asked: bool,
 }
 
-impl ObjectPair<'_> {
+impl<'a> ObjectPair<'a> {
+    /// The new object, or the old one if it is removed.
+    pub(crate) fn item(&self) -> Option<&'a DecodedObject<'a>> {
+        self.new.or(self.old)
+    }
+
+    /// Whether the object is selected, and is added, removed or modified.
+    pub(crate) fn is_selected_change(&self) -> bool {
+        self.asked && self.state != ChangeState::Same
+    }
+
+    /// The old and the new revision, if the object is selected and is modified under the same name.
+    pub(crate) fn selected_update(&self) -> Option<[&'a DecodedObject<'a>; 2]> {
+        (self.asked && self.state == ChangeState::Changed).then_some([self.old?, self.new?])
+    }
+
     /// Whether the absent revision may be in an unreadable document.
     pub(crate) fn may_be_hidden(&self, before: &HiddenObjects, after: &HiddenObjects) -> bool {
-        let among = |hidden: &HiddenObjects, item: Option<&DecodedObject<'_>>| {
+        let may_contain = |hidden: &HiddenObjects, item: Option<&DecodedObject<'_>>| {
             item.is_some_and(|item| {
                 let (kind, namespace, name) = item.key();
                 hidden.may_hold(kind, namespace, name)
             })
         };
         match self.state {
-            ChangeState::Removed => among(after, self.old),
-            ChangeState::Added => among(before, self.new),
+            ChangeState::Removed => may_contain(after, self.old),
+            ChangeState::Added => may_contain(before, self.new),
             ChangeState::Changed | ChangeState::Renamed | ChangeState::Same => false,
         }
     }
 }
 
 /// Returns the pairs sorted by name, and the objects that cannot be paired. If each revision is a
-/// single file (`files`), the only objects of a kind are paired regardless of their names.
+/// single file, the only objects of a kind are paired regardless of their names.
 pub(super) fn pair_objects<'a>(
     old: &'a Landscape<'a>,
     new: &'a Landscape<'a>,
-    files: bool,
-    selected: impl Fn(FileId) -> bool,
+    are_files: bool,
+    is_selected: impl Fn(FileId) -> bool,
 ) -> (Vec<ObjectPair<'a>>, Vec<AmbiguousGroup<'a>>) {
     let RevisionPairing { pairs, ambiguous } = RevisionPairing::new(old, new);
     let to_pair = |(old, new): (Option<&'a DecodedObject<'a>>, Option<&'a DecodedObject<'a>>)| {
@@ -79,36 +93,41 @@ pub(super) fn pair_objects<'a>(
             asked: [old, new]
                 .into_iter()
                 .flatten()
-                .any(|item| selected(item.file)),
+                .any(|item| is_selected(item.file)),
         }
     };
-    let mut all: Vec<ObjectPair<'a>> = pairs.into_iter().map(to_pair).collect();
-    if files {
-        pair_renamed(old, new, &mut all);
+    let mut objects: Vec<ObjectPair<'a>> = pairs.into_iter().map(to_pair).collect();
+    if are_files {
+        pair_renamed(old, new, &mut objects);
     }
-    (all, ambiguous)
+    (objects, ambiguous)
+}
+
+/// The objects that the change removes, including those that are not selected.
+pub(super) fn removed_objects<'a>(pairs: &[ObjectPair<'a>]) -> BTreeSet<ObjectId<'a>> {
+    let removed = (pairs.iter()).filter(|pair| pair.state == ChangeState::Removed);
+    let ids = removed.filter_map(|pair| Some(pair.old?.object_id()));
+    ids.collect()
 }
 
 /// Pairs the only old and new object of a kind if their names differ.
-fn pair_renamed<'a>(old: &'a Landscape<'a>, new: &'a Landscape<'a>, all: &mut Vec<ObjectPair<'a>>) {
+fn pair_renamed<'a>(
+    old: &'a Landscape<'a>,
+    new: &'a Landscape<'a>,
+    pairs: &mut Vec<ObjectPair<'a>>,
+) {
     for kind in ObjectKind::ALL {
         if let (Some(before), Some(after)) = (old.only(kind), new.only(kind))
             && before.key() != after.key()
         {
-            let is = |item: Option<&DecodedObject<'_>>| {
-                item.is_some_and(|item| item.object.kind == kind)
-            };
-            all.retain(|pair| !is(pair.old) && !is(pair.new));
-            all.push(ObjectPair {
+            pairs.retain(|pair| pair.item().is_none_or(|item| item.object.kind != kind));
+            pairs.push(ObjectPair {
                 state: ChangeState::Renamed,
                 old: Some(before),
                 new: Some(after),
                 asked: true,
             });
-            all.sort_by(|a, b| {
-                let key = |pair: &ObjectPair<'a>| pair.new.or(pair.old).map(DecodedObject::key);
-                key(a).cmp(&key(b))
-            });
+            pairs.sort_by_key(|pair| pair.item().map(DecodedObject::key));
         }
     }
 }
@@ -146,35 +165,46 @@ pub(super) struct ObjectComparison<'a> {
 pub(super) type MatcherPair<'a> = Option<(Matcher<'a, 'a>, Matcher<'a, 'a>)>;
 
 impl<'a> ComparedRevisions<'a> {
+    /// The profile or parent that an object refers to in the new revision.
+    pub(crate) fn referenced_profile(
+        &self,
+        item: &DecodedObject<'a>,
+    ) -> Option<&'a DecodedObject<'a>> {
+        let [_, after] = &self.snapshots;
+        let position = after.index().referred_by(item)?;
+        after.objects().get(position).copied()
+    }
+
     /// Prepares the comparison of each changed object, and of each child of a changed profile.
-    pub(crate) fn prepare_comparisons(&self, all: &[ObjectPair<'a>]) -> Vec<ObjectComparison<'a>> {
+    pub(crate) fn prepare_comparisons(
+        &self,
+        pairs: &[ObjectPair<'a>],
+    ) -> Vec<ObjectComparison<'a>> {
         let [old, new] = self.snapshots.each_ref().map(Snapshot::parents);
         let uses = self.snapshots[1].uses_as_written();
-        let by_place: BTreeMap<ObjectId<'a>, &ProfileUses<'a>> = uses
+        let uses_by_id: BTreeMap<ObjectId<'a>, &ProfileUses<'a>> = uses
             .profiles
             .iter()
             .map(|uses| (uses.item.object_id(), uses))
             .collect();
-        let pairs: BTreeMap<ObjectId<'a>, &ObjectPair<'a>> = all
+        let pairs_by_id: BTreeMap<ObjectId<'a>, &ObjectPair<'a>> = pairs
             .iter()
-            .filter_map(|pair| Some((pair.new.or(pair.old)?.object_id(), pair)))
+            .filter_map(|pair| Some((pair.item()?.object_id(), pair)))
             .collect();
-        let is_removed = |pair: &&ObjectPair<'_>| {
+        let is_removed = |pair: &ObjectPair<'_>| {
             matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.asked
         };
-        let before = all
-            .iter()
-            .any(|pair| is_removed(&pair))
-            .then(|| OldReferences::new(self.snapshots[0].uses_as_written(), all));
+        let before = (pairs.iter().any(is_removed))
+            .then(|| OldReferences::new(self.snapshots[0].uses_as_written(), pairs));
         let same_name: BTreeSet<ObjectKey<'a>> = [self.old, self.new]
             .into_iter()
             .flat_map(|side| duplicate_keys(side.items.iter().chain(&self.context.items)))
             .collect();
         let mut jobs = Vec::new();
-        let mut through: BTreeSet<ObjectId<'a>> = BTreeSet::new();
-        let job = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
-            let item = pair.new.or(pair.old)?;
-            let shoots = by_place
+        let mut children: BTreeSet<ObjectId<'a>> = BTreeSet::new();
+        let prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
+            let item = pair.item()?;
+            let shoots = uses_by_id
                 .get(&item.object_id())
                 .into_iter()
                 .flat_map(|uses| &uses.shoots)
@@ -182,90 +212,78 @@ impl<'a> ComparedRevisions<'a> {
             let users = shoots
                 .filter(|_| pair.state != ChangeState::Renamed)
                 .filter_map(|shoot| {
-                    referencing_shoot(shoot.item, pairs.get(&shoot.item.object_id()))
+                    referencing_shoot(shoot.item, pairs_by_id.get(&shoot.item.object_id()))
+                })
+                .map(|user| match self.stored_shoots.get(&user.new.object_id()) {
+                    Some(&[old, new]) => ReferencingShoot { old, new, ..user },
+                    None => user,
                 });
-            let usable = |item, parents| {
+            let resolve = |item, parents| {
                 EffectiveProfile::new(item, parents, self.sources).and_then(Result::ok)
             };
             let profiles = match (pair.old, pair.new) {
-                (Some(before), Some(after)) => usable(before, old).zip(usable(after, new)),
+                (Some(before), Some(after)) => resolve(before, old).zip(resolve(after, new)),
                 _ => None,
             };
-            let lacks_flavors =
-                profiles
-                    .as_ref()
-                    .is_some_and(|(_, after): &(_, EffectiveProfile<'a>)| {
-                        let written = after.written(new, self.sources);
-                        Vocabulary::new(&written.machine_capabilities)
-                            .lacking(&written.machine_images)
-                            > 0
-                    });
-            let removed = pair.old.filter(|_| is_removed(&&pair)).zip(before.as_ref());
-            let lost = removed
+            let lacks_flavors = profiles.as_ref().is_some_and(|(_, after)| {
+                let written = after.written(new, self.sources);
+                Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0
+            });
+            let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
+            let referrers = removed
                 .map(|(old, before)| before.lost(old, &uses))
                 .unwrap_or_default();
             Some(ObjectComparison {
                 pair,
                 item,
-                users: users
-                    .map(|user| match self.stored_shoots.get(&user.new.object_id()) {
-                        Some(&[old, new]) => ReferencingShoot { old, new, ..user },
-                        None => user,
-                    })
-                    .collect(),
+                users: users.collect(),
                 stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
-                lost,
+                lost: referrers,
                 has_namesake: same_name.contains(&item.key()),
                 profiles,
                 lacks_flavors,
             })
         };
-        for pair in all
-            .iter()
-            .filter(|pair| pair.asked && pair.state != ChangeState::Same)
-        {
-            jobs.extend(job(*pair));
-            if let Some(uses) = pair
-                .new
-                .filter(|_| pair.state == ChangeState::Changed)
-                .and_then(|item| by_place.get(&item.object_id()))
+        for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
+            jobs.extend(prepare(*pair));
+            if let Some([_, profile]) = pair.selected_update()
+                && let Some(uses) = uses_by_id.get(&profile.object_id())
             {
-                through.extend(uses.children.iter().map(|child| child.object_id()));
+                children.extend(uses.children.iter().map(|child| child.object_id()));
             }
         }
-        for (child, uses) in through
-            .iter()
-            .filter_map(|child| Some((child, by_place.get(child)?)))
-        {
-            let pair = match pairs.get(child) {
-                Some(pair) => **pair,
-                None => ObjectPair {
-                    state: ChangeState::Same,
-                    old: Some(uses.item),
-                    new: Some(uses.item),
-                    asked: false,
-                },
+        for child in &children {
+            let Some(uses) = uses_by_id.get(child) else {
+                continue;
             };
+            let unchanged = ObjectPair {
+                state: ChangeState::Same,
+                old: Some(uses.item),
+                new: Some(uses.item),
+                asked: false,
+            };
+            let pair = pairs_by_id.get(child).map_or(unchanged, |pair| **pair);
             // A changed child is already listed. One without entries or Shoots is unaffected.
             let is_relevant =
                 !inherited::child_entries(uses.item).is_empty() || !uses.shoots.is_empty();
             if pair.state == ChangeState::Same && is_relevant {
-                jobs.extend(job(pair));
+                jobs.extend(prepare(pair));
             }
         }
         jobs
     }
 
     /// The profiles that Shoots reference in each revision, or `None` if no Shoot changes.
-    pub(crate) fn shoot_profiles(&self, all: &[ObjectPair<'a>]) -> Option<[&ShootProfiles<'a>; 2]> {
-        let changes = |pair: &&ObjectPair<'_>| {
-            pair.asked && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
+    pub(crate) fn shoot_profiles(
+        &self,
+        pairs: &[ObjectPair<'a>],
+    ) -> Option<[&ShootProfiles<'a>; 2]> {
+        let updates_shoot = |pair: &ObjectPair<'_>| {
+            pair.asked
+                && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
+                && (pair.new).is_some_and(|item| item.object.kind == ObjectKind::Shoot)
         };
-        all.iter().filter(changes).find(|pair| {
-            pair.new
-                .is_some_and(|item| item.object.kind == ObjectKind::Shoot)
-        })?;
-        Some(self.snapshots.each_ref().map(Snapshot::referred))
+        (pairs.iter().any(updates_shoot)).then(|| self.snapshots.each_ref().map(Snapshot::referred))
     }
 
     pub(crate) fn compare<'m>(
@@ -277,23 +295,17 @@ impl<'a> ComparedRevisions<'a> {
         let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
         let now = self.settings.now;
         let shoots = shoots.map(|sides| ShootComparer::new(sides, now));
-        let views = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
+        let compare_batch = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
             jobs.iter()
-                .filter_map(|(job, compatible)| {
-                    compare_object(job, compatible, shoots.as_ref(), now)
-                })
+                .filter_map(|(job, matchers)| compare_object(job, matchers, shoots.as_ref(), now))
                 .collect::<Vec<_>>()
         };
-        let views = threads::parallel_map(&jobs, threads::MOST, 1, views, &mut |_, _| {})
-            .into_iter()
-            .flatten()
-            .collect();
-        let mut objects = inherited::merge_into_parents(views, |child| {
-            let found =
-                self.snapshots[1]
-                    .parents()
-                    .find(child, as_namespaced(child)?, self.sources)?;
-            Some(found.parent.item.object_id())
+        let batches = threads::parallel_map(&jobs, threads::MOST, 1, compare_batch, &mut |_, _| {});
+        let objects = batches.into_iter().flatten().collect();
+        let mut objects = inherited::merge_into_parents(objects, |child| {
+            let parents = self.snapshots[1].parents();
+            let resolved = parents.find(child, as_namespaced(child)?, self.sources)?;
+            Some(resolved.parent.item.object_id())
         });
         for (object, details) in &mut objects {
             let is_shoot = object.item.object.kind == ObjectKind::Shoot;
@@ -322,14 +334,16 @@ impl<'a> ComparedRevisions<'a> {
 }
 
 /// The keys shared by several objects.
-fn duplicate_keys<'a>(all: impl Iterator<Item = &'a DecodedObject<'a>>) -> BTreeSet<ObjectKey<'a>> {
-    let (mut known, mut several) = (BTreeSet::new(), BTreeSet::new());
-    for item in all {
-        if !known.insert(item.key()) {
-            several.insert(item.key());
+fn duplicate_keys<'a>(
+    items: impl Iterator<Item = &'a DecodedObject<'a>>,
+) -> BTreeSet<ObjectKey<'a>> {
+    let (mut seen, mut duplicates) = (BTreeSet::new(), BTreeSet::new());
+    for item in items {
+        if !seen.insert(item.key()) {
+            duplicates.insert(item.key());
         }
     }
-    several
+    duplicates
 }
 
 /// Computes the details of one object. Returns `None` if it is unchanged and unaffected.
@@ -350,37 +364,27 @@ fn compare_object<'m>(
         (details.changes, details.risks) = impact::profile_changes(&old, &new, &job.users, now);
         details.unanalyzed = find_unanalyzed_fields([before.item, after.item], Some(after));
     }
-    if let (Some(shoots), Some(before), Some(after)) = (shoots, job.pair.old, job.pair.new)
-        && after.object.kind == ObjectKind::Shoot
-    {
-        (details.changes, details.risks) =
-            shoots.compare(job.stored_shoot.unwrap_or([before, after]));
-    }
-    if job.pair.state == ChangeState::Removed && !job.lost.is_empty() {
-        details.changes.push(Change::from(Impact::removed(
-            job.item.name_at(),
-            job.lost
-                .shoots
-                .iter()
-                .map(|shoot| AffectedPool::whole(shoot))
-                .collect(),
-        )));
-    }
     if let (Some(before), Some(after)) = (job.pair.old, job.pair.new)
         && after.object.kind == ObjectKind::Shoot
     {
+        if let Some(shoots) = shoots {
+            (details.changes, details.risks) =
+                shoots.compare(job.stored_shoot.unwrap_or([before, after]));
+        }
         details.unanalyzed = find_unanalyzed_fields([before, after], None);
     }
-    let other = job
-        .pair
-        .old
-        .filter(|_| job.pair.state == ChangeState::Renamed);
+    if job.pair.state == ChangeState::Removed && !job.lost.is_empty() {
+        let pools = (job.lost.shoots.iter()).map(|shoot| AffectedPool::whole(shoot));
+        let impact = Impact::removed(job.item.name_at(), pools.collect());
+        details.changes.push(Change::from(impact));
+    }
+    let is_renamed = job.pair.state == ChangeState::Renamed;
     let object = ChangedObject {
         item: job.item,
         state: job.pair.state,
         profiles: job.profiles.as_ref().map(|(before, after)| [before, after]),
         has_namesake: job.has_namesake,
-        other,
+        other: job.pair.old.filter(|_| is_renamed),
         not_judged: Vec::new(),
         lost: job.lost.clone(),
         lacks_flavors: job.lacks_flavors,
@@ -413,12 +417,12 @@ fn referencing_shoot<'a>(
 
 /// Builds the matchers for each comparison.
 pub(super) fn build_matchers<'m>(jobs: &'m [ObjectComparison<'m>]) -> Vec<MatcherPair<'m>> {
-    let both = |job: &'m ObjectComparison<'m>| {
+    let build = |job: &'m ObjectComparison<'m>| {
         job.profiles
             .as_ref()
             .map(|(before, after)| (Matcher::new(&before.profile), Matcher::new(&after.profile)))
     };
-    jobs.iter().map(both).collect()
+    jobs.iter().map(build).collect()
 }
 
 /// The references in the old revision, and what becomes of the referencing objects.
@@ -431,12 +435,12 @@ struct OldReferences<'a> {
 }
 
 impl<'a> OldReferences<'a> {
-    fn new(uses: UsageIndex<'a>, all: &[ObjectPair<'a>]) -> Self {
-        let now = all
+    fn new(uses: UsageIndex<'a>, pairs: &[ObjectPair<'a>]) -> Self {
+        let now = pairs
             .iter()
             .filter_map(|pair| Some((pair.old?.object_id(), pair.new)))
             .collect();
-        let known = all
+        let known = pairs
             .iter()
             .filter(|pair| pair.old.is_some())
             .filter_map(|pair| Some(pair.new?.object_id()))
@@ -460,35 +464,24 @@ impl<'a> OldReferences<'a> {
                 .map(|shoot| shoot.item);
             uses.children.iter().copied().chain(shoots)
         });
-        let stays = |user: &'a DecodedObject<'a>| match self.now.get(&user.object_id()) {
-            Some(now) => now.filter(|now| refers_to(now) == refers_to(user)),
+        let find_remaining = |user: &'a DecodedObject<'a>| match self.now.get(&user.object_id()) {
+            Some(new) => new.filter(|new| refers_to(new) == refers_to(user)),
             None => Some(user),
         };
-        let mut all: Vec<&'a DecodedObject<'a>> = users.filter_map(stays).collect();
+        let mut referrers: Vec<&'a DecodedObject<'a>> = users.filter_map(find_remaining).collect();
         // New objects had no reference in the old revision, so match them by name.
-        let refers = |dangling: &&DanglingReference<'a>| {
+        let refers_to_removed = |dangling: &&DanglingReference<'a>| {
             let same = dangling.kind == kind.as_str()
                 && dangling.name == *meta.name
                 && !self.known.contains(&dangling.item.object_id());
             same && (!kind.namespaced() || *dangling.item.object.meta.namespace == *meta.namespace)
         };
-        all.extend(
-            after
-                .dangling
-                .iter()
-                .filter(refers)
-                .map(|dangling| dangling.item),
-        );
-        all.sort_by(|a, b| {
-            let (left, right) = (&a.object.meta, &b.object.meta);
-            natural_all(
-                [*left.namespace, *left.name],
-                [*right.namespace, *right.name],
-            )
-            .then_with(|| a.object_id().cmp(&b.object_id()))
-        });
-        all.dedup_by_key(|item| item.object_id());
-        let (shoots, children) = all
+        let new_users = after.dangling.iter().filter(refers_to_removed);
+        referrers.extend(new_users.map(|dangling| dangling.item));
+        referrers
+            .sort_by(|a, b| compare_names(a, b).then_with(|| a.object_id().cmp(&b.object_id())));
+        referrers.dedup_by_key(|item| item.object_id());
+        let (shoots, children) = referrers
             .into_iter()
             .partition(|item| item.object.kind == ObjectKind::Shoot);
         DanglingReferences { shoots, children }

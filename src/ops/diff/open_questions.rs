@@ -4,19 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing, ObjectId};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::references::{ProfileIndex, refers_to_profile};
-use crate::analysis::uses::in_use::{self, RemovedVersions};
-use crate::analysis::uses::version_prefixes::ResolvedPrefixes;
+use crate::analysis::resolution::references::refers_to_profile;
+use crate::analysis::uses::{UsageIndex, in_use};
 use crate::base::finding::Subject;
-use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::qualified_name;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::version::Version;
-use crate::base::source::{FileId, Place, Span};
+use crate::base::source::{FileId, Place};
 use crate::ops::diff::ChangeState;
-use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
-use crate::ops::diff::removed;
+use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects};
+use crate::ops::diff::unnamed_versions::find_unnamed_versions;
 
 /// Missing information on which the verdict depends.
 #[derive(Clone, Debug)]
@@ -80,8 +75,7 @@ impl OpenQuestion {
     /// Whether all affected objects are in the same file.
     #[must_use]
     pub fn is_in_one_file(&self) -> bool {
-        let mut two = self.places.windows(2);
-        two.all(|two| two[0].file == two[1].file)
+        (self.places.windows(2)).all(|pair| pair[0].file == pair[1].file)
     }
 }
 
@@ -91,85 +85,77 @@ pub(super) fn unpaired_objects(
     is_selected: impl Fn(FileId) -> bool,
 ) -> Vec<OpenQuestion> {
     let selected = ambiguous.iter().filter(|group| {
-        group
-            .old
-            .iter()
-            .chain(&group.new)
-            .any(|item| is_selected(item.file))
+        let mut items = group.old.iter().chain(&group.new);
+        items.any(|item| is_selected(item.file))
     });
     selected.map(OpenQuestion::pairing).collect()
 }
 
 /// Returns the open questions about the paired objects.
 pub(super) fn find_open_questions<'a>(
-    all: &[ObjectPair<'a>],
-    landscapes: &ComparedRevisions<'a>,
+    pairs: &[ObjectPair<'a>],
+    revisions: &ComparedRevisions<'a>,
 ) -> Vec<OpenQuestion> {
-    let [before, after] = &landscapes.snapshots;
+    let [before, after] = &revisions.snapshots;
     let (items, index) = (after.objects(), after.index());
-    let mut open = Vec::new();
-    let removed = removed::RemovedObjects::new(all, landscapes);
-    for pair in all
+    let mut questions = Vec::new();
+    let removed = removed_objects(pairs);
+    let old_uses = (!removed.is_empty()).then(|| before.uses_as_written());
+    for pair in pairs
         .iter()
         .filter(|pair| pair.asked && removes_entries(pair))
     {
-        let Some(item) = pair.new.or(pair.old) else {
+        let Some(item) = pair.item() else {
             continue;
         };
-        let question = |why, users| OpenQuestion {
-            why,
+        let question = |reason, users| OpenQuestion {
+            why: reason,
             subject: (**item.subject()).clone(),
             places: vec![item.name_at()],
             users,
         };
-        let missing = after.orphaned_shoots(item);
-        if !missing.is_empty() {
-            let profiles = missing.iter().filter_map(|shoot| profile_of(shoot));
+        let orphans = after.orphaned_shoots(item);
+        if !orphans.is_empty() {
+            let profiles = orphans.iter().filter_map(|shoot| profile_of(shoot));
             let profiles: BTreeSet<String> = profiles.collect();
-            open.push(question(
+            questions.push(question(
                 OpenReason::MissingProfiles(profiles.into_iter().collect()),
-                missing.iter().map(|shoot| shoot.name_at()).collect(),
+                orphans.iter().map(|shoot| shoot.name_at()).collect(),
             ));
         }
         if after.has_shoots(item) {
-            let users = removed.users_of(pair);
-            if !users.is_empty() {
-                open.push(question(OpenReason::RemovedUsers, users));
-            }
+            let users = (old_uses.as_ref())
+                .and_then(|uses| find_removed_users(pair, &removed, uses, revisions));
+            questions.extend(users.map(|users| question(OpenReason::RemovedUsers, users)));
         } else {
-            let why = OpenReason::NoShoots {
+            let reason = OpenReason::NoShoots {
                 removed: pair.old.is_some_and(|old| before.has_shoots(old)),
                 elsewhere: items.iter().any(|shoot| refers_to_profile(shoot, item)),
             };
-            open.push(question(why, Vec::new()));
+            questions.push(question(reason, Vec::new()));
         }
     }
-    let changes = |pair: &&ObjectPair<'a>| pair.asked && pair.state != ChangeState::Same;
-    let changed: BTreeMap<ObjectId<'a>, &'a DecodedObject<'a>> = all
+    let changed: BTreeMap<ObjectId<'a>, &'a DecodedObject<'a>> = pairs
         .iter()
-        .filter(changes)
+        .filter(|pair| pair.is_selected_change())
         .filter_map(|pair| pair.new)
         .map(|item| (item.object_id(), item))
         .collect();
-    open.extend(unnamed_versions(all, (items, index), landscapes));
-    open.extend(duplicate_objects(&changed, landscapes));
+    questions.extend(find_unnamed_versions(pairs, revisions));
+    questions.extend(duplicate_objects(&changed, revisions));
     for tie in &after.ties().all {
         let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.object_id());
-        let same_name = tie
-            .users
-            .first()
-            .map(|user| index.candidates_with_same_name(user));
-        let mut same_name = same_name
-            .into_iter()
-            .flatten()
-            .filter_map(|at| items.get(at));
-        let any = same_name.any(is_changed);
-        let users = tie.users.iter().filter(|user| any || is_changed(user));
+        let candidates =
+            (tie.users.first().into_iter()).flat_map(|user| index.candidates_with_same_name(user));
+        let is_profile_changed = candidates
+            .filter_map(|position| items.get(position))
+            .any(is_changed);
+        let users = (tie.users.iter()).filter(|user| is_profile_changed || is_changed(user));
         let users: Vec<Place> = users.map(|user| user.name_at()).collect();
         if users.is_empty() {
             continue;
         }
-        open.push(OpenQuestion {
+        questions.push(OpenQuestion {
             why: OpenReason::Reference,
             subject: tie
                 .profiles
@@ -180,33 +166,29 @@ pub(super) fn find_open_questions<'a>(
             users,
         });
     }
-    open
+    questions
 }
 
 /// Finds the added or changed Shoots that an unchanged file of their landscape defines differently.
 /// Applying both would update one Shoot twice. Duplicate profiles make references ambiguous instead.
 fn duplicate_objects<'a>(
     changed: &BTreeMap<ObjectId<'a>, &'a DecodedObject<'a>>,
-    landscapes: &ComparedRevisions<'a>,
+    revisions: &ComparedRevisions<'a>,
 ) -> Vec<OpenQuestion> {
-    let is_one_landscape = landscapes.sources.deployment().is_one_landscape;
+    let is_one_landscape = revisions.sources.deployment().is_one_landscape;
     let shoots = changed
         .values()
         .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)));
     let by_key: BTreeMap<_, _> = shoots.map(|item| (item.key(), *item)).collect();
-    let others = landscapes.context.items.iter();
-    let others = others.chain(landscapes.new.items.iter().filter(|_| is_one_landscape));
+    let others = revisions.context.items.iter();
+    let others = others.chain(revisions.new.items.iter().filter(|_| is_one_landscape));
     let mut reported = BTreeSet::new();
     let duplicates = others.filter_map(|other| {
         let item = *by_key.get(&other.key())?;
         let is_beside = item.source.is_beside(other.source);
         // Pairing already reports the copies that share a directory and are both compared.
-        let is_paired = is_beside
-            && landscapes
-                .new
-                .files()
-                .iter()
-                .any(|file| file.file == other.file);
+        let is_paired =
+            is_beside && (revisions.new.files().iter()).any(|file| file.file == other.file);
         let is_duplicate = (is_one_landscape || is_beside && other.source.was_searched())
             && item.file != other.file
             && !is_paired
@@ -233,224 +215,29 @@ fn profile_of(shoot: &DecodedObject<'_>) -> Option<String> {
 }
 
 /// Whether any selected profile loses something that Shoots may use.
-pub(super) fn any_removes_entries(all: &[ObjectPair<'_>]) -> bool {
-    all.iter().any(|pair| pair.asked && removes_entries(pair))
+pub(super) fn any_removes_entries(pairs: &[ObjectPair<'_>]) -> bool {
+    pairs.iter().any(|pair| pair.asked && removes_entries(pair))
 }
 
-/// Finds removed versions that existing Shoots may be running without specifying them.
-fn unnamed_versions<'a>(
-    all: &[ObjectPair<'a>],
-    (items, index): (&[&'a DecodedObject<'a>], &ProfileIndex<'a>),
-    landscapes: &ComparedRevisions<'a>,
-) -> Vec<OpenQuestion> {
-    let (sources, now) = (landscapes.sources, landscapes.settings.now);
-    let profile_of = |item: &'a DecodedObject<'a>| items.get(index.referred_by(item)?).copied();
-    let mut open = Vec::new();
-    let changed = |pair: &&ObjectPair<'a>| pair.asked && pair.state == ChangeState::Changed;
-    let mut by_profile: Option<BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>>> = None;
-    for pair in all.iter().filter(changed) {
-        let (Some(old), Some(item)) = (pair.old, pair.new) else {
-            continue;
-        };
-        let (Some(before), Some(after)) = (old.body.profile(), item.body.profile()) else {
-            continue;
-        };
-        let mut removed = RemovedVersions::new(before, after, now);
-        // Removing an override does not remove the parent's version.
-        if let Some(parent) = profile_of(item).and_then(|item| item.body.profile()) {
-            let lists_version = |version: &str| {
-                let mut available = parent.kubernetes_versions.iter();
-                available.any(|entry| *entry.version == version)
-            };
-            removed
-                .kubernetes
-                .retain(|version, _| !lists_version(version));
-            removed
-                .images
-                .retain(|(image, version), _| !has_image_version(parent, image, version));
-        }
-        if removed.kubernetes.is_empty() && removed.images.is_empty() {
-            continue;
-        }
-        let by_profile =
-            by_profile.get_or_insert_with(|| unresolved_shoots(all, (items, index), landscapes));
-        let shoots = by_profile
-            .get(&item.object_id())
-            .map_or(&[][..], Vec::as_slice);
-        // Every apply resolves a prefix again, so the old profile tells which version it runs.
-        let mut in_full = ResolvedPrefixes::default();
-        for group in shoots.chunk_by(|a, b| {
-            a.profiles[0].map(DecodedObject::object_id)
-                == b.profiles[0].map(DecodedObject::object_id)
-        }) {
-            let own = group[0].profiles[0].filter(|own| own.object_id() != item.object_id());
-            let old = own.unwrap_or(old);
-            if let Some(Ok(profile)) =
-                EffectiveProfile::new(old, landscapes.snapshots[0].parents(), sources)
-            {
-                in_full.add(group.iter().map(|shoot| shoot.item), &profile, now);
-            }
-        }
-        let (kubernetes, images) = possible_users(shoots, before, &removed, &in_full);
-        for (unnamed, by_pools) in [(kubernetes, false), (images, true)] {
-            if unnamed.users.is_empty() {
-                continue;
-            }
-            let place = |span: &Span| Place {
-                file: old.file,
-                span: *span,
-            };
-            open.push(OpenQuestion {
-                subject: (**item.subject()).clone(),
-                places: unnamed.versions.values().map(place).collect(),
-                users: unnamed.users,
-                why: OpenReason::UnnamedVersions {
-                    versions: unnamed.versions.into_keys().collect(),
-                    by_pools,
-                },
-            });
-        }
-    }
-    open
-}
-
-/// Indexes the existing Shoots with unknown stored versions by their profile and by its parent.
-fn unresolved_shoots<'a>(
-    all: &[ObjectPair<'a>],
-    (items, index): (&[&'a DecodedObject<'a>], &ProfileIndex<'a>),
-    landscapes: &ComparedRevisions<'a>,
-) -> BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>> {
-    let sources = landscapes.sources;
-    let profile_of = |item: &'a DecodedObject<'a>| items.get(index.referred_by(item)?).copied();
-    let new: BTreeSet<ObjectId<'a>> = all
+/// The locations of the `removed` objects that use an entry which this profile loses. The API server
+/// rejects the profile until they have been deleted. `old_uses` indexes the old revision.
+fn find_removed_users<'a>(
+    pair: &ObjectPair<'a>,
+    removed: &BTreeSet<ObjectId<'a>>,
+    old_uses: &UsageIndex<'a>,
+    revisions: &ComparedRevisions<'a>,
+) -> Option<Vec<Place>> {
+    let (old, new) = (pair.old?, pair.new?);
+    let [before, after] = &revisions.snapshots;
+    let (uses, now) = (old_uses.of(old)?, revisions.settings.now);
+    let versions = before.stored_versions(uses, |profile| profile, now);
+    let conflicts = after.conflicting_uses((old, new), uses, &versions, now);
+    let users: BTreeMap<ObjectId<'a>, Place> = conflicts
         .iter()
-        .filter(|pair| pair.state == ChangeState::Added)
-        .filter_map(|pair| Some(pair.new?.object_id()))
+        .map(|usage| (usage.user.object_id(), usage.user.name_at()))
+        .filter(|(id, _)| removed.contains(id))
         .collect();
-    let mut all: BTreeMap<_, Vec<UnresolvedShoot<'a>>> = BTreeMap::new();
-    let stored = |shoot: &&&'a DecodedObject<'a>| {
-        let stored = landscapes.stored_shoots.get(&shoot.object_id());
-        !stored.is_some_and(|[stored, _]| stored.is_stored_state(sources))
-            && !shoot.object.meta.is_deleted()
-            && !new.contains(&shoot.object_id())
-    };
-    for shoot in items.iter().filter(stored) {
-        let Some(spec) = shoot
-            .shoot()
-            .filter(|spec| !in_use::has_full_versions(spec))
-        else {
-            continue;
-        };
-        let Some(own) = profile_of(shoot) else {
-            continue;
-        };
-        let parent = profile_of(own);
-        for profile in std::iter::once(own).chain(parent) {
-            let stored = UnresolvedShoot {
-                item: shoot,
-                spec: spec.clone(),
-                profiles: [Some(own), parent],
-            };
-            all.entry(profile.object_id()).or_default().push(stored);
-        }
-    }
-    all
-}
-
-/// The possible users of the removed Kubernetes versions, and of the removed image versions.
-fn possible_users<'a>(
-    shoots: &[UnresolvedShoot<'a>],
-    before: &CloudProfile<'a>,
-    missing: &RemovedVersions<'a>,
-    in_full: &ResolvedPrefixes<'a>,
-) -> (PossibleVersionUsers, PossibleVersionUsers) {
-    let (mut kubernetes, mut images) = (
-        PossibleVersionUsers::default(),
-        PossibleVersionUsers::default(),
-    );
-    for UnresolvedShoot {
-        item: shoot,
-        spec,
-        profiles,
-    } in shoots
-    {
-        let full = in_full.of(shoot).cloned().unwrap_or_default();
-        let at = |span| Place {
-            file: shoot.file,
-            span,
-        };
-        // Kubernetes cannot be downgraded, so the Shoot may be newer than its prefix resolves to.
-        let resolved = full.kubernetes.as_deref();
-        let oldest = resolved
-            .filter(|resolved| *resolved != *spec.kubernetes_version)
-            .and_then(Version::parse);
-        let may = missing.kubernetes.iter().filter(|(version, _)| {
-            in_use::may_have_kubernetes(spec, version)
-                && (oldest.is_none() || Version::parse(version) > oldest)
-        });
-        let may = may.map(|(version, span)| (format!("Kubernetes version {version}"), *span));
-        kubernetes.add(shoot.name_at(), may);
-        for (position, worker) in spec.workers.iter().enumerate() {
-            let lists = |image: &str, version: &str| {
-                let others = profiles
-                    .iter()
-                    .flatten()
-                    .filter_map(|item| item.body.profile());
-                std::iter::once(before)
-                    .chain(others)
-                    .any(|profile| has_image_version(profile, image, version))
-            };
-            let written = worker.image.and_then(|image| *image.version);
-            let resolved = full.images.get(&position);
-            let is_resolved =
-                resolved.is_some_and(|(_, version)| written != Some(version.as_str()));
-            let may = missing.images.iter().filter(|(removed, _)| {
-                in_use::may_run_image(worker, **removed, lists) && !is_resolved
-            });
-            let named = |((image, version), span): (&(&str, &str), &Span)| {
-                (format!("version {version} of image {image}"), *span)
-            };
-            images.add(at(worker.name.span), may.map(named));
-        }
-    }
-    (kubernetes, images)
-}
-
-/// An existing Shoot that omits or abbreviates a version.
-struct UnresolvedShoot<'a> {
-    item: &'a DecodedObject<'a>,
-    spec: Shoot<'a>,
-    /// Its profile, and that profile's parent.
-    profiles: [Option<&'a DecodedObject<'a>>; 2],
-}
-
-/// Removed versions, and the Shoots or worker pools that may be running them.
-#[derive(Default)]
-struct PossibleVersionUsers {
-    /// Maps a description of each version to its location.
-    versions: BTreeMap<String, Span>,
-    users: Vec<Place>,
-}
-
-impl PossibleVersionUsers {
-    /// Adds a possible user, unless `versions` is empty.
-    fn add(&mut self, user: Place, versions: impl Iterator<Item = (String, Span)>) {
-        let mut versions = versions.peekable();
-        if versions.peek().is_some() {
-            self.users.push(user);
-            self.versions.extend(versions);
-        }
-    }
-}
-
-fn has_image_version(profile: &CloudProfile<'_>, image: &str, version: &str) -> bool {
-    profile.machine_images.iter().any(|entry| {
-        *entry.name == image
-            && entry
-                .versions
-                .iter()
-                .any(|listed| *listed.version() == version)
-    })
+    (!users.is_empty()).then(|| users.into_values().collect())
 }
 
 /// Whether a profile loses something that Shoots may use.
@@ -465,9 +252,10 @@ fn removes_entries(pair: &ObjectPair<'_>) -> bool {
         (ChangeState::Removed, Some(_), _) => true,
         (ChangeState::Changed, Some(old), Some(new)) => {
             // A NamespacedCloudProfile may inherit capability definitions.
-            let vocabulary = !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
+            let has_capabilities =
+                !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
             // Admission checks the provider type on every Shoot update.
-            in_use::depends_on_shoots(old, new, vocabulary)
+            in_use::depends_on_shoots(old, new, has_capabilities)
                 || *old.provider_type != *new.provider_type
         }
         _ => false,

@@ -102,30 +102,13 @@ impl Diff<'_> {
         }));
 
         let mut map = SourceMap::new(sources);
-        for finding in [
-            &mut self.refused,
-            &mut self.unchecked,
-            &mut self.unreadable,
-            &mut self.notes,
-        ]
-        .into_iter()
-        .flatten()
-        {
+        let rejections = self.refused.iter_mut();
+        let unknown = self.unchecked.iter_mut().chain(&mut self.unreadable);
+        for finding in rejections.chain(unknown).chain(&mut self.notes) {
             map.relocate(finding);
         }
-        for object in &mut self.objects {
-            for place in object
-                .impacts
-                .iter_mut()
-                .filter_map(|impact| impact.new.as_mut())
-            {
-                *place = map.trace(*place).unwrap_or(*place);
-            }
-            for place in object
-                .impacts
-                .iter_mut()
-                .filter_map(|impact| impact.old.as_mut())
-            {
+        for impact in (self.objects.iter_mut()).flat_map(|object| &mut object.impacts) {
+            for place in impact.new.iter_mut().chain(&mut impact.old) {
                 *place = map.trace(*place).unwrap_or(*place);
             }
         }

@@ -11,8 +11,6 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::LintRequest;
 use crate::check::rules::{self, RuleRole};
-use crate::ops::diff::ChangeState;
-
 use crate::ops::diff::objects::ObjectPair;
 
 /// The objects of a revision.
@@ -28,14 +26,11 @@ pub(super) fn newly_shadowed_entries(
     sources: &Sources,
     old: RevisionFiles<'_, '_>,
     new: RevisionFiles<'_, '_>,
-    all: &[ObjectPair<'_>],
+    pairs: &[ObjectPair<'_>],
     settings: &Settings,
 ) -> Vec<Finding> {
-    let changed = all
-        .iter()
-        .filter(|pair| pair.asked && pair.state == ChangeState::Changed)
-        .filter_map(|pair| pair.new);
-    let parents: BTreeSet<&str> = changed
+    let parents: BTreeSet<&str> = (pairs.iter().filter_map(ObjectPair::selected_update))
+        .map(|[_, new]| new)
         .filter(|item| item.object.kind == ObjectKind::CloudProfile)
         .map(|item| *item.object.meta.name)
         .collect();
@@ -44,7 +39,7 @@ pub(super) fn newly_shadowed_entries(
     }
     // Match findings by child and message, because locations may shift. Unpaired objects are the
     // same in both revisions.
-    let partners: BTreeMap<ObjectId<'_>, ObjectId<'_>> = all
+    let partners: BTreeMap<ObjectId<'_>, ObjectId<'_>> = pairs
         .iter()
         .filter_map(|pair| Some((pair.new?.object_id(), pair.old?.object_id())))
         .collect();
@@ -54,19 +49,19 @@ pub(super) fn newly_shadowed_entries(
             .entry((child.object_id(), finding.message))
             .or_default() += 1;
     }
-    let mut found = new.shadowed(sources, &parents, settings);
-    found.retain(|(child, finding)| {
+    let mut findings = new.shadowed(sources, &parents, settings);
+    findings.retain(|(child, finding)| {
         let id = child.object_id();
         let before = partners.get(&id).copied().unwrap_or(id);
         match known.get_mut(&(before, finding.message.clone())) {
-            Some(left) if *left > 0 => {
-                *left -= 1;
+            Some(count) if *count > 0 => {
+                *count -= 1;
                 false
             }
             _ => true,
         }
     });
-    found.into_iter().map(|(_, finding)| finding).collect()
+    findings.into_iter().map(|(_, finding)| finding).collect()
 }
 
 fn is_child_of(item: &DecodedObject<'_>, parents: &BTreeSet<&str>) -> bool {
@@ -98,13 +93,14 @@ impl<'a> RevisionFiles<'_, 'a> {
             .filter(|item| item.object.kind == ObjectKind::CloudProfile)
             .map(|item| item.file)
             .collect();
-        let texts = || self.files.iter().flat_map(|files| files.iter());
-        let input: Vec<&ParsedFile<'_>> =
-            texts().filter(|read| files.contains(&read.file)).collect();
-        let context: Vec<&ParsedFile<'_>> = texts()
-            .filter(|read| parents.contains(&read.file) && !files.contains(&read.file))
+        let parsed_files = || self.files.iter().flat_map(|files| files.iter());
+        let input: Vec<&ParsedFile<'_>> = parsed_files()
+            .filter(|parsed| files.contains(&parsed.file))
             .collect();
-        let only = SelectionLayer {
+        let context: Vec<&ParsedFile<'_>> = parsed_files()
+            .filter(|parsed| parents.contains(&parsed.file) && !files.contains(&parsed.file))
+            .collect();
+        let selection = SelectionLayer {
             select: rules::with_role(RuleRole::Shadow)
                 .map(|rule| rule.name.to_owned())
                 .collect(),
@@ -113,19 +109,21 @@ impl<'a> RevisionFiles<'_, 'a> {
         // Validate as an update, so that expired entries are not dropped.
         let settings = Settings {
             operation: Operation::Update,
-            choice: RuleSelection { layers: vec![only] },
+            choice: RuleSelection {
+                layers: vec![selection],
+            },
             ..settings.clone()
         };
         let mut by_document: BTreeMap<(FileId, usize), Vec<&DecodedObject<'a>>> = BTreeMap::new();
-        children.iter().for_each(|child| {
-            by_document
-                .entry((child.file, child.document.index))
-                .or_default()
-                .push(child);
-        });
+        for child in children {
+            let document = (child.file, child.document.index);
+            by_document.entry(document).or_default().push(child);
+        }
         let with_child = |finding: Finding| {
-            let here = by_document.get(&(finding.place.file, finding.subject.document))?;
-            let child = here.iter().find(|child| child.is_meant_by(&finding))?;
+            let candidates = by_document.get(&(finding.place.file, finding.subject.document))?;
+            let child = candidates
+                .iter()
+                .find(|child| child.is_meant_by(&finding))?;
             (rules::role(finding.rule) == Some(RuleRole::Shadow)).then_some((*child, finding))
         };
         LintRequest::new(sources, &input, &context, &settings)

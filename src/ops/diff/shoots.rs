@@ -22,19 +22,11 @@ impl<'m> OneSide<'m> {
     ) -> Self {
         let sides = matchers
             .iter()
-            .map(|(at, (usable, matcher))| (*at, ProfileRevision::new(usable, matcher, now)))
+            .map(|(index, (profile, matcher))| {
+                (*index, ProfileRevision::new(profile, matcher, now))
+            })
             .collect();
         Self { referred, sides }
-    }
-
-    fn of(&self, item: &'m DecodedObject<'m>) -> ShootRevision<'_, 'm> {
-        ShootRevision {
-            item,
-            profile: self
-                .referred
-                .of(item)
-                .and_then(|(at, _)| self.sides.get(&at)),
-        }
     }
 }
 
@@ -64,11 +56,12 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
         &self,
         items: [&'m DecodedObject<'m>; 2],
     ) -> (Vec<Change<'m>>, Vec<ShootRisk<'m>>) {
-        let [old, new] = [0, 1].map(|side| self.sides[side].of(items[side]));
-        let forecasters = [0, 1].map(|side| {
-            let (index, _) = self.sides[side].referred.of(items[side])?;
-            self.forecasters[side].get(&index)
+        let indexes = [0, 1].map(|side| Some(self.sides[side].referred.of(items[side])?.0));
+        let [old, new] = [0, 1].map(|side| ShootRevision {
+            item: items[side],
+            profile: indexes[side].and_then(|index| self.sides[side].sides.get(&index)),
         });
+        let forecasters = [0, 1].map(|side| self.forecasters[side].get(&indexes[side]?));
         let risks = match ([old.profile, new.profile], forecasters) {
             ([Some(old), Some(new)], [Some(before), Some(after)]) => {
                 impact::find_shoot_risks(items, [old, new], [before, after])

@@ -37,19 +37,17 @@ impl HiddenObjects {
     pub(crate) fn is_empty(&self) -> bool {
         self.documents.is_empty()
     }
-}
 
-impl HiddenObjects {
     /// Records the unrecognized parts of a document that is otherwise compared.
     fn add_part(&mut self, file: &ParsedFile<'_>, document: &YamlDocument<'_>) {
         self.anything |= file.lost_manifest(document).is_some();
-        for unit in object::classify_document(&document.tree, file.text) {
-            let prefix = match &unit {
+        for content in object::classify_document(&document.tree, file.text) {
+            let prefix = match &content {
                 DocumentContent::Unknown(unknown) => &unknown.prefix,
                 DocumentContent::Foreign(foreign) => &foreign.prefix,
                 DocumentContent::Object(_) | DocumentContent::List(_) => continue,
             };
-            if unit.may_be_ours() {
+            if content.may_be_ours() {
                 match name_at(document, prefix) {
                     Some(name) => drop(self.unknown_kind_names.insert(name)),
                     None => self.anything = true,
@@ -73,27 +71,27 @@ fn name_at(document: &YamlDocument<'_>, prefix: &FieldPath) -> Option<String> {
     }
 }
 
-/// Removes unreadable documents from `files`. Those in `stays` are unchanged, so they cannot hide
+/// Removes unreadable documents from `files`. Those in `unchanged` are unchanged, so they cannot hide
 /// an added or removed object.
 pub(super) fn remove_unreadable(
     files: &mut [ParsedFile<'_>],
-    stays: &BTreeSet<(FileId, usize)>,
+    unchanged: &BTreeSet<(FileId, usize)>,
 ) -> HiddenObjects {
     let mut hidden = HiddenObjects::default();
     for file in files {
         let id = file.file;
         for document in
-            unreadable_documents(file).filter(|document| !stays.contains(&(id, document.index)))
+            unreadable_documents(file).filter(|document| !unchanged.contains(&(id, document.index)))
         {
             hidden.documents.insert((id, document.index));
             if !is_broken(file, document) {
                 hidden.add_part(file, document);
                 continue;
             }
-            let mut named = false;
-            for unit in object::classify_document(&document.tree, file.text) {
+            let mut has_name = false;
+            for content in object::classify_document(&document.tree, file.text) {
                 // A truncated list may contain further objects.
-                if let DocumentContent::Object(object) = unit
+                if let DocumentContent::Object(object) = content
                     && object.prefix.is_root()
                     && !object.meta.name.is_empty()
                 {
@@ -102,10 +100,10 @@ pub(super) fn remove_unreadable(
                         object.namespace().to_owned(),
                         (*object.meta.name).to_owned(),
                     ));
-                    named = true;
+                    has_name = true;
                 }
             }
-            hidden.anything |= !named;
+            hidden.anything |= !has_name;
         }
         let broken: BTreeSet<usize> = unreadable_documents(file)
             .filter(|document| is_broken(file, document))
@@ -124,12 +122,11 @@ pub(super) fn unchanged_documents(
 ) -> BTreeSet<(FileId, usize)> {
     let mut by_text: BTreeMap<&str, [Vec<(FileId, usize)>; 2]> = BTreeMap::new();
     for (side, files) in [old, new].into_iter().enumerate() {
-        for (file, document) in files
-            .iter()
-            .flat_map(|file| unreadable_documents(file).map(move |document| (file, document)))
-        {
-            let text = file.text.get(document.span.range()).unwrap_or_default();
-            by_text.entry(text).or_default()[side].push((file.file, document.index));
+        for file in files {
+            for document in unreadable_documents(file) {
+                let text = file.text.get(document.span.range()).unwrap_or_default();
+                by_text.entry(text).or_default()[side].push((file.file, document.index));
+            }
         }
     }
     by_text
@@ -145,56 +142,55 @@ pub(super) fn unchanged_documents(
 pub(super) fn possible_user_documents(
     new: &[ParsedFile<'_>],
     context: &[ParsedFile<'_>],
-    stays: &BTreeSet<(FileId, usize)>,
+    unchanged: &BTreeSet<(FileId, usize)>,
 ) -> BTreeMap<(FileId, usize), bool> {
     let may_use = |file: &ParsedFile<'_>, document: &YamlDocument<'_>| {
-        let units = object::classify_document(&document.tree, file.text);
-        let is_profile = |unit: &DocumentContent<'_>| match unit {
+        let contents = object::classify_document(&document.tree, file.text);
+        let is_profile = |content: &DocumentContent<'_>| match content {
             DocumentContent::Object(object) => {
                 object.kind == ObjectKind::CloudProfile && object.prefix.is_root()
             }
             DocumentContent::Unknown(unknown) => *unknown.kind == ObjectKind::CloudProfile.as_str(),
             DocumentContent::Foreign(_) | DocumentContent::List(_) => false,
         };
-        file.lost_manifest(document).is_some() || units.is_empty() || !units.iter().all(is_profile)
+        file.lost_manifest(document).is_some()
+            || contents.is_empty()
+            || !contents.iter().all(is_profile)
     };
-    let mut all: BTreeMap<(FileId, usize), bool> =
-        stays.iter().map(|document| (*document, false)).collect();
+    let mut documents: BTreeMap<(FileId, usize), bool> = unchanged
+        .iter()
+        .map(|document| (*document, false))
+        .collect();
     let sides = new.iter().map(|file| (file, false));
     for (file, is_context) in sides.chain(context.iter().map(|file| (file, true))) {
         for document in unreadable_documents(file) {
             let id = (file.file, document.index);
-            if stays.contains(&id) || is_context && !is_broken(file, document) {
-                all.insert(id, may_use(file, document));
+            if unchanged.contains(&id) || is_context && !is_broken(file, document) {
+                documents.insert(id, may_use(file, document));
             }
         }
     }
-    all
+    documents
 }
 
 /// Returns the first lint finding for each unreadable document.
 pub(super) fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -> Vec<Finding> {
-    let broken = files
+    let documents: BTreeSet<(FileId, usize)> = files
         .iter()
-        .copied()
-        .flat_map(|file| unreadable_documents(file).map(|document| (file.file, document.index)));
-    let documents: BTreeSet<(FileId, usize)> = broken.collect();
-    let affected = |file: &&&ParsedFile<'_>| {
-        documents
-            .range((file.file, 0)..=(file.file, usize::MAX))
-            .next()
-            .is_some()
-    };
-    let files: Vec<&ParsedFile<'_>> = files.iter().filter(affected).copied().collect();
+        .flat_map(|file| unreadable_documents(file).map(|document| (file.file, document.index)))
+        .collect();
+    let affected: BTreeSet<FileId> = documents.iter().map(|(file, _)| *file).collect();
+    let mut files = files.to_vec();
+    files.retain(|file| affected.contains(&file.file));
     let mut findings = lint::check_syntax(sources, files.iter().copied());
     findings.extend(lint::check_unknown_kinds(files.iter().copied()));
     let mut seen = BTreeSet::new();
     let place = |finding: &Finding| (finding.place.file, finding.place.span.start);
     // Prefer errors to warnings.
-    let is_odd = |finding: &Finding| {
+    let is_minor = |finding: &Finding| {
         finding.severity != Severity::Error && finding.rule != IGNORED_CONTENT.name
     };
-    findings.sort_by_key(|finding| (is_odd(finding), place(finding)));
+    findings.sort_by_key(|finding| (is_minor(finding), place(finding)));
     findings.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         documents.contains(&document) && seen.insert(document)
@@ -222,12 +218,12 @@ fn is_partial(file: &ParsedFile<'_>, document: &YamlDocument<'_>) -> bool {
             && file.patch_of.is_none()
             && object::classify_document(&document.tree, file.text)
                 .iter()
-                .any(|unit| match unit {
+                .any(|content| match content {
                     DocumentContent::Unknown(unknown)
                         if unknown.may_be_newer_kind(file.source.release()) =>
                     {
                         false
                     }
-                    unit => unit.may_be_ours(),
+                    content => content.may_be_ours(),
                 })
 }

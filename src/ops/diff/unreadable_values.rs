@@ -9,8 +9,7 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::base::model::path::FieldPath;
-use crate::ops::diff::ChangeState;
-use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
+use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removed_objects};
 use crate::ops::diff::open_questions::{OpenQuestion, OpenReason};
 
 /// An object and the path of an unreadable value.
@@ -18,44 +17,36 @@ type UnreadableValue<'a> = (&'a DecodedObject<'a>, FieldPath);
 
 /// Returns one open question for each changed object that depends on unreadable values.
 pub(super) fn find_unreadable_values<'a>(
-    all: &[ObjectPair<'a>],
-    landscapes: &ComparedRevisions<'a>,
+    pairs: &[ObjectPair<'a>],
+    revisions: &ComparedRevisions<'a>,
 ) -> Vec<OpenQuestion> {
-    let [before, after] = &landscapes.snapshots;
+    let [before, after] = &revisions.snapshots;
     let mut objects = after.objects().iter().copied().chain(&before.input.items);
     if objects.all(required_fields::is_fully_readable) {
         return Vec::new();
     }
     // Objects that the change removes remain users until they are deleted.
-    let removed: BTreeSet<ObjectId<'a>> = all
-        .iter()
-        .filter(|pair| pair.state == ChangeState::Removed)
-        .filter_map(|pair| Some(pair.old?.object_id()))
-        .collect();
-    let (items, index) = (after.objects(), after.index());
-    let profile_of = |item: &DecodedObject<'a>| items.get(index.referred_by(item)?).copied();
-    let mut found = Vec::new();
-    let changes = |pair: &&ObjectPair<'a>| pair.asked && pair.state != ChangeState::Same;
-    for pair in all.iter().filter(changes) {
-        let Some(item) = pair.new.or(pair.old) else {
+    let removed = removed_objects(pairs);
+    let profile_of = |item: &DecodedObject<'a>| revisions.referenced_profile(item);
+    let mut questions = Vec::new();
+    for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
+        let Some(item) = pair.item() else {
             continue;
         };
-        let selected = match (pair.old, pair.new) {
+        let required = match (pair.old, pair.new) {
             (Some(old), Some(new)) => RequiredFields::for_change(old, new),
             _ => RequiredFields::default(),
         };
-        let mut values: Vec<UnreadableValue<'a>> = own_unreadable_values(pair, &selected);
+        let mut values: Vec<UnreadableValue<'a>> = own_unreadable_values(pair, &required);
         if matches!(item.body, ObjectSpec::Shoot(_)) {
             let is_validated = match (pair.old, pair.new) {
                 (Some(old), Some(new)) => required_fields::needs_revalidation(old, new),
                 (old, _) => old.is_none(),
             };
             let profile = profile_of(item).filter(|_| is_validated);
-            let both = [profile, profile.and_then(profile_of)]
-                .into_iter()
-                .flatten();
+            let profiles = profile.into_iter().chain(profile.and_then(profile_of));
             values.extend(
-                both.filter_map(|profile| Some((profile, first_unreadable_field(profile)?))),
+                profiles.filter_map(|profile| Some((profile, first_unreadable_field(profile)?))),
             );
         } else {
             let is_new = pair.old.is_none();
@@ -63,13 +54,13 @@ pub(super) fn find_unreadable_values<'a>(
             values.extend(parent.and_then(|parent| {
                 let path = match is_new {
                     true => first_unreadable_field(parent),
-                    false => selected.first_of(parent),
+                    false => required.first_of(parent),
                 };
                 Some((parent, path?))
             }));
             if let Some(old) = pair.old {
-                values.extend(after.unreadable_users(item, &selected));
-                let former_users = before.unreadable_users(old, &selected).into_iter();
+                values.extend(after.unreadable_users(item, &required));
+                let former_users = before.unreadable_users(old, &required).into_iter();
                 values.extend(former_users.filter(|(user, _)| removed.contains(&user.object_id())));
             }
         }
@@ -84,7 +75,7 @@ pub(super) fn find_unreadable_values<'a>(
                 let (kind, name) = (owner.object.kind.as_str(), owner.object.qualified());
                 format!("{value} of {kind} {name}")
             };
-            found.push(OpenQuestion {
+            questions.push(OpenQuestion {
                 why: OpenReason::Unreadable(values.iter().map(name).collect()),
                 subject: (**item.subject()).clone(),
                 places: vec![item.name_at()],
@@ -95,7 +86,7 @@ pub(super) fn find_unreadable_values<'a>(
             });
         }
     }
-    found
+    questions
 }
 
 /// Whether all unreadable values stand for what the controller of a ManagedCloudProfile adds.
@@ -113,18 +104,15 @@ fn has_only_synchronized_values(item: &DecodedObject<'_>) -> bool {
         && item.unread.values().all(is_synchronized)
 }
 
-/// The relevant unreadable values in a changed object. `selected` lists the fields that its change
+/// The relevant unreadable values in a changed object. `required` lists the fields that its change
 /// depends on.
 fn own_unreadable_values<'a>(
     pair: &ObjectPair<'a>,
-    selected: &RequiredFields,
+    required: &RequiredFields,
 ) -> Vec<UnreadableValue<'a>> {
     let value = |item: Option<&'a DecodedObject<'a>>, other| {
         let item = item?;
-        Some((
-            item,
-            required_fields::changed_unreadable_field(item, other)?,
-        ))
+        required_fields::changed_unreadable_field(item, other).map(|path| (item, path))
     };
     // Nothing can use a new profile yet, so what its controller adds cannot do harm.
     if pair.old.is_none() && pair.new.is_some_and(has_only_synchronized_values) {
@@ -142,7 +130,7 @@ fn own_unreadable_values<'a>(
                 .then(|| required_fields::unreadable_update_field(new))
                 .flatten()
         } else {
-            selected.first_of(new)
+            required.first_of(new)
         };
         values.extend(path.map(|path| (new, path)));
     }

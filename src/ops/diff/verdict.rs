@@ -1,4 +1,4 @@
-//! Decides the verdict of `diff`: accepted, rejected or unknown.
+//! Decides whether the API server accepts a change, rejects it, or whether that is unknown.
 //!
 //! The rejections come from applying the change to the simulated API server in `check::apply`.
 
@@ -17,13 +17,13 @@ pub enum ChangeVerdict {
 }
 
 impl Diff<'_> {
-    /// Decides the verdict. The exit code and every output format use this function.
+    /// Decides the verdict of the API server, without regard to the risks and the policy.
     #[must_use]
     pub fn verdict(&self) -> ChangeVerdict {
-        let breaks = |object: &ChangedObject<'_>| {
+        let breaks_shoots = |object: &ChangedObject<'_>| {
             object.is_removed_in_use() || object.broken().next().is_some()
         };
-        if !self.refused.is_empty() || self.objects.iter().any(breaks) {
+        if !self.refused.is_empty() || self.objects.iter().any(breaks_shoots) {
             ChangeVerdict::Refused
         } else if !self.unreadable.is_empty() || !self.unchecked.is_empty() || !self.open.is_empty()
         {

@@ -82,8 +82,8 @@ impl<'a> NodePlan<'a> {
         let mut map = SourceMap::new(sources);
         let mut trace = |place: &mut Place| {
             // A key would be traced to the base, even if a patch changes what is below it.
-            let rest = sources.get(place.file).text().get(place.span.range().end..);
-            if !rest.is_some_and(|rest| rest.starts_with(':')) {
+            let suffix = sources.get(place.file).text().get(place.span.range().end..);
+            if !suffix.is_some_and(|suffix| suffix.starts_with(':')) {
                 *place = map.trace(*place).unwrap_or(*place);
             }
         };
@@ -103,8 +103,8 @@ impl ShootPlan<'_> {
     /// Whether the plan names the changed field at `path`, or a field around or within it.
     fn explains(&self, path: &str) -> bool {
         let contains = |outer: &str, inner: &str| {
-            let rest = inner.strip_prefix(outer);
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+            let suffix = inner.strip_prefix(outer);
+            suffix.is_some_and(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
         };
         let mut causes = self.pools.iter().flat_map(|pool| &pool.causes);
         path == "spec.maintenance.confineSpecUpdateRollout"

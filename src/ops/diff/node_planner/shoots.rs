@@ -59,9 +59,9 @@ pub(super) fn plan_shoots<'a>(
     use_exports_of_deleted(&mut candidates, exports);
     let changed_profiles: ChangedProfiles<'a> = pairs
         .iter()
-        .filter(|pair| pair.asked && pair.state == ChangeState::Changed)
-        .filter_map(|pair| pair.old.zip(pair.new).filter(|(_, new)| !is_shoot(new)))
-        .map(|(old, new)| (new.object_id(), [old, new]))
+        .filter_map(ObjectPair::selected_update)
+        .filter(|[_, new]| !is_shoot(new))
+        .map(|[old, new]| (new.object_id(), [old, new]))
         .collect();
     if !changed_profiles.is_empty() {
         candidates.extend(reached_shoots(pairs, &changed_profiles, revisions));
@@ -157,15 +157,12 @@ fn changed_shoots<'a>(
             ChangeState::Renamed => vec![[pair.old, None], [None, pair.new]],
             _ => vec![[pair.old, pair.new]],
         };
-        candidates.extend(requests.into_iter().filter_map(|[old, new]| {
-            let item = new.or(old).filter(|item| is_shoot(item))?;
-            Some(candidate(
-                item,
-                [old, new],
-                ComparisonScope::Everything,
-                revisions,
-            ))
-        }));
+        for [old, new] in requests {
+            if let Some(item) = new.or(old).filter(|item| is_shoot(item)) {
+                let scope = ComparisonScope::Everything;
+                candidates.push(candidate(item, [old, new], scope, revisions));
+            }
+        }
     }
     candidates
 }
@@ -201,16 +198,10 @@ fn reached_shoots<'a>(
     let unchanged = pairs.iter().filter(|pair| pair.state == ChangeState::Same);
     let unchanged = unchanged.filter_map(|pair| pair.old.zip(pair.new));
     let shoots = unchanged.chain(revisions.context.items.iter().map(|item| (item, item)));
+    let scope = ComparisonScope::Profile;
     shoots
         .filter(|(_, new)| is_shoot(new) && (changes_settings || resolves_again(new)))
-        .map(|(old, new)| {
-            candidate(
-                new,
-                [Some(old), Some(new)],
-                ComparisonScope::Profile,
-                revisions,
-            )
-        })
+        .map(|(old, new)| candidate(new, [Some(old), Some(new)], scope, revisions))
         .collect()
 }
 
@@ -236,14 +227,16 @@ impl<'a> ShootRevision<'a> {
         )
     }
 
+    fn profile_settings(self) -> Option<ProfileNodeSettings<'a>> {
+        (self.profile).map(|profile| node_settings(profile.item, profile.parent))
+    }
+
     fn state(self, shoot: &Shoot<'a>) -> ShootState<'a> {
         ShootState {
             file: self.content.file,
             object: self.content.cursor(),
             pools: PoolState::read_all(shoot),
-            profile: self
-                .profile
-                .map(|profile| node_settings(profile.item, profile.parent)),
+            profile: self.profile_settings(),
         }
     }
 
@@ -321,9 +314,7 @@ fn updated_states<'m>(
         ComparisonScope::Everything => old.state(&default_shoot(&stored, profiles[0]).shoot),
         // What the next apply does even without the profile change is not its effect.
         ComparisonScope::Profile => ShootState {
-            profile: old
-                .profile
-                .map(|profile| node_settings(profile.item, profile.parent)),
+            profile: old.profile_settings(),
             ..apply(profiles[0])
         },
     };
