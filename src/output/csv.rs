@@ -17,8 +17,8 @@ fn is_formula(value: &str) -> bool {
 
 /// Appends comma-separated fields.
 pub(crate) fn write_fields(out: &mut String, fields: &[&str]) {
-    for (at, value) in fields.iter().enumerate() {
-        if at > 0 {
+    for (index, value) in fields.iter().enumerate() {
+        if index > 0 {
             out.push(',');
         }
         write_field(out, value);
@@ -26,11 +26,11 @@ pub(crate) fn write_fields(out: &mut String, fields: &[&str]) {
 }
 
 /// Appends a record.
-pub(crate) fn write_record(out: &mut String, line: &[&str]) {
-    write_fields(out, line);
+pub(crate) fn write_record(out: &mut String, fields: &[&str]) {
+    write_fields(out, fields);
     out.push('\n');
 }
 
-pub(crate) fn format_bool(yes: bool) -> &'static str {
-    if yes { "true" } else { "false" }
+pub(crate) fn format_bool(value: bool) -> &'static str {
+    if value { "true" } else { "false" }
 }

@@ -47,11 +47,25 @@ pub(crate) struct Excerpt<'e> {
     pub labels: &'e [(Span, &'e str)],
 }
 
+impl<'e> Excerpt<'e> {
+    /// Creates an excerpt without a title or help, for a related location.
+    pub(crate) fn note(message: &'e str, place: Place, labels: &'e [(Span, &'e str)]) -> Self {
+        Self {
+            message,
+            title: None,
+            severity: Severity::Note,
+            help: None,
+            place,
+            labels,
+        }
+    }
+}
+
 /// An excerpt title, with a trusted prefix that may contain a hyperlink.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ExcerptTitle<'e> {
     pub own: &'e str,
-    /// The display width of `own`.
+    /// The display width of the prefix.
     pub own_width: usize,
     /// The untrusted part, which comes from a manifest.
     pub of_input: &'e str,
@@ -129,17 +143,13 @@ impl<'a> ExcerptRenderer<'a> {
             let column = source.text().get(cut..hook).map_or(0, width);
             let available = self.width.saturating_sub(LABEL_GUTTER + column);
             let available = available.max(MIN_LABEL_WIDTH);
-            let lines = wrap(
-                &sanitize::escape_text(text),
-                available,
-                available,
-                LongWordPolicy::RunsOver,
-            );
+            let text = sanitize::escape_text(text);
+            let lines = wrap(&text, available, available, LongWordPolicy::RunsOver);
             LabeledSpan::new_with_span(Some(lines.join("\n")), first_line_span(source, *span))
         };
         let first =
             LabeledSpan::new_primary_with_span(None, first_line_span(source, excerpt.place.span));
-        let picture = ExcerptDiagnostic {
+        let diagnostic = ExcerptDiagnostic {
             message: sanitize::escape_text(excerpt.message).into_owned(),
             code: excerpt.title.map(|title| title.text(self.width)),
             severity: excerpt.severity,
@@ -157,7 +167,7 @@ impl<'a> ExcerptRenderer<'a> {
         };
         let start = out.len();
         self.handler
-            .render_report(out, &picture)
+            .render_report(out, &diagnostic)
             .map_err(|_| io::Error::other("an excerpt could not be drawn"))?;
         // Remove miette's blank line after the title, to keep long reports compact.
         if let Some(blank) = out[start..]
@@ -170,19 +180,10 @@ impl<'a> ExcerptRenderer<'a> {
         out.push_str(&drawn);
         Ok(())
     }
-}
 
-impl ExcerptRenderer<'_> {
     /// Renders only the location and source lines. Returns `None` if rendering fails.
     pub(crate) fn lines(&mut self, place: Place, labels: &[(Span, &str)]) -> Option<String> {
-        let excerpt = Excerpt {
-            message: "",
-            title: None,
-            severity: Severity::Note,
-            help: None,
-            place,
-            labels,
-        };
+        let excerpt = Excerpt::note("", place, labels);
         let mut text = String::new();
         self.draw(&excerpt, &mut text).ok()?;
         let (lines, _) = text.split_once('╭')?.1.rsplit_once('╰')?;
@@ -288,13 +289,14 @@ fn conceal_values(text: &str, source: &Source, excerpt: &Excerpt<'_>) -> String 
             let range = source.line_span(line).range();
             let content = &text[range.clone()];
             let value = content.trim_start_matches([' ', '-']);
-            let rest = value.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+            let after_key =
+                value.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
             if content.starts_with("kind: ") || content.starts_with("apiVersion: ") {
                 continue;
             }
-            let is_key = rest == ":" || rest.starts_with(": ");
+            let is_key = after_key == ":" || after_key.starts_with(": ");
             let hidden = if is_key {
-                rest[1..].trim_start()
+                after_key[1..].trim_start()
             } else {
                 value
             };
@@ -367,12 +369,8 @@ impl SourceCode for IndexedSource<'_> {
             line = first;
         }
         if bounds(last).len() > LONG_LINE {
-            end = floor_char_boundary(
-                text,
-                (start.max(bounds(last).start) + self.window)
-                    .max(to)
-                    .min(bounds(last).end),
-            );
+            let window_end = start.max(bounds(last).start) + self.window;
+            end = floor_char_boundary(text, window_end.max(to).min(bounds(last).end));
         }
         let column = source.position(Span::at(start).start).column as usize - 1;
         let data = &text.as_bytes()[start..end];

@@ -42,27 +42,19 @@ struct GridLayout {
 
 impl Grid {
     pub(super) fn write(&self, options: TerminalOptions, out: &mut String) {
-        let has_content = |column: usize| self.cells().any(|cells| !cells[column].text.is_empty());
         let shown: Vec<bool> = (0..self.heading.len())
-            .map(|at| !self.optional.contains(&at) || has_content(at))
+            .map(|column| self.is_shown(column))
             .collect();
         let mut columns = Some(self.columns(&shown, options.width));
         if self.folds && columns.as_ref().is_some_and(|columns| !columns.fits) {
-            let mut rest = shown.clone();
-            rest[self.names] = false;
-            columns = Some(self.columns(&rest, options.width)).filter(|columns| columns.fits);
+            let mut without_names = shown.clone();
+            without_names[self.names] = false;
+            columns =
+                Some(self.columns(&without_names, options.width)).filter(|columns| columns.fits);
         }
         if let Some(columns) = columns.as_ref().filter(|_| self.cells().next().is_some()) {
-            self.line(
-                columns,
-                &self
-                    .heading
-                    .iter()
-                    .map(|text| StyledText::from(*text))
-                    .collect::<Vec<_>>(),
-                options,
-                out,
-            );
+            let heading: Vec<_> = self.heading.iter().copied().map(Into::into).collect();
+            self.line(columns, &heading, options, out);
         }
         for row in &self.rows {
             match (row, &columns) {
@@ -80,13 +72,15 @@ impl Grid {
         }
     }
 
-    pub(super) fn cells(&self) -> impl Iterator<Item = &Vec<StyledText>> {
-        self.rows.iter().filter_map(|row| {
-            if let GridRow::Cells(cells) = row {
-                Some(cells)
-            } else {
-                None
-            }
+    /// Whether a column is required or has content.
+    pub(super) fn is_shown(&self, column: usize) -> bool {
+        !self.optional.contains(&column) || self.cells().any(|cells| !cells[column].text.is_empty())
+    }
+
+    fn cells(&self) -> impl Iterator<Item = &Vec<StyledText>> {
+        self.rows.iter().filter_map(|row| match row {
+            GridRow::Cells(cells) => Some(cells),
+            GridRow::Between(_) => None,
         })
     }
 
@@ -100,20 +94,17 @@ impl Grid {
             .map(|text| min_wrap_width(text, false))
             .collect();
         for cells in self.cells() {
-            for (at, cell) in cells.iter().enumerate() {
-                widths[at] = widths[at].max(width(&cell.text));
-                minimums[at] = minimums[at].max(min_wrap_width(&cell.text, at == self.names));
+            for (column, cell) in cells.iter().enumerate() {
+                widths[column] = widths[column].max(width(&cell.text));
+                minimums[column] =
+                    minimums[column].max(min_wrap_width(&cell.text, column == self.names));
             }
         }
         for (width, shown) in widths.iter_mut().zip(shown) {
             *width *= usize::from(*shown);
         }
-        let gaps = GAP.len()
-            * shown
-                .iter()
-                .filter(|shown| **shown)
-                .count()
-                .saturating_sub(1);
+        let count = shown.iter().filter(|shown| **shown).count();
+        let gaps = GAP.len() * count.saturating_sub(1);
         let available = limit.saturating_sub(self.indent + gaps);
         shrink_columns(&mut widths, &minimums, available);
         let fits = widths.iter().sum::<usize>() <= available;
@@ -139,7 +130,7 @@ impl Grid {
             }
         };
         let wrapped: Vec<Vec<String>> = cells.iter().zip(&columns.widths).map(shown).collect();
-        for at in 0..wrapped.iter().map(Vec::len).max().unwrap_or(0) {
+        for line_index in 0..wrapped.iter().map(Vec::len).max().unwrap_or(0) {
             let mut line = " ".repeat(self.indent);
             for ((lines, cell), limit) in wrapped
                 .iter()
@@ -147,7 +138,7 @@ impl Grid {
                 .zip(&columns.widths)
                 .filter(|(_, limit)| **limit > 0)
             {
-                let text = lines.get(at).map_or("", String::as_str);
+                let text = lines.get(line_index).map_or("", String::as_str);
                 line.push_str(&apply_style(text, cell.style, options));
                 line.extend(std::iter::repeat_n(
                     ' ',
@@ -168,24 +159,28 @@ impl Grid {
         out: &mut String,
     ) {
         let lines = self.heading.iter().zip(cells).zip(shown).enumerate();
-        for (at, ((heading, cell), _)) in
+        for (column, ((heading, cell), _)) in
             lines.filter(|(_, ((_, cell), shown))| **shown && !cell.text.is_empty())
         {
-            let (first, label_width) = if at == 0 {
+            let (first, label_width) = if column == 0 {
                 (self.indent, 0)
             } else {
                 (2 * self.indent, LABEL_WIDTH)
             };
             let available = options.width.saturating_sub(first + label_width);
-            if at == self.names && width(&cell.text) > available {
+            if column == self.names && width(&cell.text) > available {
                 write_paragraph(first, format!("{heading}: {}", cell.text), options, out);
                 continue;
             }
-            for (n, line) in wrap(&cell.text, available, available, LongWordPolicy::Breaks)
+            for (index, line) in wrap(&cell.text, available, available, LongWordPolicy::Breaks)
                 .iter()
                 .enumerate()
             {
-                let label = if at > 0 && n == 0 { *heading } else { "" };
+                let label = if column > 0 && index == 0 {
+                    *heading
+                } else {
+                    ""
+                };
                 out.push_str(&format!(
                     "{:first$}{label:label_width$}{}\n",
                     "",
@@ -198,11 +193,8 @@ impl Grid {
 
 fn write_paragraph(indent: usize, text: String, options: TerminalOptions, out: &mut String) {
     let paragraph = Paragraph {
-        text: text.into(),
-        first: indent,
-        rest: indent,
         breaks: true,
-        ..Paragraph::default()
+        ..Paragraph::new(indent, text)
     };
     terminal::write_block(&DocumentBlock::Paragraph(paragraph), options, out);
 }

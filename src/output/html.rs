@@ -7,6 +7,7 @@ use maud::{Markup, html};
 use serde::Serialize;
 
 use crate::base::model::time::Time;
+use crate::base::sanitize::escape_prose;
 
 use super::{
     Color, DefinitionEntry, Document, DocumentBlock, DocumentTable, Grid, GridRow, Paragraph,
@@ -24,10 +25,10 @@ impl Document {
 }
 
 fn blocks(content: &[DocumentBlock]) -> Markup {
-    html! { @for block in content { (self::block(block)) } }
+    html! { @for block in content { (render_block(block)) } }
 }
 
-fn block(content: &DocumentBlock) -> Markup {
+fn render_block(content: &DocumentBlock) -> Markup {
     match content {
         DocumentBlock::Heading(text) => html! { h3 { (prose(text)) } },
         DocumentBlock::Line(spans) => {
@@ -39,7 +40,7 @@ fn block(content: &DocumentBlock) -> Markup {
             dl.list { @for entry in entries { (self::entry(entry)) } }
         },
         DocumentBlock::Table(content) => table(content),
-        DocumentBlock::Item(_, content) => self::block(content),
+        DocumentBlock::Item(_, content) => render_block(content),
         DocumentBlock::Grid(content) => grid(content),
         DocumentBlock::Remark(content) => html! { div.remark { (blocks(content)) } },
         DocumentBlock::Blank => html! {},
@@ -56,9 +57,9 @@ fn paragraph(paragraph: &Paragraph) -> Markup {
 }
 
 /// Returns the CSS class for an indentation, if there is any.
-fn indent_class(blanks: usize) -> Option<String> {
-    let deep = (blanks / 2).min(MAX_INDENT_LEVEL);
-    (deep > 0).then(|| format!("in{deep}"))
+fn indent_class(indent: usize) -> Option<String> {
+    let level = (indent / 2).min(MAX_INDENT_LEVEL);
+    (level > 0).then(|| format!("in{level}"))
 }
 
 fn entry(entry: &DefinitionEntry) -> Markup {
@@ -82,8 +83,8 @@ fn table(source: &DocumentTable) -> Markup {
 fn row(cells: &[TableCell]) -> Markup {
     html! {
         tr {
-            @for (at, cell) in cells.iter().enumerate() {
-                @if at == 0 {
+            @for (index, cell) in cells.iter().enumerate() {
+                @if index == 0 {
                     th scope="row" class=[class(cell.style)] { (lines(cell)) }
                 } @else {
                     td class=[class(cell.style)] { (lines(cell)) }
@@ -95,8 +96,8 @@ fn row(cells: &[TableCell]) -> Markup {
 
 fn lines(cell: &TableCell) -> Markup {
     html! {
-        @for (at, line) in cell.lines.lines().enumerate() {
-            @if at > 0 { br; }
+        @for (index, line) in cell.lines.lines().enumerate() {
+            @if index > 0 { br; }
             (render_with_timestamps(line))
         }
     }
@@ -113,30 +114,29 @@ fn render_with_timestamps(text: &str) -> Markup {
         return prose(text);
     }
     html! {
-        @for (at, word) in text.split(' ').enumerate() {
-            @if at > 0 { " " }
+        @for (index, word) in text.split(' ').enumerate() {
+            @if index > 0 { " " }
             @if is_time(word) { span.time { (word) } } @else { (word) }
         }
     }
 }
 
 fn grid(grid: &Grid) -> Markup {
-    let has_content = |column: usize| grid.cells().any(|cells| !cells[column].text.is_empty());
     let shown: Vec<usize> = (0..grid.heading.len())
-        .filter(|at| !grid.optional.contains(at) || has_content(*at))
+        .filter(|column| grid.is_shown(*column))
         .collect();
     html! {
         div.scroll tabindex="0" {
             table.plain {
-                thead { tr { @for at in &shown { th scope="col" { (grid.heading[*at]) } } } }
+                thead { tr { @for index in &shown { th scope="col" { (grid.heading[*index]) } } } }
                 tbody {
                     @for row in &grid.rows {
                         @match row {
                             GridRow::Cells(cells) => tr {
-                                @for at in &shown { td { (span(&cells[*at])) } }
+                                @for index in &shown { td { (span(&cells[*index])) } }
                             },
                             GridRow::Between(between) => tr.between {
-                                td colspan=(shown.len()) { (block(between)) }
+                                td colspan=(shown.len()) { (render_block(between)) }
                             },
                         }
                     }
@@ -166,6 +166,11 @@ pub(crate) fn prose(text: &str) -> Markup {
     }
 }
 
+/// Renders untrusted text on one line, turning backtick spans into `<code>`.
+pub(crate) fn render_message(text: &str) -> Markup {
+    prose(&escape_prose(text))
+}
+
 /// Returns the CSS classes for a style, or `None` for plain text.
 fn class(style: TextStyle) -> Option<String> {
     let color = style.color.map(|color| match color {
@@ -175,14 +180,17 @@ fn class(style: TextStyle) -> Option<String> {
         Color::Cyan => "cyan",
         Color::Grey => "grey",
     });
-    let more = [
+    let emphasis = [
         (style.bold, "bold"),
         (style.dimmed, "dim"),
         (style.underlined, "under"),
     ];
-    let more = more.iter().filter(|(set, _)| *set).map(|(_, name)| *name);
-    let all: Vec<&str> = color.into_iter().chain(more).collect();
-    (!all.is_empty()).then(|| all.join(" "))
+    let emphasis = emphasis
+        .iter()
+        .filter(|(set, _)| *set)
+        .map(|(_, name)| *name);
+    let classes: Vec<&str> = color.into_iter().chain(emphasis).collect();
+    (!classes.is_empty()).then(|| classes.join(" "))
 }
 
 /// Interns the strings, table rows and blocks of many documents, to keep embedded data small.
@@ -215,8 +223,8 @@ enum InternedBlock {
 
 /// Assigns an index to each distinct value.
 #[derive(Debug)]
-struct ValueInterner<T> {
-    all: Vec<T>,
+pub(crate) struct ValueInterner<T> {
+    pub all: Vec<T>,
     known: BTreeMap<T, usize>,
 }
 
@@ -230,9 +238,9 @@ impl<T> Default for ValueInterner<T> {
 }
 
 impl<T: Clone + Ord> ValueInterner<T> {
-    fn add(&mut self, value: T) -> usize {
-        if let Some(at) = self.known.get(&value) {
-            return *at;
+    pub(crate) fn add(&mut self, value: T) -> usize {
+        if let Some(index) = self.known.get(&value) {
+            return *index;
         }
         self.known.insert(value.clone(), self.all.len());
         self.all.push(value);
@@ -278,11 +286,11 @@ impl DocumentInterner {
         let part = match block {
             DocumentBlock::Paragraph(content) => {
                 let spans = content.lead.iter().chain([&content.text]);
-                let spans = spans.map(|span| self.text(&span.text, span.style));
+                let spans = spans.map(|span| self.span(span));
                 InternedBlock::Paragraph((content.first / 2).min(MAX_INDENT_LEVEL), spans.collect())
             }
             DocumentBlock::Line(spans) | DocumentBlock::Flow(spans) => {
-                let spans = spans.iter().map(|span| self.text(&span.text, span.style));
+                let spans = spans.iter().map(|span| self.span(span));
                 InternedBlock::Paragraph(0, spans.collect())
             }
             DocumentBlock::Heading(text) => {
@@ -299,18 +307,13 @@ impl DocumentInterner {
             }
             DocumentBlock::Item(_, content) => return self.part(content),
             DocumentBlock::List(entries) => {
-                let entries = entries.iter().map(|entry| {
+                let blocks = entries.iter().map(|entry| {
                     let term = self.text(&entry.term, TextStyle::BOLD);
-                    vec![
-                        term,
-                        self.text(&format!(" {}", entry.text), TextStyle::default()),
-                    ]
+                    let text = self.text(&format!(" {}", entry.text), TextStyle::PLAIN);
+                    let paragraph = InternedBlock::Paragraph(0, vec![term, text]);
+                    self.blocks.add(paragraph)
                 });
-                let rows: Vec<Vec<usize>> = entries.collect();
-                let parts = rows
-                    .into_iter()
-                    .map(|row| self.blocks.add(InternedBlock::Paragraph(0, row)));
-                return parts.collect();
+                return blocks.collect();
             }
             DocumentBlock::Grid(content) => return self.grid(content),
             DocumentBlock::Remark(content) => return self.parts(content),
@@ -331,8 +334,7 @@ impl DocumentInterner {
         for row in &grid.rows {
             match row {
                 GridRow::Cells(cells) => {
-                    let cells = cells.iter().map(|cell| self.text(&cell.text, cell.style));
-                    let cells = cells.collect();
+                    let cells = cells.iter().map(|cell| self.span(cell)).collect();
                     rows.push(self.lines.add(cells));
                 }
                 GridRow::Between(between) => {

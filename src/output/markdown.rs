@@ -14,25 +14,25 @@ pub(crate) const COMMENT_LIMIT: usize = 60_000;
 /// Renders blocks, separated by blank lines.
 pub(super) fn render_blocks(blocks: &[DocumentBlock]) -> String {
     let (mut out, mut in_list, mut margin) = (String::new(), false, 0);
-    for (at, block) in blocks.iter().enumerate() {
+    for (index, block) in blocks.iter().enumerate() {
         // The next block adds its own blank line.
-        if matches!(block, DocumentBlock::Blank) && at + 1 < blocks.len() {
+        if matches!(block, DocumentBlock::Blank) && index + 1 < blocks.len() {
             continue;
         }
         let is_item = matches!(block, DocumentBlock::Item(..));
-        if at > 0 && !(in_list && is_item) {
+        if index > 0 && !(in_list && is_item) {
             out.push('\n');
         }
         in_list = is_item;
         match block {
-            DocumentBlock::Item(mark, content) => {
-                let mark = match mark {
+            DocumentBlock::Item(marker, content) => {
+                let marker = match marker {
                     ListMarker::Bullet => "- ".to_owned(),
                     ListMarker::Number(number) => format!("{number}. "),
                     ListMarker::Below => " ".repeat(margin),
                 };
-                margin = mark.len();
-                out.extend([mark, self::render_blocks(std::slice::from_ref(&**content))]);
+                margin = marker.len();
+                out.extend([marker, render_blocks(std::slice::from_ref(&**content))]);
             }
             DocumentBlock::Heading(text) => out.extend(["## ", &escape(text), "\n"]),
             DocumentBlock::Line(spans) | DocumentBlock::Flow(spans) => {
@@ -49,7 +49,7 @@ pub(super) fn render_blocks(blocks: &[DocumentBlock]) -> String {
                 out.extend(["- ", &text, "\n"]);
             }),
             DocumentBlock::Table(content) => write_table(content, &mut out),
-            DocumentBlock::Remark(blocks) => out.push_str(&self::render_blocks(blocks)),
+            DocumentBlock::Remark(blocks) => out.push_str(&render_blocks(blocks)),
             // Grids are terminal-only, and a trailing blank line was written above.
             DocumentBlock::Grid(_) | DocumentBlock::Blank => {}
         }
@@ -93,7 +93,7 @@ fn escape_cell(text: &str) -> String {
 }
 
 /// Escapes only the characters that would act as markup, so that the source stays readable.
-fn escape_markup(text: &str, code: &[Range<usize>], cell: bool) -> String {
+fn escape_markup(text: &str, code: &[Range<usize>], is_cell: bool) -> String {
     let (text, code) = quote_references(text, code);
     let text = text.as_str();
     let mut plain = vec![true; text.len()];
@@ -102,32 +102,32 @@ fn escape_markup(text: &str, code: &[Range<usize>], cell: bool) -> String {
     let flanks = emphasis_delimiters(text);
     let count = |c: char| {
         text.char_indices()
-            .filter(|(at, other)| *other == c && plain[*at] && flanks[*at])
+            .filter(|(offset, other)| *other == c && plain[*offset] && flanks[*offset])
             .nth(1)
     };
     // Emphasis needs at least two delimiters.
     let pairs = ['*', '_', '~'].map(|c| (c, count(c).is_some()));
     let backticks = !code.is_empty() || text.matches('`').nth(1).is_some();
-    let first = if cell {
+    let first = if is_cell {
         None
     } else {
         block_marker_offset(text)
     };
     let mut out = String::with_capacity(text.len());
-    for (at, c) in text.char_indices() {
-        let next = text[at + c.len_utf8()..].chars().next();
+    for (offset, c) in text.char_indices() {
+        let next = text[offset + c.len_utf8()..].chars().next();
         let needed = match c {
             '\\' => next.is_none_or(|next| next.is_ascii_punctuation()),
-            '|' => cell,
+            '|' => is_cell,
             '`' => backticks,
-            '*' | '_' | '~' => pairs.contains(&(c, true)) && flanks[at],
+            '*' | '_' | '~' => pairs.contains(&(c, true)) && flanks[offset],
             '<' => next.is_some_and(|next| next.is_ascii_alphabetic() || "/!?".contains(next)),
             '[' => next == Some('^'),
             ']' => next.is_some_and(|next| "([:".contains(next)),
             '&' => next.is_some_and(|next| next == '#' || next.is_ascii_alphanumeric()),
             _ => false,
         };
-        if plain[at] && (needed || first == Some(at)) {
+        if plain[offset] && (needed || first == Some(offset)) {
             out.push('\\');
         }
         out.push(c);
@@ -141,24 +141,24 @@ fn emphasis_delimiters(text: &str) -> Vec<bool> {
     let is_word = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
     let is_blank = |c: Option<char>| c.is_none_or(char::is_whitespace);
     let mut flanks = vec![false; text.len()];
-    let (mut at, mut before) = (0, None);
-    while let Some(c) = text[at..].chars().next() {
-        let rest = text[at..].trim_start_matches(c);
+    let (mut offset, mut before) = (0, None);
+    while let Some(c) = text[offset..].chars().next() {
+        let rest = text[offset..].trim_start_matches(c);
         let end = text.len() - rest.len();
         if matches!(c, '*' | '_' | '~') {
-            let behind = rest.chars().next();
-            let in_word = c == '_' && is_word(before) && is_word(behind);
-            flanks[at..end].fill(!(is_blank(before) && is_blank(behind) || in_word));
+            let after = rest.chars().next();
+            let in_word = c == '_' && is_word(before) && is_word(after);
+            flanks[offset..end].fill(!(is_blank(before) && is_blank(after) || in_word));
         }
-        (at, before) = (end, Some(c));
+        (offset, before) = (end, Some(c));
     }
     flanks
 }
 
 /// Returns the offset of a character that would start a heading, quote, list item or rule.
 fn block_marker_offset(text: &str) -> Option<usize> {
-    let behind = text.trim_start_matches(|c: char| c.is_ascii_digit());
-    let digits = text.len() - behind.len();
+    let after = text.trim_start_matches(|c: char| c.is_ascii_digit());
+    let digits = text.len() - after.len();
     let is_end = |rest: &str| rest.is_empty() || rest.starts_with(' ');
     let is_opener = match text.chars().next()? {
         '#' | '>' => true,
@@ -170,7 +170,7 @@ fn block_marker_offset(text: &str) -> Option<usize> {
         '[' => ["[ ]", "[x]", "[X]"]
             .iter()
             .any(|task| text.starts_with(task)),
-        _ if digits > 0 && behind.starts_with(['.', ')']) && is_end(&behind[1..]) => {
+        _ if digits > 0 && after.starts_with(['.', ')']) && is_end(&after[1..]) => {
             return Some(digits);
         }
         _ => false,
@@ -184,13 +184,13 @@ pub(crate) fn escape_comment(text: &str) -> String {
     let text = sanitize::escape_prose(text);
     let (text, spans) = quote_references(&text, &find_code_spans(&text));
     let mut escaped = String::with_capacity(text.len());
-    let mut at = 0;
+    let mut offset = 0;
     for code in spans {
-        escape_plain(&text[at..code.start], &mut escaped);
+        escape_plain(&text[offset..code.start], &mut escaped);
         escaped.push_str(&text[code.clone()]);
-        at = code.end;
+        offset = code.end;
     }
-    escape_plain(&text[at..], &mut escaped);
+    escape_plain(&text[offset..], &mut escaped);
     escaped
 }
 
@@ -249,30 +249,33 @@ fn is_reference(word: &str) -> bool {
 
 /// Returns the ranges of single-backtick code spans, including their delimiters.
 pub(super) fn find_code_spans(text: &str) -> Vec<Range<usize>> {
-    let mut found = Vec::new();
-    let mut at = 0;
-    while let Some(start) = text[at..].find('`').map(|start| at + start) {
+    let mut spans = Vec::new();
+    let mut offset = 0;
+    while let Some(start) = text[offset..].find('`').map(|start| offset + start) {
         let run = text[start..].len() - text[start..].trim_start_matches('`').len();
-        at = start + run;
+        offset = start + run;
         let end = if run == 1 {
-            lone_backtick(&text[at..])
+            lone_backtick(&text[offset..])
         } else {
             None
         };
-        if let Some(end) = end.filter(|end| !text[at..at + end].contains('\n')) {
-            at += end + 1;
-            found.push(start..at);
+        if let Some(end) = end.filter(|end| !text[offset..offset + end].contains('\n')) {
+            offset += end + 1;
+            spans.push(start..offset);
         }
     }
-    found
+    spans
 }
 
 /// Finds the first backtick that is not part of a longer run.
 fn lone_backtick(text: &str) -> Option<usize> {
     let bytes = text.as_bytes();
-    let is_backtick = |at: usize| bytes.get(at) == Some(&b'`');
-    (0..bytes.len())
-        .find(|at| is_backtick(*at) && !is_backtick(at + 1) && !(*at > 0 && is_backtick(at - 1)))
+    let is_backtick = |offset: usize| bytes.get(offset) == Some(&b'`');
+    (0..bytes.len()).find(|offset| {
+        is_backtick(*offset)
+            && !is_backtick(offset + 1)
+            && !(*offset > 0 && is_backtick(offset - 1))
+    })
 }
 
 fn escape_plain(text: &str, escaped: &mut String) {
@@ -285,14 +288,6 @@ fn escape_plain(text: &str, escaped: &mut String) {
             _ => escaped.push(c),
         }
     }
-}
-
-/// Escapes text inside an HTML element, where Markdown is not parsed.
-pub(crate) fn escape_html(text: &str) -> String {
-    sanitize::escape_line(text)
-        .replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
 }
 
 #[cfg(test)]
@@ -399,6 +394,5 @@ mod tests {
         ] {
             assert_eq!(escape_comment(text), escaped, "{text}");
         }
-        assert_eq!(escape_html("`a_b` <x> & y"), "`a_b` &lt;x&gt; &amp; y");
     }
 }

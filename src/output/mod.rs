@@ -134,15 +134,13 @@ impl From<&str> for StyledText {
 
 impl From<String> for StyledText {
     fn from(text: String) -> Self {
-        match sanitize::escape_line(&text) {
-            Cow::Borrowed(_) => Self {
-                text,
-                style: TextStyle::PLAIN,
-            },
-            Cow::Owned(text) => Self {
-                text,
-                style: TextStyle::PLAIN,
-            },
+        let text = match sanitize::escape_line(&text) {
+            Cow::Borrowed(_) => text,
+            Cow::Owned(escaped) => escaped,
+        };
+        Self {
+            text,
+            style: TextStyle::PLAIN,
         }
     }
 }
@@ -162,6 +160,18 @@ pub(crate) struct Paragraph {
     pub breaks: bool,
 }
 
+impl Paragraph {
+    /// Creates a paragraph whose lines all have the same indentation.
+    pub(crate) fn new(indent: usize, text: impl Into<StyledText>) -> Self {
+        Self {
+            text: text.into(),
+            first: indent,
+            rest: indent,
+            ..Self::default()
+        }
+    }
+}
+
 /// A table that the writer lays out.
 #[derive(Clone, Debug)]
 pub(crate) struct DocumentTable {
@@ -177,20 +187,6 @@ pub(crate) struct DocumentTable {
     pub aligned: bool,
 }
 
-impl Default for DocumentTable {
-    fn default() -> Self {
-        Self {
-            header: Vec::new(),
-            rows: Vec::new(),
-            widths: ColumnWidths::Natural,
-            indent: 0,
-            rule: None,
-            padding: (1, 1),
-            aligned: false,
-        }
-    }
-}
-
 impl DocumentTable {
     /// Creates an empty table.
     pub(crate) fn new<T: Into<TableCell>>(
@@ -199,8 +195,12 @@ impl DocumentTable {
     ) -> Self {
         Self {
             header: header.into_iter().map(Into::into).collect(),
+            rows: Vec::new(),
             widths,
-            ..Self::default()
+            indent: 0,
+            rule: None,
+            padding: (1, 1),
+            aligned: false,
         }
     }
 
@@ -210,10 +210,9 @@ impl DocumentTable {
 }
 
 /// The strategy for column widths.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(crate) enum ColumnWidths {
     /// As wide as their cells.
-    #[default]
     Natural,
     /// Wrap cells to fit the terminal.
     Within,
@@ -396,33 +395,44 @@ impl Document {
 
     /// Adds an indented paragraph. Long words overflow.
     pub(crate) fn paragraph(&mut self, indent: usize, text: impl Into<StyledText>) {
+        self.push(DocumentBlock::Paragraph(Paragraph::new(indent, text)));
+    }
+
+    /// Adds a paragraph that starts with `lead`, and whose further lines are indented two columns
+    /// more.
+    pub(crate) fn hanging_paragraph(
+        &mut self,
+        indent: usize,
+        lead: Vec<StyledText>,
+        text: impl Into<StyledText>,
+    ) {
         self.push(DocumentBlock::Paragraph(Paragraph {
-            text: text.into(),
-            first: indent,
-            rest: indent,
-            ..Paragraph::default()
+            lead,
+            rest: indent + 2,
+            ..Paragraph::new(indent, text)
         }));
     }
 
     /// Adds an indented paragraph. Long words are split.
     pub(crate) fn wrapped(&mut self, indent: usize, text: impl Into<StyledText>) {
         self.push(DocumentBlock::Paragraph(Paragraph {
-            text: text.into(),
-            first: indent,
-            rest: indent,
             breaks: true,
-            ..Paragraph::default()
+            ..Paragraph::new(indent, text)
         }));
     }
 
     /// Adds the blocks that the closure writes as one list item.
-    pub(crate) fn item(&mut self, mark: ListMarker, write: impl FnOnce(&mut Self)) {
+    pub(crate) fn item(&mut self, marker: ListMarker, write: impl FnOnce(&mut Self)) {
         let mut item = Self::default();
         write(&mut item);
         let blocks = item.blocks.into_iter();
-        self.blocks.extend(blocks.enumerate().map(|(at, block)| {
-            let mark = if at == 0 { mark } else { ListMarker::Below };
-            DocumentBlock::Item(mark, Box::new(block))
+        self.blocks.extend(blocks.enumerate().map(|(index, block)| {
+            let marker = if index == 0 {
+                marker
+            } else {
+                ListMarker::Below
+            };
+            DocumentBlock::Item(marker, Box::new(block))
         }));
     }
 

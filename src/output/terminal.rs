@@ -15,9 +15,9 @@ use super::{
 /// Renders blocks as text.
 pub(super) fn text(blocks: &[DocumentBlock], options: TerminalOptions) -> String {
     let mut out = String::new();
-    blocks
-        .iter()
-        .for_each(|block| self::write_block(block, options, &mut out));
+    for block in blocks {
+        write_block(block, options, &mut out);
+    }
     out
 }
 
@@ -33,11 +33,11 @@ pub(super) fn write_block(block: &DocumentBlock, options: TerminalOptions, out: 
         DocumentBlock::Paragraph(content) => write_paragraph(content, options, out),
         DocumentBlock::List(entries) => write_list(entries, options.width, out),
         DocumentBlock::Table(content) => write_table(content, options, out),
-        DocumentBlock::Item(_, content) => self::write_block(content, options, out),
+        DocumentBlock::Item(_, content) => write_block(content, options, out),
         DocumentBlock::Grid(content) => content.write(options, out),
         DocumentBlock::Remark(blocks) => {
             for block in blocks {
-                self::write_block(block, options, out);
+                write_block(block, options, out);
             }
         }
         DocumentBlock::Blank => out.push('\n'),
@@ -51,21 +51,14 @@ fn write_paragraph(paragraph: &Paragraph, options: TerminalOptions, out: &mut St
     } else {
         LongWordPolicy::RunsOver
     };
-    let (first, rest) = (
-        options.width.saturating_sub(paragraph.first + lead),
-        options.width.saturating_sub(paragraph.rest),
-    );
-    for (at, text) in wrap(&paragraph.text.text, first, rest, long)
-        .into_iter()
-        .enumerate()
-    {
-        let text = apply_style(&text, paragraph.text.style, options);
-        if at == 0 {
-            write_line(
-                paragraph.first,
-                &(render_spans(&paragraph.lead, options) + &text),
-                out,
-            );
+    let first = options.width.saturating_sub(paragraph.first + lead);
+    let rest = options.width.saturating_sub(paragraph.rest);
+    let lines = wrap(&paragraph.text.text, first, rest, long);
+    for (index, text) in lines.iter().enumerate() {
+        let text = apply_style(text, paragraph.text.style, options);
+        if index == 0 {
+            let line = render_spans(&paragraph.lead, options) + &text;
+            write_line(paragraph.first, &line, out);
         } else {
             write_line(paragraph.rest, &text, out);
         }
@@ -90,20 +83,20 @@ fn write_wrapped(spans: &[StyledText], hanging: usize, options: TerminalOptions,
     let text: String = spans.iter().map(|span| span.text.as_str()).collect();
     let indent = text.len() - text.trim_start().len() + hanging;
     let rest = options.width.saturating_sub(indent);
-    let mut at = 0;
-    for (n, part) in wrap(&text, options.width, rest, LongWordPolicy::RunsOver)
+    let mut offset = 0;
+    for (line_index, part) in wrap(&text, options.width, rest, LongWordPolicy::RunsOver)
         .iter()
         .enumerate()
     {
         // Wrapping only removes whitespace, so each part occurs in the text.
-        at += text[at..].find(part.as_str()).unwrap_or(0);
-        let end = at + part.len();
+        offset += text[offset..].find(part.as_str()).unwrap_or(0);
+        let end = offset + part.len();
         write_line(
-            if n > 0 { indent } else { 0 },
-            &render_range(spans, at, end, options),
+            if line_index > 0 { indent } else { 0 },
+            &render_range(spans, offset, end, options),
             out,
         );
-        at = end;
+        offset = end;
     }
 }
 
@@ -192,15 +185,15 @@ fn write_list(entries: &[DefinitionEntry], limit: usize, out: &mut String) {
 fn measure_columns(table: &DocumentTable, text: impl Fn(&str) -> usize) -> Vec<usize> {
     let padding = usize::from(table.padding.0 + table.padding.1);
     let rows = || std::iter::once(&table.header).chain(&table.rows);
-    let needed = |at: usize| {
+    let needed = |index: usize| {
         rows()
-            .filter_map(|row| row.get(at))
+            .filter_map(|row| row.get(index))
             .flat_map(|cell| cell.lines.lines())
             .map(&text)
             .max()
     };
     (0..table.header.len())
-        .map(|at| needed(at).unwrap_or(0) + padding)
+        .map(|index| needed(index).unwrap_or(0) + padding)
         .collect()
 }
 
@@ -222,15 +215,19 @@ fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut Stri
                 .map(|line| apply_style(&line, cell.style, options))
                 .collect()
         };
-        for (at, cell) in row.iter().enumerate() {
-            let offset = if at == 0 { indent } else { first + rest };
-            for (n, text) in texts(cell, options.width.saturating_sub(offset))
+        for (index, cell) in row.iter().enumerate() {
+            let offset = if index == 0 { indent } else { first + rest };
+            for (line_index, text) in texts(cell, options.width.saturating_sub(offset))
                 .iter()
                 .enumerate()
             {
-                match table.header.get(at).filter(|_| at > 0) {
+                match table.header.get(index).filter(|_| index > 0) {
                     Some(heading) => {
-                        let label = if n == 0 { heading.lines.as_str() } else { "" };
+                        let label = if line_index == 0 {
+                            heading.lines.as_str()
+                        } else {
+                            ""
+                        };
                         write_line(first, &(padded(label, rest) + text), out);
                     }
                     None => write_line(offset, text, out),
@@ -241,15 +238,15 @@ fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut Stri
 }
 
 fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut String) {
-    let fixed = matches!(source.widths, ColumnWidths::Fixed(_));
+    let is_fixed = matches!(source.widths, ColumnWidths::Fixed(_));
     let available = options.width.saturating_sub(source.indent);
-    let compatible = |needs: &[usize]| fixed || needs.iter().sum::<usize>() <= available;
+    let fits = |needs: &[usize]| is_fixed || needs.iter().sum::<usize>() <= available;
     let words = measure_columns(source, |line| line.split(' ').map(width).max().unwrap_or(0));
-    if !compatible(&words) {
+    if !fits(&words) {
         return write_stacked(source, options, out);
     }
-    let within = matches!(source.widths, ColumnWidths::Within)
-        || !compatible(&measure_columns(source, width));
+    let wraps =
+        matches!(source.widths, ColumnWidths::Within) || !fits(&measure_columns(source, width));
     let mut table = comfy_table::Table::new();
     table.load_style(match source.rule {
         Some(fill) => TableStyle::new().header_separator(LineStyle::none().fill(fill)),
@@ -260,18 +257,14 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
     } else {
         table.force_no_tty();
     }
-    match &source.widths {
-        ColumnWidths::Natural | ColumnWidths::Within if within => {
-            table
-                .set_content_arrangement(ContentArrangement::Dynamic)
-                .set_width(columns(available));
-        }
-        ColumnWidths::Natural | ColumnWidths::Within => {}
-        ColumnWidths::Fixed(_) => {
-            table
-                .set_content_arrangement(ContentArrangement::Dynamic)
-                .set_width(u16::MAX);
-        }
+    if is_fixed || wraps {
+        table
+            .set_content_arrangement(ContentArrangement::Dynamic)
+            .set_width(if is_fixed {
+                u16::MAX
+            } else {
+                columns(available)
+            });
     }
     let cells = |cells: &[TableCell]| {
         cells
@@ -281,21 +274,17 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
     };
     table.set_header(cells(&source.header));
     table.add_rows(source.rows.iter().map(|row| cells(row)));
-    for (at, column) in table.column_iter_mut().enumerate() {
+    for (index, column) in table.column_iter_mut().enumerate() {
         column.set_padding(source.padding);
-        let fixed = if let ColumnWidths::Fixed(all) = &source.widths {
-            all.get(at).copied().flatten()
-        } else {
-            None
-        };
-        if let Some(fixed) = fixed {
-            let all = columns(fixed + usize::from(source.padding.0 + source.padding.1));
-            column.set_constraint(ColumnConstraint::Absolute(Width::Fixed(all)));
-        } else if within && let Some(word) = words.get(at) {
+        if let ColumnWidths::Fixed(widths) = &source.widths
+            && let Some(Some(width)) = widths.get(index)
+        {
+            let width = columns(width + usize::from(source.padding.0 + source.padding.1));
+            column.set_constraint(ColumnConstraint::Absolute(Width::Fixed(width)));
+        } else if wraps && let Some(word) = words.get(index) {
             // Prevent breaks inside words.
-            column.set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(columns(
-                *word,
-            ))));
+            let minimum = Width::Fixed(columns(*word));
+            column.set_constraint(ColumnConstraint::LowerBoundary(minimum));
         }
     }
     table

@@ -107,13 +107,13 @@ impl LineWrapper {
             && self.line.is_empty()
             && width(piece.trim_end()) > self.available();
         let mut rest = piece;
-        while let Some((line, more)) = rest
+        while let Some((line, remainder)) = rest
             .split_at_checked(fitting_prefix_len(rest, self.available()))
-            .filter(|(_, more)| is_long && !more.trim().is_empty())
+            .filter(|(_, remainder)| is_long && !remainder.trim().is_empty())
         {
             self.line.push_str(line);
             self.end();
-            rest = more;
+            rest = remainder;
         }
         self.line.push_str(rest);
     }
@@ -128,10 +128,10 @@ impl LineWrapper {
 /// Returns the byte length of the longest prefix that fits, which has at least one character.
 fn fitting_prefix_len(text: &str, limit: usize) -> usize {
     let mut used = 0;
-    for (at, c) in text.char_indices() {
+    for (offset, c) in text.char_indices() {
         used += width(c.encode_utf8(&mut [0; 4]));
-        if used > limit && at > 0 {
-            return at;
+        if used > limit && offset > 0 {
+            return offset;
         }
     }
     text.len()

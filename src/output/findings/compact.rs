@@ -42,14 +42,8 @@ fn single(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let field = finding.named_lead(sources);
-    line(
-        finding,
-        &format!("{field}{}", finding.display_message()),
-        sources,
-        options,
-        out,
-    )
+    let text = finding.named_lead(sources) + &finding.display_message();
+    line(finding, &text, sources, options, out)
 }
 
 /// Writes a group at its first location. The field path is omitted because it varies.
@@ -59,13 +53,8 @@ pub(super) fn folded(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    line(
-        group.first,
-        &format!("{} ({})", group.message, group.counts(sources)),
-        sources,
-        options,
-        out,
-    )
+    let text = format!("{} ({})", group.message, group.counts(sources));
+    line(group.first, &text, sources, options, out)
 }
 
 fn line(
@@ -76,21 +65,17 @@ fn line(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let source = sources.get(finding.place.file);
-    let at = source.position(finding.place.span.start);
+    let position = source.position(finding.place.span.start);
     // Values can contain line breaks.
     let text = text.replace("\r\n", "\n").replace(['\n', '\r'], " ");
     let line = [
         StyledText::new(source.name(), TextStyle::BOLD),
-        StyledText::from(format!(":{}:{}: ", at.line, at.column)),
+        StyledText::from(format!(":{}:{}: ", position.line, position.column)),
         StyledText::new(
             finding.severity.as_str(),
             TextStyle::for_severity(finding.severity).bold(),
         ),
         StyledText::from(format!("[{}] {text}", finding.rule)),
     ];
-    out.write_all(
-        Document::from_line(line)
-            .text(options.terminal_options())
-            .as_bytes(),
-    )
+    options.print(&Document::from_line(line), out)
 }

@@ -15,11 +15,9 @@ pub(super) fn fingerprints(
     options: FindingDisplayOptions<'_>,
 ) -> Vec<String> {
     let mut seen: BTreeMap<u128, usize> = BTreeMap::new();
-    let one = |finding: &Finding| {
-        let hash = hash(
-            finding,
-            &options.name(sources.get(finding.place.file).name()),
-        );
+    let fingerprint = |finding: &Finding| {
+        let file = options.name(sources.get(finding.place.file).name());
+        let hash = hash(finding, &file);
         let count = seen.entry(hash).or_default();
         *count += 1;
         if *count == 1 {
@@ -28,7 +26,7 @@ pub(super) fn fingerprints(
             format!("{hash:032x}:{count}")
         }
     };
-    outcome.findings.iter().map(one).collect()
+    outcome.findings.iter().map(fingerprint).collect()
 }
 
 /// Computes the FNV-1a hash of a finding's identity. It must stay stable, or every known finding

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
-use crate::base::sanitize::escape_text as escaped;
+use crate::base::sanitize::escape_text;
 use crate::base::source::Sources;
 use crate::check::lint::LintOutcome;
 use crate::output::findings::{FindingDisplayOptions, full_message};
@@ -15,19 +15,10 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    for by_file in outcome
-        .findings
-        .chunk_by(|a, b| a.place.file == b.place.file)
-    {
+    for by_file in (outcome.findings).chunk_by(|a, b| a.place.file == b.place.file) {
         let name = options.name(sources.get(by_file[0].place.file).name());
-        writeln!(
-            out,
-            "::group::{}",
-            escape_message(&format!(
-                "{name}: {}",
-                messages::pluralize(by_file.len(), "finding")
-            ))
-        )?;
+        let title = format!("{name}: {}", messages::pluralize(by_file.len(), "finding"));
+        writeln!(out, "::group::{}", escape_message(&title))?;
         for finding in by_file {
             annotation(finding, sources, options, out)?;
         }
@@ -48,14 +39,10 @@ fn annotation(
         Severity::Note => "notice",
     };
     let source = sources.get(finding.place.file);
-    let (start, end) = (
-        source.position(finding.place.span.start),
-        source.position(finding.place.span.end),
-    );
-    let (file, title) = (
-        escape_property(&options.name(source.name())),
-        escape_property(&format!("cpcap ({})", finding.rule)),
-    );
+    let start = source.position(finding.place.span.start);
+    let end = source.position(finding.place.span.end);
+    let file = escape_property(&options.name(source.name()));
+    let title = escape_property(&format!("cpcap ({})", finding.rule));
     write!(
         out,
         "::{command} title={title},file={file},line={},col={}",
@@ -70,7 +57,7 @@ fn annotation(
 
 /// Escapes a message. A newline would end the command, and `%` starts an escape.
 fn escape_message(text: &str) -> String {
-    escaped(&text.replace("\r\n", "\n").replace('\r', "\n"))
+    escape_text(&text.replace("\r\n", "\n").replace('\r', "\n"))
         .replace('%', "%25")
         .replace('\n', "%0A")
 }

@@ -39,12 +39,9 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let marks = fingerprints(outcome, sources, options);
-    let issues = outcome
-        .findings
-        .iter()
-        .zip(marks)
-        .map(|(finding, mark)| issue(finding, mark, sources, options));
+    let fingerprints = fingerprints(outcome, sources, options);
+    let issues = (outcome.findings.iter().zip(fingerprints))
+        .map(|(finding, fingerprint)| issue(finding, fingerprint, sources, options));
     json::write(&issues.collect::<Vec<_>>(), out)
 }
 

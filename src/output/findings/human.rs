@@ -11,8 +11,8 @@ use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
 use crate::output::findings::compact;
 use crate::output::findings::shoot_groups::group_across_shoots;
 use crate::output::findings::similar::{SimilarFindings, group_similar};
-use crate::output::findings::{FindingDisplayOptions, statistics, summary};
-use crate::output::{self, Color, Document, DocumentBlock, Paragraph, TextStyle};
+use crate::output::findings::{FindingDisplayOptions, select_most_severe, statistics, summary};
+use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// A related location within this many lines shares the finding's excerpt.
 const NEAR_LINES: usize = 4;
@@ -42,79 +42,63 @@ pub(super) fn write(
             .map(|same| &same[0])
             .collect(),
     };
-    let folded = |at: usize| {
-        groups
-            .as_ref()
-            .and_then(|groups| groups.get(at))
-            .filter(|group| group.count > 1)
-    };
+    let folded = |index: usize| groups.as_ref()?.get(index).filter(|group| group.count > 1);
     // Follow-on findings are listed below their cause instead of getting their own excerpt.
     let (findings, consequences) = match options.folded {
         true => (findings, BTreeMap::new()),
         false => split_by_cause(findings),
     };
-    let all = options.max_findings == usize::MAX;
-    let alike = group_similar(&findings, |at| all || folded(at).is_some());
+    let shows_all = options.max_findings == usize::MAX;
+    let similar = group_similar(&findings, |index| shows_all || folded(index).is_some());
     // When truncating, keep the most severe findings in their original order.
-    let shown = select_visible(&alike, options.max_findings);
-    let mut text = String::new();
-    for (one, _) in alike.iter().zip(&shown).filter(|(_, shown)| **shown) {
-        if let Some(group) = folded(one.at) {
-            compact::folded(group, sources, options, out)?;
-            writeln!(out)?;
+    let severities = similar.iter().map(|group| group.first.severity);
+    let shown = select_most_severe(severities, options.max_findings);
+    let (mut text, mut hidden) = (String::new(), 0);
+    for (group, is_shown) in similar.iter().zip(shown) {
+        let members = std::iter::once(&group.first).chain(&group.others);
+        let caused = members.filter_map(|cause| consequences.get(&key(cause)));
+        let caused = caused.flatten().copied();
+        if !is_shown {
+            hidden += 1 + group.others.len() + caused.count();
             continue;
         }
-        text.clear();
-        let owner = object_prefix(one.first, outcome);
-        draw(
-            one.first,
-            &owner,
-            sources,
-            options,
-            &mut renderer,
-            &mut text,
-        )?;
-        out.write_all(text.as_bytes())?;
-        let mut more = Document::default();
-        for line in one.summary_lines(sources) {
-            more.push(DocumentBlock::Paragraph(Paragraph {
-                text: output::StyledText::prose(&line),
-                first: 2,
-                rest: 2,
-                ..Paragraph::default()
-            }));
+        if let Some(group) = folded(group.at) {
+            compact::folded(group, sources, options, out)?;
+        } else {
+            text.clear();
+            let (first, owner) = (group.first, object_prefix(group.first, outcome));
+            draw(first, &owner, sources, options, &mut renderer, &mut text)?;
+            out.write_all(text.as_bytes())?;
+            options.print(&build_notes(group, caused, sources), out)?;
         }
-        out.write_all(more.text(options.terminal_options()).as_bytes())?;
-        let causes = std::iter::once(one.first).chain(one.others.iter().copied());
-        let behind = causes.filter_map(|cause| consequences.get(&key(cause)));
-        let (inherited, own): (Vec<&Finding>, Vec<_>) = behind
-            .flatten()
-            .copied()
-            .partition(|finding| is_inherited(finding));
-        for consequence in own {
-            write_note(&describe_consequence(consequence, sources), options, out)?;
-        }
-        if let Some(line) = describe_inheritance(&inherited) {
-            write_note(&line, options, out)?;
-        }
-        out.write_all(b"\n")?;
+        writeln!(out)?;
     }
-    let hidden: usize = alike
-        .iter()
-        .zip(&shown)
-        .filter(|(_, shown)| !**shown)
-        .flat_map(|(one, _)| std::iter::once(one.first).chain(one.others.iter().copied()))
-        .map(|finding| 1 + consequences.get(&key(finding)).map_or(0, Vec::len))
-        .sum();
     if hidden > 0 {
         let line = format!(
             "{hidden} more not shown (--max-findings {}; --max-findings 0 shows all)",
             options.max_findings
         );
-        let line = Document::from_line([line]).text(options.terminal_options());
-        out.write_all(line.as_bytes())?;
+        options.print(&Document::from_line([line]), out)?;
     }
     write_summary(outcome, options, out)
+}
+
+/// Returns the lines below an excerpt: the similar findings, and the findings that they cause.
+fn build_notes<'f>(
+    group: &SimilarFindings<'_>,
+    caused: impl Iterator<Item = &'f Finding>,
+    sources: &Sources,
+) -> Document {
+    let mut notes = Document::default();
+    for line in group.summary_lines(sources) {
+        notes.paragraph(2, StyledText::prose(&line));
+    }
+    let (inherited, own): (Vec<_>, Vec<_>) = caused.partition(|finding| is_inherited(finding));
+    let consequences = (own.iter()).map(|finding| describe_consequence(finding, sources));
+    for line in consequences.chain(describe_inheritance(&inherited)) {
+        notes.hanging_paragraph(2, Vec::new(), StyledText::prose(&line));
+    }
+    notes
 }
 
 /// Writes the summary line.
@@ -127,29 +111,20 @@ fn write_summary(
         return Ok(());
     }
     let line = summary(&outcome.summary);
-    let worst = Severity::ALL.into_iter().find(|severity| {
-        outcome
-            .findings
-            .iter()
-            .any(|finding| finding.severity == *severity)
-    });
+    let worst = (outcome.findings.iter().map(|finding| finding.severity)).max();
     let style = worst
         .map_or(TextStyle::new(Color::Green), TextStyle::for_severity)
         .bold();
-    out.write_all(
-        Document::from_line([output::StyledText::new(line, style)])
-            .text(options.terminal_options())
-            .as_bytes(),
-    )
+    options.print(&Document::from_line([StyledText::new(line, style)]), out)
 }
 
-/// Writes a fatal error with a source excerpt, for example from a configuration file. `what` is the
+/// Writes a fatal error with a source excerpt, for example from a configuration file. `path` is the
 /// title, usually a field path.
 ///
 /// # Errors
 /// Returns the writer's error.
 pub fn write_fatal_error(
-    what: &str,
+    path: &str,
     message: &str,
     help: Option<&str>,
     place: Place,
@@ -160,7 +135,7 @@ pub fn write_fatal_error(
     let title = Some(ExcerptTitle {
         own: "",
         own_width: 0,
-        of_input: what,
+        of_input: path,
     });
     let mut text = String::new();
     let excerpt = Excerpt {
@@ -196,23 +171,23 @@ fn split_by_cause(
         })
         .collect();
     let mut consequences: BTreeMap<FindingKey<'_>, Vec<&Finding>> = BTreeMap::new();
-    let mut own = Vec::new();
+    let mut independent = Vec::new();
     for finding in findings {
-        let mut first = key(finding);
+        let mut root = key(finding);
         // The iteration limit guards against cycles.
         for _ in 0..causes.len() {
-            match causes.get(&first) {
-                Some(Some(cause)) if causes.contains_key(cause) => first = *cause,
+            match causes.get(&root) {
+                Some(Some(cause)) if causes.contains_key(cause) => root = *cause,
                 _ => break,
             }
         }
-        if first == key(finding) || causes.get(&first).is_some_and(Option::is_some) {
-            own.push(finding);
+        if root == key(finding) || causes.get(&root).is_some_and(Option::is_some) {
+            independent.push(finding);
         } else {
-            consequences.entry(first).or_default().push(finding);
+            consequences.entry(root).or_default().push(finding);
         }
     }
-    (own, consequences)
+    (independent, consequences)
 }
 
 /// Whether a finding only repeats one about the parent.
@@ -226,60 +201,33 @@ fn describe_inheritance(findings: &[&Finding]) -> Option<String> {
     let children: BTreeSet<(FileId, &Subject)> = findings
         .iter()
         .map(|finding| {
-            let here = finding.related.last().map_or(finding.place, |at| at.place);
-            (here.file, &*finding.subject)
+            let place = finding
+                .related
+                .last()
+                .map_or(finding.place, |label| label.place);
+            (place.file, &*finding.subject)
         })
         .collect();
     let (_, first) = children.first()?;
     let name = [&first.namespace, &first.name].map(|part| part.as_deref().unwrap_or_default());
     let name = name.join("/");
-    let those = match children.len() {
+    let subject = match children.len() {
         1 => format!("NamespacedCloudProfile `{name}` inherits"),
-        more => format!("{more} NamespacedCloudProfiles, such as `{name}`, inherit"),
+        count => format!("{count} NamespacedCloudProfiles, such as `{name}`, inherit"),
     };
-    Some(format!("{those} this from the parent"))
+    Some(format!("{subject} this from the parent"))
 }
 
 fn describe_consequence(finding: &Finding, sources: &Sources) -> String {
     let source = sources.get(finding.place.file);
-    let at = source.position(finding.place.span.start).line;
+    let line = source.position(finding.place.span.start).line;
     format!(
-        "this probably also causes: {}[{}] {} (line {at}): {}",
+        "this probably also causes: {}[{}] {} (line {line}): {}",
         finding.severity,
         finding.rule,
         finding.field,
         finding.display_message()
     )
-}
-
-fn write_note(
-    line: &str,
-    options: FindingDisplayOptions<'_>,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let mut behind = Document::default();
-    behind.push(DocumentBlock::Paragraph(Paragraph {
-        text: output::StyledText::prose(line),
-        first: 2,
-        rest: 4,
-        ..Paragraph::default()
-    }));
-    out.write_all(behind.text(options.terminal_options()).as_bytes())
-}
-
-/// Selects up to `limit` findings, preferring higher severities.
-fn select_visible(findings: &[SimilarFindings<'_>], limit: usize) -> Vec<bool> {
-    let mut shown = vec![findings.len() <= limit; findings.len()];
-    let mut left = if findings.len() <= limit { 0 } else { limit };
-    for severity in Severity::ALL {
-        for (finding, shown) in findings.iter().zip(&mut shown) {
-            if left > 0 && finding.first.severity == severity {
-                *shown = true;
-                left -= 1;
-            }
-        }
-    }
-    shown
 }
 
 /// Returns the object's kind and name as a prefix, if its file contains several objects.
@@ -304,7 +252,7 @@ fn draw(
     out: &mut String,
 ) -> io::Result<()> {
     let (labels, far) = partition_labels(finding, sources);
-    let own = format!("{}[{}]", finding.severity, link(finding.rule, options));
+    let heading = format!("{}[{}]", finding.severity, link(finding.rule, options));
     let message = finding.display_message();
     let path = match finding.is_in_export(sources) {
         true => finding.named_lead(sources),
@@ -313,7 +261,7 @@ fn draw(
     let excerpt = Excerpt {
         message: &message,
         title: Some(ExcerptTitle {
-            own: &own,
+            own: &heading,
             own_width: finding.severity.as_str().len() + finding.rule.len() + 2,
             of_input: path.trim_end_matches(": "),
         }),
@@ -323,20 +271,10 @@ fn draw(
         labels: &labels,
     };
     renderer.draw(&excerpt, out)?;
-    far.into_iter().try_for_each(|label| {
-        let (message, place) = (label.text.as_str(), label.place);
-        renderer.draw(
-            &Excerpt {
-                message,
-                title: None,
-                severity: Severity::Note,
-                help: None,
-                place,
-                labels: &[],
-            },
-            out,
-        )
-    })
+    for label in far {
+        renderer.draw(&Excerpt::note(&label.text, label.place, &[]), out)?;
+    }
+    Ok(())
 }
 
 /// The labels that share a finding's excerpt, and those that need their own.

@@ -9,11 +9,11 @@ use serde::Serialize;
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Source, Sources, Span};
-use crate::check::lint::{Fixable, LintOutcome, SkippedDocument, Summary};
+use crate::check::lint::{LintOutcome, SkippedDocument, Summary};
 use crate::check::rules::shoot::violations::error_type_name;
 use crate::output::findings::FindingDisplayOptions;
 use crate::output::findings::shoot_groups::group_across_shoots;
-use crate::output::findings::statistics::count_by_rule;
+use crate::output::findings::statistics::{RuleCount, count_by_rule};
 use crate::output::json;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
@@ -37,21 +37,7 @@ pub struct Report<'a> {
     folded: Option<Vec<JsonFolded<'a>>>,
     /// With `--statistics`: the rules with findings, most findings first.
     #[serde(skip_serializing_if = "Option::is_none")]
-    statistics: Option<Vec<JsonCount<'a>>>,
-}
-
-/// The number of findings for one rule.
-#[derive(Debug, Serialize, JsonSchema)]
-struct JsonCount<'a> {
-    /// The rule, `group/name`.
-    rule: &'a str,
-    /// The severity.
-    #[schemars(with = "String", extend("enum" = ["error", "warning", "note"]))]
-    severity: Severity,
-    /// The number of findings.
-    count: usize,
-    /// The number of findings that have a fix.
-    fixable: Fixable,
+    statistics: Option<Vec<RuleCount<'a>>>,
 }
 
 /// A group of findings that differ only in their Shoot and worker pool names.
@@ -213,30 +199,17 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    json::write(&report(outcome, sources, options), out)
-}
-
-fn report<'a>(
-    outcome: &'a LintOutcome,
-    sources: &'a Sources,
-    options: FindingDisplayOptions<'_>,
-) -> Report<'a> {
-    Report {
+    let findings = (outcome.findings.iter()).map(|finding| json_finding(finding, sources));
+    let skipped = (outcome.skipped.iter()).map(|skipped| json_skipped(skipped, sources));
+    let report = Report {
         schema_version: SCHEMA_VERSION,
         summary: outcome.summary,
-        findings: outcome
-            .findings
-            .iter()
-            .map(|finding| json_finding(finding, sources))
-            .collect(),
+        findings: findings.collect(),
+        skipped: skipped.collect(),
         folded: options.folded.then(|| json_folded(outcome)),
-        statistics: options.statistics.then(|| json_counts(outcome)),
-        skipped: outcome
-            .skipped
-            .iter()
-            .map(|skipped| json_skipped(skipped, sources))
-            .collect(),
-    }
+        statistics: options.statistics.then(|| count_by_rule(&outcome.findings)),
+    };
+    json::write(&report, out)
 }
 
 fn json_skipped<'a>(skipped: &'a SkippedDocument, sources: &'a Sources) -> JsonSkipped<'a> {
@@ -261,18 +234,6 @@ fn json_folded(outcome: &LintOutcome) -> Vec<JsonFolded<'_>> {
         message: group.message.into_owned(),
     });
     folded.collect()
-}
-
-fn json_counts(outcome: &LintOutcome) -> Vec<JsonCount<'_>> {
-    let counts = count_by_rule(&outcome.findings)
-        .into_iter()
-        .map(|total| JsonCount {
-            rule: total.rule,
-            severity: total.severity,
-            count: total.count,
-            fixable: total.fixable,
-        });
-    counts.collect()
 }
 
 fn json_finding<'a>(finding: &'a Finding, sources: &'a Sources) -> JsonFinding<'a> {
@@ -327,10 +288,10 @@ fn json_fix(fix: &Fix) -> JsonFix<'_> {
 
 fn json_span(source: &Source, span: Span) -> JsonSpan {
     let position = |byte| {
-        let at = source.position(byte);
+        let location = source.position(byte);
         Position {
-            line: at.line,
-            column: at.column,
+            line: location.line,
+            column: location.column,
             byte: source.file_offset(byte),
         }
     };

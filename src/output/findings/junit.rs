@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 
 use crate::base::finding::Finding;
-use crate::base::sanitize::{escape_line, escape_text as escaped};
+use crate::base::sanitize::{escape_line, escape_text};
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::LintOutcome;
 use crate::output::findings::{FindingDisplayOptions, full_message};
@@ -28,11 +28,7 @@ pub(super) fn write(
             .push(finding);
     }
     let fails = |finding: &&&Finding| finding.severity >= options.failing;
-    let failures = outcome
-        .findings
-        .iter()
-        .filter(|finding| fails(&finding))
-        .count();
+    let failures = by_file.values().flatten().filter(fails).count();
     let tests: usize = by_file.values().map(|findings| findings.len().max(1)).sum();
     writeln!(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>")?;
     writeln!(
@@ -65,10 +61,13 @@ pub(super) fn write(
 
 /// Returns an escaped test name. Repeated names are numbered, because GitLab drops duplicates.
 fn unique_title(finding: &Finding, sources: &Sources, seen: &mut HashMap<String, usize>) -> String {
-    let at = sources
+    let position = sources
         .get(finding.place.file)
         .position(finding.place.span.start);
-    let title = escape_attribute(&format!("{} at {}:{}", finding.rule, at.line, at.column));
+    let title = escape_attribute(&format!(
+        "{} at {}:{}",
+        finding.rule, position.line, position.column
+    ));
     let count = seen.entry(title.clone()).or_default();
     *count += 1;
     if *count == 1 {
@@ -112,7 +111,7 @@ fn test_case(
 /// Escapes element content, including `>` because of `]]>`. Characters that XML forbids become
 /// visible escapes.
 fn text(text: &str) -> String {
-    let shown = escaped(text)
+    let shown = escape_text(text)
         .replace('&', "&amp;")
         .replace('<', "&lt;")
         .replace('>', "&gt;");

@@ -8,7 +8,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::source::{Place, Sources};
 use crate::check::lint::LintOutcome;
 use crate::output::findings::{FindingDisplayOptions, format_counts, summary};
-use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_html};
+use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
 
 /// The bytes reserved for headings and the truncation notice.
 const RESERVE: usize = 2_000;
@@ -24,7 +24,7 @@ pub(super) fn write(
         .iter()
         .map(|finding| finding.severity)
         .max();
-    let sign = match worst {
+    let icon = match worst {
         Some(worst) if worst >= options.failing => "❌",
         Some(Severity::Error | Severity::Warning) => "⚠️",
         _ => "✅",
@@ -32,20 +32,20 @@ pub(super) fn write(
     if !options.quiet {
         writeln!(
             out,
-            "### {sign} cpcap lint\n\n{}",
+            "### {icon} cpcap lint\n\n{}",
             escape(&summary(&outcome.summary))
         )?;
     }
     let mut available = COMMENT_LIMIT - RESERVE;
-    let mut left_out = Vec::new();
+    let mut omitted = Vec::new();
     for severity in Severity::ALL {
-        let all: Vec<&Finding> = outcome
+        let findings: Vec<&Finding> = outcome
             .findings
             .iter()
             .filter(|finding| finding.severity == severity)
             .collect();
         let mut entries = Vec::new();
-        for finding in &all {
+        for finding in &findings {
             let entry = entry(finding, sources, options);
             // Stop entirely, so that no less severe finding takes the space.
             if entry.len() > available {
@@ -55,29 +55,28 @@ pub(super) fn write(
             available -= entry.len();
             entries.push(entry);
         }
-        left_out.push((all.len() - entries.len(), severity.as_str()));
+        omitted.push((findings.len() - entries.len(), severity.as_str()));
         if entries.is_empty() {
             continue;
         }
-        let title = messages::pluralize(all.len(), severity.as_str());
+        let title = messages::pluralize(findings.len(), severity.as_str());
         let entries = entries.concat();
         if severity == Severity::Error {
             write!(out, "\n**{title}**\n\n{entries}")?;
         } else {
-            let title = escape_html(&title);
             write!(
                 out,
                 "\n<details><summary>{title}</summary>\n\n{entries}\n</details>\n"
             )?;
         }
     }
-    let left_out = format_counts(&left_out);
-    if !left_out.is_empty() {
+    let omitted = format_counts(&omitted);
+    if !omitted.is_empty() {
         writeln!(
             out,
             "\n_Truncated to {COMMENT_LIMIT} bytes. Not shown: {}. Run `cpcap lint` to see \
              all._",
-            left_out.join(", ")
+            omitted.join(", ")
         )?;
     }
     Ok(())
@@ -87,27 +86,22 @@ pub(super) fn write(
 fn entry(finding: &Finding, sources: &Sources, options: FindingDisplayOptions<'_>) -> String {
     let place = |place: Place| {
         let source = sources.get(place.file);
-        let at = source.position(place.span.start);
-        format!("{}:{}:{}", options.name(source.name()), at.line, at.column)
+        let position = source.position(place.span.start);
+        format!(
+            "{}:{}:{}",
+            options.name(source.name()),
+            position.line,
+            position.column
+        )
     };
     let rule = finding.rule;
     let rule = crate::docs_url(rule)
         .map_or_else(|| format!("`{rule}`"), |url| format!("[`{rule}`](<{url}>)"));
-    let message = escape(&format!(
-        "{}{}",
-        finding.named_lead(sources),
-        finding.display_message()
-    ));
-    let first = format!("- {message} ({}, {rule})\n", escape(&place(finding.place)));
-    first + &details(finding, place)
-}
-
-/// Formats the related locations and help as nested list items.
-pub(crate) fn details(finding: &Finding, place: impl Fn(Place) -> String) -> String {
-    let mut text = String::new();
-    for related in &finding.related {
-        let (at, what) = (place(related.place), &related.text);
-        text += &format!("  - {}: {}\n", escape(&at), escape(what));
+    let message = escape(&(finding.named_lead(sources) + &finding.display_message()));
+    let mut text = format!("- {message} ({}, {rule})\n", escape(&place(finding.place)));
+    for label in &finding.related {
+        let location = escape(&place(label.place));
+        text += &format!("  - {location}: {}\n", escape(&label.text));
     }
     if let Some(help) = &finding.help {
         text += &format!("  - {}\n", escape(help));

@@ -9,7 +9,7 @@ mod human;
 mod json;
 mod junit;
 mod line_hash;
-pub(crate) mod markdown;
+mod markdown;
 pub mod rendered;
 mod sarif;
 mod shoot_groups;
@@ -17,14 +17,16 @@ mod similar;
 mod statistics;
 
 use std::borrow::Cow;
+use std::cmp::Reverse;
 use std::io::{self, Write};
 
-use crate::analysis::messages;
+use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize;
 use crate::base::source::Sources;
 use crate::check::lint::{FixCounts, Fixable, LintOutcome, Summary};
-use crate::output;
+use crate::output::{Document, TerminalOptions};
+
 use crate::output::runner_commands::escape_runner_commands;
 
 pub use checkout::Checkout;
@@ -80,7 +82,6 @@ pub struct FindingDisplayOptions<'a> {
 
 impl Default for FindingDisplayOptions<'_> {
     fn default() -> Self {
-        let failing = Severity::Error;
         Self {
             color: false,
             width: 100,
@@ -89,18 +90,22 @@ impl Default for FindingDisplayOptions<'_> {
             folded: false,
             statistics: false,
             quiet: false,
-            failing,
+            failing: Severity::Error,
             checkout: None,
         }
     }
 }
 
 impl FindingDisplayOptions<'_> {
-    fn terminal_options(&self) -> output::TerminalOptions {
-        output::TerminalOptions {
+    fn terminal_options(&self) -> TerminalOptions {
+        TerminalOptions {
             width: self.width,
             color: self.color,
         }
+    }
+
+    fn print(&self, document: &Document, out: &mut dyn Write) -> io::Result<()> {
+        out.write_all(document.text(self.terminal_options()).as_bytes())
     }
 
     /// Returns a file's path relative to the checkout root.
@@ -148,15 +153,15 @@ pub fn summary(summary: &Summary) -> String {
         fixable,
         fixes,
     } = *summary;
-    let mut found = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
-    if found.is_empty() {
-        found.push("no findings".to_owned());
+    let mut counts = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
+    if counts.is_empty() {
+        counts.push("no findings".to_owned());
     }
     let mut line = format!(
         "{} in {}, {}",
-        found.join(", "),
-        messages::pluralize(files, "file"),
-        messages::pluralize(documents, "document")
+        counts.join(", "),
+        pluralize(files, "file"),
+        pluralize(documents, "document")
     );
     if documents == 0 {
         line += "; no profiles or Shoots were validated";
@@ -171,11 +176,7 @@ pub fn summary(summary: &Summary) -> String {
         line += &format!(", {ignored} suppressed");
     }
     if let Some(fixes) = fixes {
-        line += &format!(
-            "; fixed {}{}",
-            format_fix_count(fixes),
-            unsafe_fix_hint(fixes)
-        );
+        line += &format!("; fixed {}", describe_fixes(fixes));
     } else if let Some(fixable) = self::fixable(fixable) {
         line += &format!("; {fixable}");
     }
@@ -184,8 +185,7 @@ pub fn summary(summary: &Summary) -> String {
     } else {
         Severity::Warning
     };
-    let hidden: Vec<String> =
-        format_counts(&[(not_shown.warnings, "warning"), (not_shown.notes, "note")]);
+    let hidden = format_counts(&[(not_shown.warnings, "warning"), (not_shown.notes, "note")]);
     if !hidden.is_empty() {
         let them = if not_shown.warnings + not_shown.notes == 1 {
             "it"
@@ -213,11 +213,11 @@ fn fixable(Fixable { safe, doubtful }: Fixable) -> Option<String> {
 }
 
 /// Formats the non-zero counts with their nouns.
-fn format_counts(counts: &[(usize, &str)]) -> Vec<String> {
+pub(crate) fn format_counts(counts: &[(usize, &str)]) -> Vec<String> {
     counts
         .iter()
         .filter(|(count, _)| *count > 0)
-        .map(|(count, what)| messages::pluralize(*count, what))
+        .map(|(count, noun)| pluralize(*count, noun))
         .collect()
 }
 
@@ -225,30 +225,23 @@ fn format_counts(counts: &[(usize, &str)]) -> Vec<String> {
 #[must_use]
 pub fn would_fix(summary: &Summary) -> String {
     let fixes = summary.fixes.unwrap_or_default();
-    format!(
-        "would fix {}{}",
-        format_fix_count(fixes),
-        unsafe_fix_hint(fixes)
-    )
+    format!("would fix {}", describe_fixes(fixes))
 }
 
-fn format_fix_count(fixes: FixCounts) -> String {
-    match fixes.fixed {
+/// Returns `3 findings in 2 files (1 more with --unsafe-fixes)`.
+fn describe_fixes(fixes: FixCounts) -> String {
+    let mut text = match fixes.fixed {
         0 => "nothing".to_owned(),
         fixed => format!(
             "{} in {}",
-            messages::pluralize(fixed, "finding"),
-            messages::pluralize(fixes.files, "file")
+            pluralize(fixed, "finding"),
+            pluralize(fixes.files, "file")
         ),
-    }
-}
-
-fn unsafe_fix_hint(fixes: FixCounts) -> String {
+    };
     if fixes.more > 0 {
-        format!(" ({} more with --unsafe-fixes)", fixes.more)
-    } else {
-        String::new()
+        text += &format!(" ({} more with --unsafe-fixes)", fixes.more);
     }
+    text
 }
 
 /// Writes the `--verbose` details: skipped documents and parser statistics.
@@ -261,7 +254,7 @@ pub fn write_details(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     for skipped in &outcome.skipped {
-        let what = match (&skipped.api_version, &skipped.kind) {
+        let description = match (&skipped.api_version, &skipped.kind) {
             (Some(version), Some(kind)) => format!("{kind} ({version})"),
             (_, Some(kind)) => format!("{kind} without apiVersion"),
             (Some(version), None) => format!("{version} object without a kind"),
@@ -273,7 +266,7 @@ pub fn write_details(
             "skipped: {} (document {}): {}",
             escape_runner_commands(sanitize::escape_line(name).into_owned()),
             skipped.document,
-            escape_runner_commands(sanitize::escape_line(&what).into_owned())
+            escape_runner_commands(sanitize::escape_line(&description).into_owned())
         )?;
     }
     let readers = outcome.readers;
@@ -282,6 +275,17 @@ pub fn write_details(
         "read: YAML documents in one pass: {}, by the full parser: {}",
         readers.quick, readers.parser
     )
+}
+
+/// Marks the `limit` most severe findings. Among equally severe ones, the first are selected.
+fn select_most_severe(severities: impl Iterator<Item = Severity>, limit: usize) -> Vec<bool> {
+    let mut ranking: Vec<_> = severities.map(Reverse).enumerate().collect();
+    ranking.sort_by_key(|(_, severity)| *severity);
+    let mut selected = vec![false; ranking.len()];
+    for (index, _) in ranking.into_iter().take(limit) {
+        selected[index] = true;
+    }
+    selected
 }
 
 /// Combines the field, message and help, for formats with a single message field.

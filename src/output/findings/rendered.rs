@@ -80,90 +80,41 @@ fn provenance_comments(
     };
     let merged = &rendered.together.merged;
     let sources = &merged.sources;
-    let date = |version: &ExpirableVersion<'_>| version.expiration_date.is_set();
-    let dates: Vec<bool> = merged
-        .profile
-        .kubernetes_versions
-        .iter()
-        .map(date)
+    let has_date = |version: &ExpirableVersion<'_>| version.expiration_date.is_set();
+    let dates: Vec<bool> = (merged.profile.kubernetes_versions.iter())
+        .map(has_date)
         .collect();
-    annotate_list(
-        &below(&root, &["kubernetes", "versions"]),
-        &sources.kubernetes,
-        &dates,
-        "",
-        &mut out,
-    );
-    annotate_list(
-        &below(&root, &["machineTypes"]),
-        &sources.machine_types,
-        &[],
-        "architecture",
-        &mut out,
-    );
-    annotate_list(
-        &below(&root, &["volumeTypes"]),
-        &sources.volume_types,
-        &[],
-        "",
-        &mut out,
-    );
-    let images = below(&root, &["machineImages"]);
-    for (index, (image, entry)) in merged
-        .profile
-        .machine_images
-        .iter()
-        .zip(&sources.machine_images)
-        .enumerate()
-    {
-        let at: Vec<AnnotationStep> = images
-            .iter()
-            .cloned()
-            .chain([AnnotationStep::Item(index)])
-            .collect();
-        let dates: Vec<bool> = image
-            .versions
-            .iter()
-            .map(|version| date(&version.expirable))
-            .collect();
-        annotate_list(
-            &below(&at, &["versions"]),
-            &entry.versions,
-            &dates,
-            "architectures",
-            &mut out,
-        );
-        out.push((at, describe_origin(entry.source, None)));
+    let path = below(&root, &["kubernetes", "versions"]);
+    annotate_list(&path, &sources.kubernetes, &dates, "", &mut out);
+    let path = below(&root, &["machineTypes"]);
+    annotate_list(&path, &sources.machine_types, &[], "architecture", &mut out);
+    let path = below(&root, &["volumeTypes"]);
+    annotate_list(&path, &sources.volume_types, &[], "", &mut out);
+    let images = (merged.profile.machine_images.iter()).zip(&sources.machine_images);
+    for (index, (image, entry)) in images.enumerate() {
+        let mut image_path = below(&root, &["machineImages"]);
+        image_path.push(AnnotationStep::Item(index));
+        let dates = (image.versions.iter()).map(|version| has_date(&version.expirable));
+        let dates: Vec<bool> = dates.collect();
+        let path = below(&image_path, &["versions"]);
+        annotate_list(&path, &entry.versions, &dates, "architectures", &mut out);
+        out.push((image_path, describe_origin(entry.source, None)));
     }
-    let child = rendered.item.raw();
-    if child.field("caBundle").is_some() {
-        let both = rendered.parent.item.raw().field("caBundle").is_some();
-        out.push((
-            below(&root, &["caBundle"]),
-            if both {
-                "both: the child's appended to the parent's"
-            } else {
-                "child"
-            }
-            .to_owned(),
-        ));
+    let mut annotate =
+        |names: &[&str], text: &str| out.push((below(&root, names), text.to_owned()));
+    if rendered.item.raw().field("caBundle").is_some() {
+        let text = match rendered.parent.item.raw().field("caBundle") {
+            Some(_) => "both: the child's appended to the parent's",
+            None => "child",
+        };
+        annotate(&["caBundle"], text);
     }
-    if rendered
-        .together
-        .uniform
-        .max_nodes_total
-        .is_some_and(|limit| limit > 0)
-    {
-        out.push((
-            below(&root, &["limits", "maxNodesTotal"]),
-            "child".to_owned(),
-        ));
+    if (rendered.together.uniform.max_nodes_total).is_some_and(|limit| limit > 0) {
+        annotate(&["limits", "maxNodesTotal"], "child");
     }
     if let ProviderConfigMerge::Merged { .. } = rendered.provider_part {
-        out.push((
-            below(&root, &["providerConfig"]),
-            "both: merged as the provider extension does".to_owned(),
-        ));
+        let text = "both: merged as the provider extension does";
+        annotate(&["providerConfig"], text);
     }
     out
 }
@@ -174,24 +125,15 @@ fn annotate_list(
     path: &[AnnotationStep],
     entries: &[MergedEntry],
     dates: &[bool],
-    filled: &str,
+    computed_field: &str,
     out: &mut Vec<(Vec<AnnotationStep>, String)>,
 ) {
     for (index, entry) in entries.iter().enumerate() {
-        let at = path
-            .iter()
-            .cloned()
-            .chain([AnnotationStep::Item(index)])
-            .collect();
-        let computed = if entry.filled {
-            format!("; {filled} computed")
-        } else {
-            String::new()
-        };
-        out.push((
-            at,
-            describe_origin(entry.source, dates.get(index).copied()) + &computed,
-        ));
+        let mut comment = describe_origin(entry.source, dates.get(index).copied());
+        if entry.filled {
+            comment += &format!("; {computed_field} computed");
+        }
+        out.push(([path, &[AnnotationStep::Item(index)]].concat(), comment));
     }
 }
 

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use crate::base::finding::{Finding, Fix, Label, Origin, Severity, Subject};
+use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::LintOutcome;
@@ -15,7 +15,7 @@ use crate::check::rules::{self, Rule};
 use crate::output::findings::checkout::has_drive;
 use crate::output::findings::fingerprint::fingerprints;
 use crate::output::findings::line_hash::LineHashes;
-use crate::output::findings::{FindingDisplayOptions, full_message};
+use crate::output::findings::{FindingDisplayOptions, full_message, select_most_severe};
 use crate::output::json;
 
 const SCHEMA: &str =
@@ -95,6 +95,12 @@ struct RuleDescriptor {
 struct SarifMessage {
     #[serde(serialize_with = "serialize_message")]
     text: String,
+}
+
+impl From<String> for SarifMessage {
+    fn from(text: String) -> Self {
+        Self { text }
+    }
 }
 
 /// Escapes placeholders and embedded links (SARIF 2.1.0, sections 3.11.5 and 3.11.6).
@@ -225,59 +231,39 @@ struct ResultProperties<'a> {
     value: Option<&'a str>,
 }
 
-/// The context for converting locations.
-#[derive(Clone, Copy)]
-struct LocationContext<'a> {
-    sources: &'a Sources,
-    look: FindingDisplayOptions<'a>,
-}
-
 pub(super) fn write(
     outcome: &LintOutcome,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let texts = LocationContext {
-        sources,
-        look: options,
-    };
     let index: BTreeMap<&str, usize> = rules::all()
         .enumerate()
         .map(|(index, rule)| (rule.name, index))
         .collect();
     let mut line_hashes = HashMap::new();
-    let mut quotas = result_quotas(&outcome.findings);
+    let severities = outcome.findings.iter().map(|finding| finding.severity);
+    let selected = select_most_severe(severities, MAX_RESULTS);
+    let findings = (outcome.findings.iter()).zip(fingerprints(outcome, sources, options));
     let mut results = Vec::new();
-    for (finding, fingerprint) in outcome
-        .findings
-        .iter()
-        .zip(fingerprints(outcome, sources, options))
-    {
-        match quotas
-            .iter_mut()
-            .find(|(severity, _)| *severity == finding.severity)
-        {
-            Some((_, remaining)) if *remaining > 0 => *remaining -= 1,
-            _ => continue,
-        }
+    for ((finding, fingerprint), _) in findings.zip(selected).filter(|(_, selected)| *selected) {
         let source = sources.get(finding.place.file);
         let hashes = line_hashes
             .entry(finding.place.file)
             .or_insert_with(|| LineHashes::new(source.text()));
         let line_hash = hashes.fingerprint(source.line_index(finding.place.span.start));
-        let mut converted = result(finding, fingerprint, &index, texts);
+        let mut converted = result(finding, fingerprint, &index, sources, options);
         converted
             .partial_fingerprints
             .extend(line_hash.map(|hash| ("primaryLocationLineHash", hash)));
         results.push(converted);
     }
-    let found: BTreeSet<&str> = outcome
+    let reported_rules: BTreeSet<&str> = outcome
         .findings
         .iter()
         .map(|finding| finding.rule)
         .collect();
-    let rules = rules::all().map(|rule| descriptor(rule, found.contains(rule.name)));
+    let rules = rules::all().map(|rule| descriptor(rule, reported_rules.contains(rule.name)));
     let driver = Driver {
         name: "cpcap",
         semantic_version: env!("CARGO_PKG_VERSION"),
@@ -290,7 +276,7 @@ pub(super) fn write(
     };
     let run = SarifRun {
         tool: Tool { driver },
-        // Our columns count characters.
+        // Columns count characters.
         column_kind: "unicodeCodePoints",
         original_uri_base_ids: BTreeMap::from([(ROOT, root)]),
         results,
@@ -324,36 +310,20 @@ pub(crate) fn truncation_warning(outcome: &LintOutcome) -> Option<String> {
     })
 }
 
-/// Returns how many findings of each severity fit within [`MAX_RESULTS`], most severe first.
-fn result_quotas(findings: &[Finding]) -> [(Severity, usize); 3] {
-    let mut remaining = MAX_RESULTS;
-    Severity::ALL.map(|severity| {
-        let matching = findings
-            .iter()
-            .filter(|finding| finding.severity == severity);
-        let quota = matching.count().min(remaining);
-        remaining -= quota;
-        (severity, quota)
-    })
-}
-
 /// Describes a rule. Its documentation is included only if it has findings, because all pages
 /// together exceed a megabyte.
-fn descriptor(rule: &'static Rule, found: bool) -> RuleDescriptor {
-    let summary = || SarifMessage {
-        text: rule.summary.to_owned(),
-    };
+fn descriptor(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
     let text = format!(
         "{} Run `cpcap explain {}` for details.",
         rule.summary, rule.name
     );
     RuleDescriptor {
         id: rule.name,
-        short_description: summary(),
-        full_description: summary(),
+        short_description: rule.summary.to_owned().into(),
+        full_description: rule.summary.to_owned().into(),
         help: RuleHelp {
             text,
-            markdown: found.then_some(rule.docs),
+            markdown: has_findings.then_some(rule.docs),
         },
         help_uri: crate::docs_url(rule.name),
         default_configuration: RuleConfiguration {
@@ -370,32 +340,35 @@ fn result<'a>(
     finding: &'a Finding,
     fingerprint: String,
     index: &BTreeMap<&str, usize>,
-    texts: LocationContext<'_>,
+    sources: &Sources,
+    options: FindingDisplayOptions<'_>,
 ) -> SarifResult<'a> {
     let member = LogicalLocation {
         fully_qualified_name: &finding.field,
         kind: "member",
     };
-    let related = finding
-        .related
-        .iter()
-        .enumerate()
-        .map(|(id, label)| related(id, label, texts));
+    let locate = |place: Place| {
+        let source = sources.get(place.file);
+        PhysicalLocation {
+            artifact_location: artifact(&options.name(source.name())),
+            region: region(source, place.span),
+        }
+    };
+    let related = (finding.related.iter().enumerate()).map(|(id, label)| SarifLocation {
+        id: Some(id),
+        physical_location: locate(label.place),
+        logical_locations: Vec::new(),
+        message: Some(label.text.clone().into()),
+    });
     SarifResult {
         rule_id: finding.rule,
         rule_index: index.get(finding.rule).copied(),
         level: finding.severity,
-        message: SarifMessage {
-            text: full_message(finding, texts.sources),
-        },
+        message: full_message(finding, sources).into(),
         locations: [SarifLocation {
             id: None,
-            physical_location: physical(finding.place, texts),
-            logical_locations: if finding.field.is_root() {
-                Vec::new()
-            } else {
-                vec![member]
-            },
+            physical_location: locate(finding.place),
+            logical_locations: Vec::from_iter((!finding.field.is_root()).then_some(member)),
             message: None,
         }],
         related_locations: related.collect(),
@@ -403,7 +376,7 @@ fn result<'a>(
         fixes: finding
             .fix
             .iter()
-            .map(|fix| sarif_fix(fix, texts.sources.get(finding.place.file), texts.look))
+            .map(|fix| sarif_fix(fix, sources.get(finding.place.file), options))
             .collect(),
         properties: ResultProperties {
             origin: finding.origin,
@@ -411,17 +384,6 @@ fn result<'a>(
             error_type: error_type_name(finding.rule, finding.error_type),
             value: finding.value.as_deref(),
         },
-    }
-}
-
-fn related<'a>(id: usize, label: &Label, texts: LocationContext<'_>) -> SarifLocation<'a> {
-    SarifLocation {
-        id: Some(id),
-        physical_location: physical(label.place, texts),
-        logical_locations: Vec::new(),
-        message: Some(SarifMessage {
-            text: label.text.clone(),
-        }),
     }
 }
 
@@ -435,21 +397,11 @@ fn sarif_fix<'a>(
         inserted_content: InsertedContent { text: &edit.text },
     });
     SarifFix {
-        description: SarifMessage {
-            text: fix.title.clone(),
-        },
+        description: fix.title.clone().into(),
         artifact_changes: [SarifArtifactChange {
             artifact_location: artifact(&options.name(source.name())),
             replacements: replacements.collect(),
         }],
-    }
-}
-
-fn physical(place: Place, texts: LocationContext<'_>) -> PhysicalLocation {
-    let source = texts.sources.get(place.file);
-    PhysicalLocation {
-        artifact_location: artifact(&texts.look.name(source.name())),
-        region: region(source, place.span),
     }
 }
 
@@ -466,20 +418,14 @@ fn region(source: &Source, span: Span) -> SarifRegion {
 /// Converts a path to a `file:` URI, or to a URI relative to the checkout root.
 fn artifact(name: &str) -> ArtifactLocation {
     let encoded = percent_encode(name);
-    match () {
-        () if name.starts_with('/') => ArtifactLocation {
-            uri: format!("file://{encoded}"),
-            uri_base_id: None,
-        },
-        () if has_drive(name) => ArtifactLocation {
-            uri: format!("file:///{encoded}"),
-            uri_base_id: None,
-        },
-        () => ArtifactLocation {
-            uri: encoded,
-            uri_base_id: Some(ROOT),
-        },
-    }
+    let (uri, uri_base_id) = if name.starts_with('/') {
+        (format!("file://{encoded}"), None)
+    } else if has_drive(name) {
+        (format!("file:///{encoded}"), None)
+    } else {
+        (encoded, Some(ROOT))
+    };
+    ArtifactLocation { uri, uri_base_id }
 }
 
 /// Percent-encodes everything except unreserved characters and slashes.

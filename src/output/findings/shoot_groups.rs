@@ -49,41 +49,32 @@ impl ShootFindingGroup<'_> {
 
 /// Groups findings at the position of their first occurrence.
 pub(super) fn group_across_shoots(findings: &[Finding]) -> Vec<ShootFindingGroup<'_>> {
-    let mut folded: Vec<ShootFindingGroup<'_>> = Vec::new();
-    let mut known: BTreeMap<(&str, Severity, Cow<'_, str>), usize> = BTreeMap::new();
+    let mut groups: Vec<ShootFindingGroup<'_>> = Vec::new();
+    let mut indexes: BTreeMap<(&str, Severity, Cow<'_, str>), usize> = BTreeMap::new();
     for (position, finding) in findings.iter().enumerate() {
-        if finding.subject.kind.as_deref() != Some(ObjectKind::Shoot.as_str()) {
-            folded.push(ShootFindingGroup {
-                first: finding,
-                at: position,
-                message: finding.display_message(),
-                count: 1,
-                shoots: BTreeSet::new(),
-            });
+        let new_group = |message| ShootFindingGroup {
+            first: finding,
+            at: position,
+            message,
+            count: 1,
+            shoots: BTreeSet::new(),
+        };
+        let subject = &finding.subject;
+        if subject.kind() != ObjectKind::Shoot.as_str() {
+            groups.push(new_group(finding.display_message()));
             continue;
         }
         let message = finding.marked(without_names(&finding.message));
-        let at = *known
-            .entry((finding.rule, finding.severity, message.clone()))
-            .or_insert(folded.len());
-        if at == folded.len() {
-            folded.push(ShootFindingGroup {
-                first: finding,
-                at: position,
-                message,
-                count: 0,
-                shoots: BTreeSet::new(),
-            });
+        let key = (finding.rule, finding.severity, message.clone());
+        let index = *indexes.entry(key).or_insert(groups.len());
+        match groups.get_mut(index) {
+            Some(group) => group.count += 1,
+            None => groups.push(new_group(message)),
         }
-        if let Some(group) = folded.get_mut(at) {
-            group.count += 1;
-            group.shoots.insert((
-                finding.subject.namespace.as_deref(),
-                finding.subject.name.as_deref(),
-            ));
-        }
+        let name = (subject.namespace.as_deref(), subject.name.as_deref());
+        groups[index].shoots.insert(name);
     }
-    folded
+    groups
 }
 
 /// Replaces Shoot and worker pool names with `…`.
@@ -91,12 +82,12 @@ fn without_names(message: &str) -> Cow<'_, str> {
     const BEFORE: [&str; 2] = ["pool `", "Shoot `"];
     let mut out = String::new();
     let mut rest = message;
-    while let Some((at, before)) = BEFORE
+    while let Some((offset, before)) = BEFORE
         .iter()
         .filter_map(|before| Some((rest.find(before)?, before)))
         .min()
     {
-        let name = at + before.len();
+        let name = offset + before.len();
         let Some(length) = rest[name..].find('`') else {
             break;
         };

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::messages::join_truncated;
+use crate::analysis::messages::{group_by_key, join_truncated};
 use crate::base::finding::{Finding, Severity};
-use crate::base::sanitize::escape_text as escaped;
+use crate::base::sanitize::escape_text;
 use crate::base::source::Sources;
 
 /// Up to this many similar findings are shown individually.
@@ -28,80 +28,60 @@ pub(crate) struct SimilarFindings<'a> {
 }
 
 /// Groups frequent similar findings at the position of their first occurrence. Indexes for which
-/// `alone` returns true are never grouped.
+/// `is_separate` returns true are never grouped.
 pub(crate) fn group_similar<'a>(
     findings: &[&'a Finding],
-    alone: impl Fn(usize) -> bool,
+    is_separate: impl Fn(usize) -> bool,
 ) -> Vec<SimilarFindings<'a>> {
-    let mut kinds: BTreeMap<SimilarityKey<'_>, Vec<usize>> = BTreeMap::new();
-    for (at, finding) in findings.iter().enumerate().filter(|(at, _)| !alone(*at)) {
-        let (field, message) = (
-            without_numbers(&finding.field.to_string()),
-            without_names(&finding.display_message()),
-        );
-        let kind = (
-            finding.rule,
-            finding.severity,
-            field,
-            message,
-            finding.help.as_deref().map(without_names),
-        );
-        kinds.entry(kind).or_default().push(at);
+    let single = |index: usize| SimilarFindings {
+        first: findings[index],
+        at: index,
+        others: Vec::new(),
+    };
+    let mut groups = Vec::new();
+    let mut by_key: BTreeMap<SimilarityKey<'_>, Vec<usize>> = BTreeMap::new();
+    for (index, finding) in findings.iter().enumerate() {
+        if is_separate(index) {
+            groups.push(single(index));
+            continue;
+        }
+        let field = without_numbers(&finding.field.to_string());
+        let message = without_names(&finding.display_message());
+        let help = finding.help.as_deref().map(without_names);
+        let key = (finding.rule, finding.severity, field, message, help);
+        by_key.entry(key).or_default().push(index);
     }
-    let mut first_of = vec![None; findings.len()];
-    for positions in kinds
-        .values()
-        .filter(|positions| positions.len() > MAX_UNGROUPED)
-    {
-        positions
-            .iter()
-            .for_each(|at| first_of[*at] = Some(positions[0]));
-    }
-    let mut shown: Vec<SimilarFindings<'a>> = Vec::new();
-    let mut index = BTreeMap::new();
-    for (at, finding) in findings.iter().enumerate() {
-        match first_of[at]
-            .filter(|first| *first != at)
-            .and_then(|first| index.get(&first))
-            .and_then(|index: &usize| shown.get_mut(*index))
-        {
-            Some(group) => group.others.push(finding),
-            None => {
-                index.insert(at, shown.len());
-                shown.push(SimilarFindings {
-                    first: finding,
-                    at,
-                    others: Vec::new(),
-                });
-            }
+    for indexes in by_key.into_values() {
+        if indexes.len() > MAX_UNGROUPED {
+            groups.push(SimilarFindings {
+                others: indexes[1..].iter().map(|index| findings[*index]).collect(),
+                ..single(indexes[0])
+            });
+        } else {
+            groups.extend(indexes.into_iter().map(single));
         }
     }
-    shown
+    groups.sort_by_key(|group| group.at);
+    groups
 }
 
 impl SimilarFindings<'_> {
     /// Returns lines such as `77 more like this, in lines 25, 31, …`. There is one per help text,
     /// because the first finding's help may not apply to the others.
     pub(crate) fn summary_lines(&self, sources: &Sources) -> Vec<String> {
-        let mut helps: Vec<(Option<&str>, Vec<&Finding>)> = Vec::new();
-        for other in &self.others {
-            let help = other.help.as_deref();
-            match helps.iter_mut().find(|(known, _)| *known == help) {
-                Some((_, findings)) => findings.push(other),
-                None => helps.push((help, vec![other])),
-            }
-        }
-        let own = self.first.help.as_deref();
-        let few = helps.iter().filter(|(help, _)| *help != own).count() <= MAX_HELP_TEXTS;
+        let helps = group_by_key((self.others.iter()).map(|&other| (other.help.as_deref(), other)));
+        let first_help = self.first.help.as_deref();
+        let has_few_helps =
+            helps.iter().filter(|(help, _)| *help != first_help).count() <= MAX_HELP_TEXTS;
         // With many different help texts, show only those that several findings share.
-        let (mut shown, mut rest) = (Vec::new(), Vec::new());
+        let (mut shown, mut remaining) = (Vec::new(), Vec::new());
         for (help, findings) in helps {
-            if help == own {
+            if help == first_help {
                 shown.insert(0, (help, findings));
-            } else if few || findings.len() > 1 && shown.len() <= MAX_HELP_TEXTS {
+            } else if has_few_helps || findings.len() > 1 && shown.len() <= MAX_HELP_TEXTS {
                 shown.push((help, findings));
             } else {
-                rest.extend(findings);
+                remaining.extend(findings);
             }
         }
         let mut lines: Vec<String> = shown
@@ -113,15 +93,15 @@ impl SimilarFindings<'_> {
                     self.places(findings, sources)
                 );
                 let owner = if findings.len() == 1 { "its" } else { "their" };
-                match help.filter(|_| *help != own) {
+                match help.filter(|_| *help != first_help) {
                     Some(help) => format!("{line}; {owner} help: {help}"),
                     None => line,
                 }
             })
             .collect();
-        if !rest.is_empty() {
-            let places = self.places(&rest, sources);
-            let number = rest.len();
+        if !remaining.is_empty() {
+            let places = self.places(&remaining, sources);
+            let number = remaining.len();
             lines.push(format!(
                 "{number} more like this, with different help{places}"
             ));
@@ -137,7 +117,7 @@ impl SimilarFindings<'_> {
         if findings.iter().all(|finding| finding.is_in_export(sources)) {
             let mut names: Vec<String> = findings
                 .iter()
-                .map(|finding| escaped(&finding.subject.qualified()).to_string())
+                .map(|finding| escape_text(&finding.subject.qualified()).to_string())
                 .collect();
             names.dedup();
             return format!(
@@ -147,24 +127,20 @@ impl SimilarFindings<'_> {
         }
         let mut text = String::new();
         let mut last = self.first.place.file;
-        for (n, place) in findings
-            .iter()
-            .take(MAX_LOCATIONS)
-            .map(|finding| finding.place)
-            .enumerate()
-        {
+        for (index, finding) in findings.iter().take(MAX_LOCATIONS).enumerate() {
+            let place = finding.place;
             let source = sources.get(place.file);
-            let at = source.position(place.span.start).line;
-            text.push_str(match (n, place.file == last) {
+            let line = source.position(place.span.start).line;
+            text.push_str(match (index, place.file == last) {
                 (0, true) if findings.len() == 1 => ", in line ",
                 (0, true) => ", in lines ",
                 (0, false) => ", in ",
                 _ => ", ",
             });
             if place.file == last {
-                text.push_str(&at.to_string());
+                text.push_str(&line.to_string());
             } else {
-                text.push_str(&format!("{}:{at}", escaped(source.name())));
+                text.push_str(&format!("{}:{line}", escape_text(source.name())));
             }
             last = place.file;
         }
@@ -178,8 +154,8 @@ impl SimilarFindings<'_> {
 /// Replaces numbers and text in backticks with `…`.
 fn without_names(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for (n, part) in text.split('`').enumerate() {
-        if n % 2 == 1 {
+    for (index, part) in text.split('`').enumerate() {
+        if index % 2 == 1 {
             out.push('…');
         } else {
             out.push_str(&without_numbers(part));

@@ -4,19 +4,27 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use schemars::JsonSchema;
+use serde::Serialize;
+
 use crate::base::finding::{Finding, Severity};
 use crate::check::lint::{Fixable, LintOutcome};
 use crate::output::findings::{FindingDisplayOptions, fixable};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
-/// The findings of one rule and severity.
-#[derive(Debug)]
+/// The number of findings for one rule.
+#[derive(Debug, Serialize, JsonSchema)]
+#[schemars(rename = "JsonCount")]
 pub(super) struct RuleCount<'a> {
-    pub rule: &'a str,
-    pub severity: Severity,
-    pub count: usize,
+    /// The rule, `group/name`.
+    rule: &'a str,
+    /// The severity.
+    #[schemars(with = "String", extend("enum" = ["error", "warning", "note"]))]
+    severity: Severity,
+    /// The number of findings.
+    count: usize,
     /// The number of findings that have a fix.
-    pub fixable: Fixable,
+    fixable: Fixable,
 }
 
 /// Counts findings per rule, sorted by descending count and then by name.
@@ -73,5 +81,5 @@ pub(super) fn write(
     if !options.quiet {
         document.blank();
     }
-    out.write_all(document.text(options.terminal_options()).as_bytes())
+    options.print(&document, out)
 }

@@ -86,7 +86,7 @@ fn all_lifecycles<'c, 'v>(
 fn tools(parts: &[CalendarPart<'_, '_>]) -> Markup {
     html! {
         div.cal-tools {
-            @if all_lifecycles(parts).any(|life| !life.targets.is_empty()) {
+            @if all_lifecycles(parts).any(|timeline| !timeline.targets.is_empty()) {
                 label.check { input.cal-moves type="checkbox"; " Show upgrade paths" }
             }
             div.cal-zoom role="group" aria-label="Time range" hidden {
@@ -100,22 +100,17 @@ fn tools(parts: &[CalendarPart<'_, '_>]) -> Markup {
 
 /// Renders the legend for the classifications and symbols in use.
 fn legend(parts: &[CalendarPart<'_, '_>], profile: &ProfileForecast<'_>, number: usize) -> Markup {
-    let words = |version_timeline: &VersionTimeline<'_>| {
-        let later: Vec<&'static str> = version_timeline
-            .changes
-            .iter()
-            .map(|(_, to)| class(*to))
-            .collect();
-        std::iter::once(class(version_timeline.first))
-            .chain(later)
-            .collect::<Vec<_>>()
-    };
-    let all: Vec<&str> = all_lifecycles(parts).flat_map(words).collect();
+    let used: HashSet<&str> = all_lifecycles(parts)
+        .flat_map(|timeline| {
+            (timeline.changes.iter().map(|(_, stage)| *stage)).chain([timeline.first])
+        })
+        .map(class)
+        .collect();
     let known = Classification::ALL.map(Classification::as_str);
     let shown = known
         .into_iter()
         .chain(["other"])
-        .filter(|word| all.contains(word));
+        .filter(|word| used.contains(word));
     html! {
         ul.cal-legend {
             @for word in shown {
@@ -124,8 +119,8 @@ fn legend(parts: &[CalendarPart<'_, '_>], profile: &ProfileForecast<'_>, number:
                     " " (word)
                 }
             }
-            @for fate in TimelineChange::ALL.iter().filter(|fate| all_lifecycles(parts).any(|version_timeline| version_timeline.fate == Some(**fate))) {
-                li { (change_symbol(*fate)) " " (fate.as_str()) }
+            @for change in TimelineChange::ALL.iter().filter(|change| all_lifecycles(parts).any(|lifecycle| lifecycle.fate == Some(**change))) {
+                li { (change_symbol(*change)) " " (change.as_str()) }
             }
             @if parts.iter().any(|(_, timeline)| !timeline.profile.stuck.is_empty()) {
                 li { b.red { "✕" } " expires with no upgrade path" }
@@ -178,21 +173,22 @@ struct VersionRow<'c, 'v> {
 fn rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
     let mut rows = Vec::new();
     for (part, (heading, calendar)) in parts.iter().enumerate() {
-        let mut dead_end = BTreeMap::new();
+        let mut missing_paths = BTreeMap::new();
         for case in &calendar.profile.stuck {
-            dead_end.entry((case.image, case.version)).or_insert(case);
+            missing_paths
+                .entry((case.image, case.version))
+                .or_insert(case);
         }
         let row = |timeline: &'c VersionTimeline<'v>| VersionRow {
             timeline,
             part,
             now: calendar.profile.now,
-            stuck: dead_end.get(&(timeline.image, timeline.version)).copied(),
+            stuck: missing_paths
+                .get(&(timeline.image, timeline.version))
+                .copied(),
         };
         rows.extend(heading.map(|text| TimelineRow::Part(text, calendar.lives.is_empty())));
-        for list in calendar
-            .lives
-            .chunk_by(|one, other| one.image == other.image)
-        {
+        for list in calendar.lives.chunk_by(|a, b| a.image == b.image) {
             rows.push(TimelineRow::Heading(list[0].image.unwrap_or("Kubernetes")));
             rows.extend(list.iter().map(|timeline| TimelineRow::Life(row(timeline))));
         }
@@ -212,9 +208,7 @@ fn change_symbol(change: TimelineChange) -> Markup {
 
 fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
     let VersionRow {
-        timeline: life,
-        stuck,
-        ..
+        timeline, stuck, ..
     } = match row {
         TimelineRow::Part(text, is_empty) => {
             return html! {
@@ -225,26 +219,26 @@ fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
         TimelineRow::Life(row) => row,
     };
     let key = EntryKey {
-        what: match life.image {
+        what: match timeline.image {
             None => EntryKind::KubernetesVersion,
             Some(_) => EntryKind::ImageVersion,
         },
-        image: life.image.unwrap_or_default(),
-        name: life.version,
+        image: timeline.image.unwrap_or_default(),
+        name: timeline.version,
     };
     let used = uses
         .and_then(|uses| uses.listed(key))
         .map(describe_users)
         .unwrap_or_default();
     html! {
-        div.cal-name title=(escape_name(life.version)) {
-            @if let Some(fate) = life.fate { (change_symbol(fate)) " " }
+        div.cal-name title=(escape_name(timeline.version)) {
+            @if let Some(change) = timeline.fate { (change_symbol(change)) " " }
             @if stuck.is_some() {
                 b.red title="expires with no upgrade path" { "✕" } " "
             }
-            (escape_name(life.version))
+            (escape_name(timeline.version))
             @if !used.is_empty() { " " small { (used) } }
-            @if let Some(fate) = life.fate { " " small { (fate.as_str()) } }
+            @if let Some(change) = timeline.fate { " " small { (change.as_str()) } }
         }
     }
 }
@@ -396,7 +390,7 @@ fn chart(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     html! {
         svg.cal-chart role="img" aria-label="The same dates as in the tables below" width="100%"
             height=(height) data-days=(scale.days()) data-now=(now) {
-            @for (at, row) in rows.iter().enumerate() {
+            @for (index, row) in rows.iter().enumerate() {
                 @let class = match row {
                     TimelineRow::Part(..) => "cal-list cal-part",
                     TimelineRow::Heading(_) => "cal-list",
@@ -404,15 +398,15 @@ fn chart(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
                     TimelineRow::Life(_) => "",
                 };
                 @if !class.is_empty() {
-                    rect class=(class) width="100%" y=(at * ROW) height=(ROW) {}
+                    rect class=(class) width="100%" y=(index * ROW) height=(ROW) {}
                 }
             }
             @for month in scale.months() {
                 @let x = scale.across(month.start);
                 line class={ "cal-tick " (month.class()) } x1=(x) x2=(x) y1="0" y2=(height) {}
             }
-            @for (at, row) in rows.iter().enumerate() {
-                @if let TimelineRow::Life(row) = row { (stages(row, at * ROW, scale)) }
+            @for (index, row) in rows.iter().enumerate() {
+                @if let TimelineRow::Life(row) = row { (stages(row, index * ROW, scale)) }
             }
             (arrows(rows, scale))
             line.cal-now x1=(now) x2=(now) y1="0" y2=(height) {}
@@ -514,21 +508,23 @@ type Arrow = (String, usize, usize, String);
 /// Draws the upgrade paths, offsetting arrows that would overlap.
 fn arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     let mut drawn: Vec<(Arrow, usize)> = Vec::new();
-    let middle = |at: usize| at * ROW + ROW / 2;
+    let middle = |index: usize| index * ROW + ROW / 2;
     let timelines = || {
-        rows.iter().enumerate().filter_map(|(at, row)| match row {
-            TimelineRow::Life(row) => Some((at, row)),
-            _ => None,
-        })
+        rows.iter()
+            .enumerate()
+            .filter_map(|(index, row)| match row {
+                TimelineRow::Life(row) => Some((index, row)),
+                _ => None,
+            })
     };
     let mut places = BTreeMap::new();
-    for (at, row) in timelines() {
+    for (index, row) in timelines() {
         let key = (row.part, row.timeline.image, row.timeline.version);
-        places.entry(key).or_insert(at);
+        places.entry(key).or_insert(index);
     }
     // For each date, the sorted lower ends of its arrows.
     let mut ends: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for (at, row) in timelines() {
+    for (index, row) in timelines() {
         let timeline = row.timeline;
         let date = timeline.ends.unwrap_or(scale.now);
         if !scale.has(date) {
@@ -542,7 +538,7 @@ fn arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
                     escape_name(timeline.version),
                     escape_name(target.version)
                 );
-                let (from, to) = (middle(at), middle(*to));
+                let (from, to) = (middle(index), middle(*to));
                 let ends = ends.entry(x.clone()).or_default();
                 let before = ends.len() - ends.partition_point(|end| *end < from.min(to));
                 ends.insert(

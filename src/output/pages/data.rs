@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use crate::analysis::messages::numbered_name;
-use crate::base::sanitize::escape_line;
+use crate::base::sanitize::{escape_line, escape_name};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::Matcher;
 use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
 use crate::output::StyledText;
-use crate::output::html::{DocumentInterner, InternedDocuments};
+use crate::output::html::{DocumentInterner, InternedDocuments, ValueInterner};
 use crate::output::views::match_::explanations::{artifacts_by_region, pairs};
 use crate::output::views::match_::{MatchStatus, MatchView};
 use crate::output::views::table::{Tables, names_of};
@@ -113,7 +113,7 @@ impl AxisLabels {
 }
 
 fn display_name(name: &str, number: usize) -> String {
-    crate::base::sanitize::escape_name(&numbered_name(name, number)).into_owned()
+    escape_name(&numbered_name(name, number)).into_owned()
 }
 
 /// The explanations for a table's cells. Machine types and versions are indexes in profile order.
@@ -176,7 +176,7 @@ pub(super) enum OutcomeElement {
 }
 
 impl CellExplanations {
-    /// Explains every cell of a compatibility table. `unknown` says why artifacts cannot be
+    /// Explains every cell of a compatibility table. `unknown` is the reason why artifacts cannot be
     /// determined.
     pub(crate) fn new(
         table: &ProfileTable<'_>,
@@ -187,7 +187,7 @@ impl CellExplanations {
         let mut shared = DocumentInterner::default();
         let mut machine_groups = vec![0; matcher.machines().len()];
         let mut version_groups = vec![0; matcher.versions().len()];
-        let mut all: Vec<Vec<usize>> = Vec::new();
+        let mut documents: Vec<Vec<usize>> = Vec::new();
         let mut architectures = Vec::new();
         let mut examples: Vec<usize> = Vec::new();
         let mut known = BTreeMap::new();
@@ -197,11 +197,11 @@ impl CellExplanations {
             let machine = pair.machines()[0];
             if examples.last() != Some(&machine) {
                 examples.push(machine);
-                all.push(Vec::new());
+                documents.push(Vec::new());
             }
-            let group = all.len() - 1;
-            for at in pair.machines() {
-                machine_groups[*at] = group;
+            let group = documents.len() - 1;
+            for index in pair.machines() {
+                machine_groups[*index] = group;
             }
             let next = known.len();
             let column = *known.entry(pair.versions()[0]).or_insert(next);
@@ -209,11 +209,11 @@ impl CellExplanations {
                 let supported = &matcher.versions()[pair.versions()[0]].architectures;
                 architectures.push(supported.iter().map(|name| display_name(name, 1)).collect());
             }
-            for at in pair.versions() {
-                version_groups[*at] = column;
+            for index in pair.versions() {
+                version_groups[*index] = column;
             }
             if unexplained.is_none() {
-                all[group].push(shared.add(&pair.reasons(view)));
+                documents[group].push(shared.add(&pair.reasons(view)));
             }
         }
         let mut reasons = Self {
@@ -222,7 +222,7 @@ impl CellExplanations {
             machine_groups,
             version_groups,
             architectures,
-            pairs: all,
+            pairs: documents,
             unexplained,
             shared: InternedDocuments::default(),
             regions: view
@@ -251,29 +251,29 @@ impl CellExplanations {
             .machines()
             .iter()
             .enumerate()
-            .map(|(at, machine)| ((*machine.machine_type.name, machine.nth), at))
+            .map(|(index, machine)| ((*machine.machine_type.name, machine.nth), index))
             .collect();
         let versions: BTreeMap<(&str, &str, usize), usize> = matcher
             .versions()
             .iter()
             .enumerate()
-            .map(|(at, version)| {
+            .map(|(index, version)| {
                 (
                     (*version.image.name, *version.version.version(), version.nth),
-                    at,
+                    index,
                 )
             })
             .collect();
         for row in &table.rows {
             let names = row.names.iter().zip(&row.nth);
-            let at = names.filter_map(|(name, nth)| machines.get(&(*name, *nth)).copied());
-            self.rows.push(at.collect());
+            let indexes = names.filter_map(|(name, nth)| machines.get(&(*name, *nth)).copied());
+            self.rows.push(indexes.collect());
         }
         for column in &table.columns {
             let names = column.names.iter().zip(&column.nth);
-            let at =
+            let indexes =
                 names.filter_map(|(name, nth)| versions.get(&(column.group, *name, *nth)).copied());
-            self.columns.push(at.collect());
+            self.columns.push(indexes.collect());
         }
     }
 
@@ -284,40 +284,34 @@ impl CellExplanations {
         examples: &[usize],
         shared: &mut DocumentInterner,
     ) {
-        if view
-            .artifacts
-            .is_none_or(|lookup| lookup.undecodable.is_some())
-        {
+        if view.decoded_artifacts().is_none() {
             return;
         }
         let places: BTreeMap<&str, usize> = view
             .regions
             .iter()
             .enumerate()
-            .map(|(at, region)| (*region, at))
+            .map(|(index, region)| (*region, index))
             .collect();
-        let mut sets: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
+        let mut sets = ValueInterner::<Vec<usize>>::default();
         self.outcomes = vec![Vec::new(); examples.len()];
         for version in 0..view.matcher.versions().len() {
             let mut per_version: Vec<Vec<OutcomeElement>> = Vec::new();
             for (group, machine) in examples.iter().enumerate() {
                 let mut pieces = Vec::new();
-                for (regions, mark, text) in artifacts_by_region(view, *machine, version) {
-                    pieces.push(if mark == MatchStatus::Yes {
+                for (regions, status, text) in artifacts_by_region(view, *machine, version) {
+                    pieces.push(if status == MatchStatus::Yes {
                         OutcomeElement::Artifact(escape_line(&text).into_owned())
                     } else {
-                        let text = format!("{} {text}", mark.symbol());
-                        let at = shared.span(&StyledText::new(text, mark.style()));
-                        if mark == MatchStatus::No {
-                            self.lacking.insert(at);
+                        let text = format!("{} {text}", status.symbol());
+                        let index = shared.span(&StyledText::new(text, status.style()));
+                        if status == MatchStatus::No {
+                            self.lacking.insert(index);
                         }
-                        OutcomeElement::At(at)
+                        OutcomeElement::At(index)
                     });
                     let set = regions.iter().filter_map(|name| places.get(name).copied());
-                    let next = sets.len();
-                    pieces.push(OutcomeElement::At(
-                        *sets.entry(set.collect()).or_insert(next),
-                    ));
+                    pieces.push(OutcomeElement::At(sets.add(set.collect())));
                 }
                 let same = per_version.iter().position(|known| *known == pieces);
                 self.outcomes[group].push(same.unwrap_or(per_version.len()));
@@ -327,16 +321,13 @@ impl CellExplanations {
             }
             self.artifacts.push(per_version);
         }
-        self.region_sets = vec![Vec::new(); sets.len()];
-        for (set, at) in sets {
-            self.region_sets[at] = set;
-        }
-        let all = self.regions.len();
+        self.region_sets = sets.all;
+        let region_count = self.regions.len();
         let text = |set: &Vec<usize>| {
-            if set.len() == all {
+            if set.len() == region_count {
                 return "all regions".to_owned();
             }
-            let names = set.iter().filter_map(|at| self.regions.get(*at));
+            let names = set.iter().filter_map(|index| self.regions.get(*index));
             names.map(String::as_str).collect::<Vec<_>>().join(", ")
         };
         self.region_names = self.region_sets.iter().map(text).collect();

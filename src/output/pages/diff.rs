@@ -6,13 +6,13 @@ use serde::Serialize;
 use crate::analysis::impact::ImpactKind;
 use crate::analysis::messages::{quoted, quoted_list};
 use crate::base::model::time::Time;
-use crate::base::sanitize::{escape_line, escape_name, escape_prose};
+use crate::base::sanitize::{escape_line, escape_name};
 use crate::ops::assessment::Category;
 use crate::ops::maintain::VersionCalendar;
-use crate::output::html::prose as text;
+use crate::output::html::render_message;
 use crate::output::pages::{PageSection, calendar, render_page};
 use crate::output::views::diff::{
-    CellChange, ChangeMatrix, ChangeReport, ReportEntry, ReportStatus,
+    CellChange, ChangeMatrix, ChangeReport, EntryMarker, ReportEntry, ReportStatus,
 };
 use crate::output::views::maintain::changes;
 
@@ -77,25 +77,19 @@ pub(crate) fn diff(
 ) -> String {
     let mut sections = Vec::new();
     if !quiet {
-        sections.push(PageSection::new(
-            "verdict",
-            "Verdict",
-            verdict_banner(report),
-        ));
+        let body = verdict_banner(report);
+        sections.push(PageSection::new("verdict", "Verdict", body));
     }
     for (section, entries) in report.sections() {
         sections.push(report_section(section, &entries));
     }
     if !report.matrices.is_empty() {
         let body = html! { @for matrix in &report.matrices { (matrix_table(matrix)) } };
-        sections.push(PageSection::new(
-            "combinations",
-            "Affected machine types and images",
-            body,
-        ));
+        let heading = "Affected machine types and images";
+        sections.push(PageSection::new("combinations", heading, body));
     }
     sections.extend(calendar_sections(calendars, quiet));
-    render_page(&report.title, &compared.subtitle(), &sections, data)
+    render_page(&report.title, &compared.subtitle(), None, &sections, data)
 }
 
 /// Draws each calendar before and after the change. Above the size limit, unchanged versions are
@@ -149,9 +143,9 @@ fn verdict_banner(report: &ChangeReport) -> Markup {
         ReportStatus::Incomplete | ReportStatus::Failed => "wrong",
     };
     html! {
-        p.verdict.(class) { b { (report.status.symbol()) } " " (text(&escape_prose(&report.headline))) }
+        p.verdict.(class) { b { (report.status.symbol()) } " " (render_message(&report.headline)) }
         @for line in report.closing_lines().chain([&report.hint]) {
-            @if !line.is_empty() { p { (text(&escape_prose(line))) } }
+            @if !line.is_empty() { p { (render_message(line)) } }
         }
     }
 }
@@ -177,7 +171,7 @@ fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
             @if !object.is_empty() { h3 { (escape_line(object)) } }
             ul.impacts {
                 @for entry in entries {
-                    li.(if entry.symbol == "✗" { "wrong" } else { class }) {
+                    li.(if entry.marker == EntryMarker::Failure { "wrong" } else { class }) {
                         (entry_body(entry))
                         @if !entry.similar.is_empty() {
                             details {
@@ -200,9 +194,9 @@ fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
 
 fn entry_body(entry: &ReportEntry) -> Markup {
     html! {
-        b.kind { (entry.symbol) } " " (text(&escape_prose(&entry.text)))
+        b.kind { (entry.marker.symbol()) } " " (render_message(&entry.text))
         @if !entry.location.is_empty() { " " span.place { "(" (escape_line(&entry.location)) ")" } }
-        @for detail in &entry.details { div.impact-detail { (text(&escape_prose(detail))) } }
+        @for detail in &entry.details { div.impact-detail { (render_message(detail)) } }
         @if !entry.affected.is_empty() {
             details.impact-detail {
                 summary { "All " (entry.affected.len()) " affected Shoots" }

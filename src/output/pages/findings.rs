@@ -9,8 +9,8 @@ use crate::base::source::Sources;
 use crate::check::lint::FilteredCounts;
 use crate::output::TerminalOptions;
 use crate::output::excerpt::ExcerptRenderer;
-use crate::output::findings::{group_similar, partition_labels};
-use crate::output::html::prose as text;
+use crate::output::findings::{format_counts, group_similar, partition_labels};
+use crate::output::html::render_message;
 
 /// The maximum number of findings on a page.
 const MAX_FINDINGS: usize = 500;
@@ -22,13 +22,13 @@ pub(super) fn list(findings: &[&Finding], hidden: FilteredCounts, sources: &Sour
     if findings.is_empty() {
         return match &describe_hidden(hidden)[..] {
             [] => html! { p { "No findings." } },
-            some => html! { p { "No findings to show: " (some.join(", ")) "." } },
+            notes => html! { p { "No findings to show: " (notes.join(", ")) "." } },
         };
     }
     let mut shown: Vec<&Finding> = findings.to_vec();
     shown.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
     shown.truncate(MAX_FINDINGS);
-    let left_out = findings.len() - shown.len();
+    let omitted = findings.len() - shown.len();
     // The API server reports some errors twice on update. Show them once.
     shown.dedup();
     let options = TerminalOptions {
@@ -55,8 +55,8 @@ pub(super) fn list(findings: &[&Finding], hidden: FilteredCounts, sources: &Sour
                 }
             }
         }
-        @if left_out > 0 {
-            p { (left_out) " more not shown; " code { "cpcap lint" } " shows all" }
+        @if omitted > 0 {
+            p { (omitted) " more not shown; " code { "cpcap lint" } " shows all" }
         }
     }
 }
@@ -69,20 +69,20 @@ fn entry(finding: &Finding, sources: &Sources, renderer: &mut ExcerptRenderer<'_
             strong class=(color(finding.severity)) { (finding.severity.as_str()) }
             " "
             @if !field.is_empty() { code { (escape_prose(&field)) } ": " }
-            (text(&escape_prose(&finding.display_message())))
+            (render_message(&finding.display_message()))
         }
         @if let Some(lines) = renderer.lines(finding.place, &labels) {
             pre.scroll tabindex="0" { (lines) }
         }
         @for label in far {
             details.in1 {
-                summary { (text(&escape_prose(&label.text))) }
+                summary { (render_message(&label.text)) }
                 @if let Some(lines) = renderer.lines(label.place, &[]) {
                     pre.scroll tabindex="0" { (lines) }
                 }
             }
         }
-        @if let Some(help) = &finding.help { p.in1 { "help: " (text(&escape_prose(help))) } }
+        @if let Some(help) = &finding.help { p.in1 { "help: " (render_message(help)) } }
         p.in1.dim { (rule(finding.rule)) }
     }
 }
@@ -110,8 +110,8 @@ pub(super) fn describe_hidden(hidden: FilteredCounts) -> Vec<String> {
         (hidden.not_shown, "below the displayed level"),
     ]
     .into_iter()
-    .filter(|(some, _)| *some > 0)
-    .map(|(some, what)| format!("{} {what}", pluralize(some, "finding")))
+    .filter(|(count, _)| *count > 0)
+    .map(|(count, reason)| format!("{} {reason}", pluralize(count, "finding")))
     .collect()
 }
 
@@ -123,15 +123,11 @@ pub(super) fn summarize_counts(findings: &[&Finding], hidden: FilteredCounts) ->
             .filter(|finding| finding.severity == severity);
         (matching.count(), severity.as_str())
     });
-    let mut named: Vec<String> = counts
-        .iter()
-        .filter(|(some, _)| *some > 0)
-        .map(|(some, what)| pluralize(*some, what))
-        .collect();
-    named.extend(describe_hidden(hidden));
-    if named.is_empty() {
+    let mut parts = format_counts(&counts);
+    parts.extend(describe_hidden(hidden));
+    if parts.is_empty() {
         "no findings".to_owned()
     } else {
-        named.join(", ")
+        parts.join(", ")
     }
 }

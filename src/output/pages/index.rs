@@ -12,13 +12,13 @@ use crate::analysis::uses::UsageIndex;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::natural::compare_naturally;
 use crate::base::model::time::Time;
-use crate::base::sanitize::{escape_line, escape_prose};
+use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
 use crate::check::lint::{FilteredCounts, LintOutcome, LintVerdict};
 use crate::ops::maintain::VersionCalendar;
-use crate::output::html::prose as text;
+use crate::output::html::render_message;
 use crate::output::pages::profile::{PageFrame, ProfilePage, ProfilePageOptions};
-use crate::output::pages::{PageSection, calendar, findings, profiles, render_page_with_parent};
+use crate::output::pages::{PageSection, calendar, findings, profiles, render_page};
 
 /// The file name of the index page.
 pub(crate) const INDEX: &str = "index.html";
@@ -63,17 +63,17 @@ enum ProfileStatus {
 impl ProfileStatus {
     const ALL: [Self; 4] = [Self::Refused, Self::NotKnown, Self::Risky, Self::Clean];
 
-    /// `found` holds the displayed findings, whose severity the configuration may have raised.
-    fn of(entry: &ReportedProfile<'_, '_>, answer: &LintVerdict, found: &[&Finding]) -> Self {
+    /// `shown` holds the displayed findings, whose severity the configuration may have raised.
+    fn of(entry: &ReportedProfile<'_, '_>, verdict: &LintVerdict, shown: &[&Finding]) -> Self {
         // A document that kubectl cannot parse never reaches the API server.
         if !entry.item.document.readable() {
             Self::NotKnown
-        } else if answer.refused {
+        } else if verdict.refused {
             Self::Refused
         } else if !entry.unknown.is_empty() {
             Self::NotKnown
-        } else if answer.doubtful
-            || found
+        } else if verdict.doubtful
+            || shown
                 .iter()
                 .any(|finding| finding.severity > Severity::Note)
         {
@@ -121,35 +121,40 @@ pub(crate) fn report(
         uses,
         unread,
     } = contents;
-    let all = &outcome.findings;
-    let mut others: Vec<Option<&Finding>> = all.iter().map(Some).collect();
+    let mut others: Vec<Option<&Finding>> = outcome.findings.iter().map(Some).collect();
     let names = file_names(&entries, sources);
     let mut rows: Vec<(ProfileStatus, String, Markup)> = Vec::new();
     let mut files = BTreeMap::new();
     for (entry, file) in entries.into_iter().zip(names) {
-        let Some(answer) = outcome.answers.of(entry.item) else {
+        let Some(verdict) = outcome.answers.of(entry.item) else {
             continue;
         };
-        let found: Vec<&Finding> = answer.findings.iter().map(|at| &all[*at]).collect();
-        for at in &answer.findings {
-            others[*at] = None;
+        let shown: Vec<&Finding> = verdict
+            .findings
+            .iter()
+            .map(|position| &outcome.findings[*position])
+            .collect();
+        for position in &verdict.findings {
+            others[*position] = None;
         }
-        let state = ProfileStatus::of(&entry, answer, &found);
-        let counted = findings::summarize_counts(&found, answer.hidden);
-        let shown = row(
-            state,
+        let status = ProfileStatus::of(&entry, verdict, &shown);
+        let lead = findings::summarize_counts(&shown, verdict.hidden);
+        let hides_warnings = outcome.summary.not_shown.warnings > 0;
+        let markup = row(
+            status,
             &entry,
-            &found,
-            (answer.hidden, outcome.summary.not_shown.warnings > 0),
+            &shown,
+            verdict.hidden,
+            hides_warnings,
             &file,
         );
-        rows.push((state, entry.page.name().to_owned(), shown));
+        rows.push((status, entry.page.name().to_owned(), markup));
         let body = html! {
-            p { (state.draw()) " " (state.meaning()) }
+            p { (status.draw()) " " (status.meaning()) }
             @if !entry.unknown.is_empty() {
-                ul { @for why in &entry.unknown { li { (text(&escape_prose(why))) } } }
+                ul { @for reason in &entry.unknown { li { (render_message(reason)) } } }
             }
-            (findings::list(&found, answer.hidden, sources))
+            (findings::list(&shown, verdict.hidden, sources))
         };
         let section = PageSection::new("findings", "Findings", body);
         let profile_uses = uses.of(entry.item);
@@ -159,7 +164,7 @@ pub(crate) fn report(
         });
         let start = PageFrame {
             up: Some((INDEX, "All profiles")),
-            lead: counted,
+            lead,
             sections: vec![section],
             last: calendar.into_iter().collect(),
         };
@@ -170,20 +175,21 @@ pub(crate) fn report(
         a.cmp(b).then_with(|| compare_naturally(name, other))
     });
     let others: Vec<&Finding> = others.into_iter().flatten().collect();
-    let index = index(&rows, &others, outcome, unread, (sources, options.now));
+    let index = index(&rows, &others, outcome, unread, sources, options.now);
     files.insert(INDEX.to_owned(), index);
     files
 }
 
 fn row(
-    state: ProfileStatus,
+    status: ProfileStatus,
     entry: &ReportedProfile<'_, '_>,
-    found: &[&Finding],
-    (hidden, hides_warnings): (FilteredCounts, bool),
+    shown: &[&Finding],
+    hidden: FilteredCounts,
+    hides_warnings: bool,
     file: &str,
 ) -> Markup {
     let count_of = |severity: Severity| {
-        found
+        shown
             .iter()
             .filter(|finding| finding.severity == severity)
             .count()
@@ -195,16 +201,16 @@ fn row(
         (_, false) => Severity::Warning,
         (_, true) => Severity::Error,
     };
-    let kept_back = findings::describe_hidden(hidden);
+    let hidden_notes = findings::describe_hidden(hidden);
     html! {
         tr {
             th scope="row" { a href=(file) { (escape_line(page.name())) } }
             td.state {
-                (state.draw())
-                @if state == ProfileStatus::NotKnown {
-                    @for why in &entry.unknown { " " small { (text(&escape_prose(why))) } }
+                (status.draw())
+                @if status == ProfileStatus::NotKnown {
+                    @for reason in &entry.unknown { " " small { (render_message(reason)) } }
                 }
-                @if !kept_back.is_empty() { " " small { (kept_back.join(", ")) } }
+                @if !hidden_notes.is_empty() { " " small { (hidden_notes.join(", ")) } }
             }
             @for severity in Severity::ALL {
                 @match count_of(severity) {
@@ -227,7 +233,8 @@ fn index(
     others: &[&Finding],
     outcome: &LintOutcome,
     unread: &[String],
-    (sources, now): (&Sources, Time),
+    sources: &Sources,
+    now: Time,
 ) -> String {
     let headings = [
         "Errors",
@@ -252,15 +259,15 @@ fn index(
             }
         }
         dl.list {
-            @for state in ProfileStatus::ALL {
-                dt { (state.draw()) }
-                dd { (state.meaning()) }
+            @for status in ProfileStatus::ALL {
+                dt { (status.draw()) }
+                dd { (status.meaning()) }
             }
         }
     };
     let mut sections = Vec::new();
     if !unread.is_empty() {
-        let body = html! { ul { @for why in unread { li { (text(&escape_prose(why))) } } } };
+        let body = html! { ul { @for reason in unread { li { (render_message(reason)) } } } };
         sections.push(PageSection::new("unread", "Unreadable inputs", body));
     }
     sections.push(PageSection::new("profiles", "Profiles", body));
@@ -268,13 +275,13 @@ fn index(
         let body = findings::list(others, FilteredCounts::default(), sources);
         sections.push(PageSection::new("others", "Other findings", body));
     }
-    let all: Vec<&Finding> = outcome.findings.iter().collect();
+    let all_findings: Vec<&Finding> = outcome.findings.iter().collect();
     let lead = format!(
         "{} checked: {}; classifications as of {now}",
         pluralize(outcome.summary.files, "file"),
-        findings::summarize_counts(&all, outcome.answers.hidden),
+        findings::summarize_counts(&all_findings, outcome.answers.hidden),
     );
-    render_page_with_parent(
+    render_page(
         "Profile report",
         &lead,
         None,
@@ -293,19 +300,19 @@ fn file_names(entries: &[ReportedProfile<'_, '_>], sources: &Sources) -> Vec<Str
     for (name, _) in &plain {
         *numbers.entry(name).or_default() += 1;
     }
-    let name = |(entry, (name, whole)): (&ReportedProfile<'_, '_>, &(String, bool))| {
-        if *whole && numbers.get(name.as_str()) == Some(&1) {
+    let name = |(entry, (name, is_exact)): (&ReportedProfile<'_, '_>, &(String, bool))| {
+        if *is_exact && numbers.get(name.as_str()) == Some(&1) {
             return format!("{name}.html");
         }
         let (item, file) = (entry.item, sources.get(entry.item.file).name());
-        let what = format!(
+        let identity = format!(
             "{file}\0{}\0{}\0{}\0{}",
             item.document.index,
             item.object.prefix,
             item.object.kind.as_str(),
             item.object.qualified()
         );
-        let digest = Sha256::digest(what);
+        let digest = Sha256::digest(identity);
         let digits: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
         format!("{name}-{}.html", &digits[..HASH_LENGTH])
     };
@@ -341,6 +348,6 @@ fn safe_file_stem(namespace: &str, name: &str) -> (String, bool) {
     // A name that already ends like a hash suffix could collide with a generated one.
     let (_, end) = plain.rsplit_once('-').unwrap_or_default();
     let has_digits = end.len() == HASH_LENGTH && end.chars().all(|c| c.is_ascii_hexdigit());
-    let is_alone = plain == whole && plain != "index" && !has_digits;
-    (plain.to_owned(), is_alone)
+    let is_exact = plain == whole && plain != "index" && !has_digits;
+    (plain.to_owned(), is_exact)
 }

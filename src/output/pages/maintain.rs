@@ -61,18 +61,14 @@ pub(crate) fn maintain(
         let body = shoots(&report.shoots, explain, quiet);
         sections.push(PageSection::new("shoots", "Shoots", body));
     }
-    let several = calendars.len() > 1;
     for (number, timeline) in calendars.iter().enumerate() {
         let profile_uses = uses.of(timeline.item);
-        let (id, heading) = match several {
-            false => ("calendar".to_owned(), "Calendar".to_owned()),
-            true => (
-                format!("calendar-{}", number + 1),
-                format!(
-                    "Calendar of {}",
-                    escape_name(&timeline.profile.name.to_string())
-                ),
-            ),
+        let (id, heading) = if calendars.len() > 1 {
+            let name = timeline.profile.name.to_string();
+            let heading = format!("Calendar of {}", escape_name(&name));
+            (format!("calendar-{}", number + 1), heading)
+        } else {
+            ("calendar".to_owned(), "Calendar".to_owned())
         };
         let body = calendar::draw(timeline, profile_uses, number, explain);
         sections.push(PageSection::new(id, heading, body));
@@ -84,36 +80,35 @@ pub(crate) fn maintain(
             filter: UsageFilter::Used,
             expand: true,
         };
-        sections.push(PageSection::new(
-            "uses",
-            "Usage",
-            view.markdown().quiet(quiet).html(),
-        ));
+        let body = view.markdown().quiet(quiet).html();
+        sections.push(PageSection::new("uses", "Usage", body));
     }
     let title = match (&report.shoots[..], calendars) {
-        ([], [one]) => one.profile.name.to_string(),
-        ([], several) => pluralize(several.len(), "profile"),
-        ([one], _) => qualified_name(one.namespace.unwrap_or_default(), one.name),
-        (several, _) => format!(
+        ([], [calendar]) => calendar.profile.name.to_string(),
+        ([], _) => pluralize(calendars.len(), "profile"),
+        ([shoot], _) => qualified_name(shoot.namespace.unwrap_or_default(), shoot.name),
+        (forecasts, _) => format!(
             "Maintenance forecast for {}",
-            pluralize(several.len(), "Shoot")
+            pluralize(forecasts.len(), "Shoot")
         ),
     };
     let lead = match calendars {
-        [one] => format!("{}. {}.", one.profile.title(), one.profile.times()),
+        [only] => format!("{}. {}.", only.profile.title(), only.profile.times()),
         _ => format!("As of {now}."),
     };
-    render_page(&title, &lead, &sections, json)
+    render_page(&title, &lead, None, &sections, json)
 }
 
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.
-fn shoots(all: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
-    let mut sorted: Vec<(UpdateOutcome, &ShootForecast<'_>)> =
-        all.iter().map(|shoot| (shoot.worst(), shoot)).collect();
-    sorted.sort_by(|(a, one), (b, other)| {
-        let [one, other] =
-            [one, other].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
-        b.cmp(a).then_with(|| natural_all(one, other))
+fn shoots(forecasts: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
+    let mut sorted: Vec<(UpdateOutcome, &ShootForecast<'_>)> = forecasts
+        .iter()
+        .map(|shoot| (shoot.worst(), shoot))
+        .collect();
+    sorted.sort_by(|(a, left), (b, right)| {
+        let [left, right] =
+            [left, right].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
+        b.cmp(a).then_with(|| natural_all(left, right))
     });
     let text = |shoot: &ShootForecast<'_>| {
         let mut out = Document::default();
@@ -123,7 +118,7 @@ fn shoots(all: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
     html! {
         div.shoots {
             @for (worst, shoot) in &sorted {
-                details.shoot open[all.len() == 1] {
+                details.shoot open[forecasts.len() == 1] {
                     summary { (describe_shoot(shoot, *worst)) }
                     (text(shoot))
                 }

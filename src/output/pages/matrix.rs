@@ -3,6 +3,7 @@
 use maud::{Markup, html};
 
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::sanitize::escape_name;
 use crate::ops::table::{
     ArtifactAvailability, CellValue, FlavorText, ProfileTable, TableColumn, TableKind, TableRow,
 };
@@ -12,29 +13,29 @@ use crate::output::views::table::{
     CellTone, TableNotation, cell_tone, group_of, label_lines, listed_names, notes,
 };
 
-/// Renders a table with its caption and legend. `at` is its index on the page.
+/// Renders a table with its caption and legend. `position` is its index on the page.
 pub(super) fn draw(
     profile_table: &ProfileTable<'_>,
-    at: usize,
-    words: &TableNotation,
+    position: usize,
+    notation: &TableNotation,
     quiet: bool,
 ) -> Markup {
     let mut legend = Document::default();
     legend.list(
-        words
+        notation
             .legend(profile_table)
             .into_iter()
             .chain(notes(profile_table)),
     );
     html! {
-        div.scroll.sheet-box tabindex="0" role="group" aria-label=(words.subtitle(profile_table)) {
-            (table(profile_table, at, words))
+        div.scroll.sheet-box tabindex="0" role="group" aria-label=(notation.subtitle(profile_table)) {
+            (table(profile_table, position, notation))
         }
         @if !quiet { div.legend { (legend.html()) } }
     }
 }
 
-fn table(profile_table: &ProfileTable<'_>, at: usize, words: &TableNotation) -> Markup {
+fn table(profile_table: &ProfileTable<'_>, position: usize, notation: &TableNotation) -> Markup {
     let second = TableNotation::second_row_heading(profile_table).or_else(|| {
         let known = profile_table
             .rows
@@ -44,14 +45,14 @@ fn table(profile_table: &ProfileTable<'_>, at: usize, words: &TableNotation) -> 
     });
     let groups: Vec<&[TableColumn<'_>]> = profile_table
         .columns
-        .chunk_by(|one, other| one.group == other.group && one.group_nth == other.group_nth)
+        .chunk_by(|a, b| a.group == b.group && a.group_nth == b.group_nth)
         .collect();
     let grouped = !matches!(profile_table.kind, TableKind::Images | TableKind::Regions);
     let depth = if grouped { "2" } else { "1" };
     let mut listed = listed_names(profile_table).into_iter();
     html! {
-        table.sheet data-sheet=(at) data-kind=(kind(profile_table.kind)) {
-            caption { (prose(&words.subtitle(profile_table))) }
+        table.sheet data-sheet=(position) data-kind=(kind(profile_table.kind)) {
+            caption { (prose(&notation.subtitle(profile_table))) }
             thead {
                 tr {
                     th.corner scope="col" rowspan=(depth) { (TableNotation::row_heading(profile_table)) }
@@ -64,22 +65,22 @@ fn table(profile_table: &ProfileTable<'_>, at: usize, words: &TableNotation) -> 
                             }
                         }
                     } @else {
-                        @for column in 0..profile_table.columns.len() { (heading(profile_table, words, column)) }
+                        @for column in 0..profile_table.columns.len() { (heading(profile_table, notation, column)) }
                     }
                 }
                 @if grouped {
-                    tr { @for column in 0..profile_table.columns.len() { (heading(profile_table, words, column)) } }
+                    tr { @for column in 0..profile_table.columns.len() { (heading(profile_table, notation, column)) } }
                 }
             }
             tbody {
                 @for (index, row) in profile_table.rows.iter().enumerate() {
                     tr {
-                        (row_heading(words, row, profile_table.distinctions.rows.get(index)))
+                        (row_heading(notation, row, profile_table.distinctions.rows.get(index)))
                         @if second.is_some() {
                             td.arch { (second_cell(row, listed.next())) }
                         }
                         (count(count_of_row(profile_table, row)))
-                        @for column in 0..profile_table.columns.len() { (cell(profile_table, words, row, column)) }
+                        @for column in 0..profile_table.columns.len() { (cell(profile_table, notation, row, column)) }
                     }
                 }
             }
@@ -110,16 +111,16 @@ fn flavor_label(table: &ProfileTable<'_>, column: usize, flavor: usize) -> Optio
     })
 }
 
-fn heading(table: &ProfileTable<'_>, words: &TableNotation, index: usize) -> Markup {
+fn heading(table: &ProfileTable<'_>, notation: &TableNotation, index: usize) -> Markup {
     let column = &table.columns[index];
     let label = column
         .flavor
         .and_then(|(flavor, _)| flavor_label(table, index, flavor));
     let names = match table.kind {
         TableKind::Images => vec![group_of(column)],
-        TableKind::Regions => words.regions(table, column),
+        TableKind::Regions => notation.regions(table, column),
         _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
-        _ => words.names(column),
+        _ => notation.names(column),
     };
     html! {
         th scope="col" {
@@ -134,7 +135,7 @@ fn heading(table: &ProfileTable<'_>, words: &TableNotation, index: usize) -> Mar
 }
 
 fn row_heading(
-    words: &TableNotation,
+    notation: &TableNotation,
     row: &TableRow<'_>,
     capabilities: Option<&FlavorText<'_>>,
 ) -> Markup {
@@ -143,9 +144,9 @@ fn row_heading(
     html! {
         th scope="row" {
             @if let Some(listed) = &row.listed {
-                span.of { (prose(&crate::base::sanitize::escape_name(listed.image))) } " "
+                span.of { (prose(&escape_name(listed.image))) } " "
             }
-            span.names { (prose(&words.row_names(row))) }
+            span.names { (prose(&notation.row_names(row))) }
             @if !note.is_empty() {
                 @let classification = row.listed.as_ref().map(|listed| listed.classification);
                 " " small class=(note_class(classification)) { (prose(&note)) }
@@ -170,39 +171,37 @@ fn note_class(classification: Option<CurrentClassification<'_>>) -> &'static str
 fn second_cell(row: &TableRow<'_>, listed: Option<String>) -> Markup {
     match listed {
         Some(text) => prose(&text),
-        None => prose(&crate::base::sanitize::escape_name(
-            row.architecture.unwrap_or("unknown"),
-        )),
+        None => prose(&escape_name(row.architecture.unwrap_or("unknown"))),
     }
 }
 
 fn cell(
     table: &ProfileTable<'_>,
-    words: &TableNotation,
+    notation: &TableNotation,
     row: &TableRow<'_>,
     column: usize,
 ) -> Markup {
-    let mark = table.mark(row, &table.columns[column]);
-    let labeled = match mark {
+    let value = table.mark(row, &table.columns[column]);
+    let labeled = match value {
         CellValue::Flavor { taken, documented } => flavor_label(table, column, *taken)
-            .map(|label| (label, words.selected_flavor(*taken, documented))),
+            .map(|label| (label, notation.selected_flavor(*taken, documented))),
         _ => None,
     };
-    let lines = words.cell(mark);
-    let class = match cell_tone(mark) {
-        _ if *mark == CellValue::Unavailable => "hole",
+    let lines = notation.cell(value);
+    let class = match cell_tone(value) {
+        _ if *value == CellValue::Unavailable => "hole",
         CellTone::Good => "yes",
         CellTone::Mixed => "mixed",
         CellTone::No => "no",
         CellTone::Wrong => "wrong",
     };
     html! {
-        td class=(class) data-counts=[(!counts_as_match(mark)).then_some("0")] {
+        td class=(class) data-counts=[(!counts_as_match(value)).then_some("0")] {
             @if let Some((label, flavor)) = labeled {
-                (words.yes) " " (label) " " small { (flavor) }
+                (notation.yes) " " (label) " " small { (flavor) }
             } @else {
-                @for (at, line) in lines.iter().enumerate() {
-                    @if at > 0 { br; }
+                @for (index, line) in lines.iter().enumerate() {
+                    @if index > 0 { br; }
                     (line)
                 }
             }
@@ -211,9 +210,9 @@ fn cell(
 }
 
 /// Returns whether a cell counts as compatible or available in the totals.
-fn counts_as_match(mark: &CellValue<'_>) -> bool {
+fn counts_as_match(value: &CellValue<'_>) -> bool {
     !matches!(
-        mark,
+        value,
         CellValue::Unfit
             | CellValue::Unavailable
             | CellValue::NoDefault
@@ -225,8 +224,7 @@ fn counts_as_match(mark: &CellValue<'_>) -> bool {
 fn totals_heading(kind: TableKind) -> &'static str {
     match kind {
         TableKind::Versions | TableKind::Flavors | TableKind::Images => "Compatible",
-        TableKind::MachineTypes | TableKind::VolumeTypes => "Available",
-        TableKind::Regions => "Available",
+        TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => "Available",
     }
 }
 
@@ -249,16 +247,16 @@ fn count_of_column(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> (usize
 }
 
 /// Returns the number of matching names and the total number of names.
-fn sum_matches(all: impl Iterator<Item = (usize, bool)>) -> (usize, usize) {
-    all.fold((0, 0), |(some, all), (names, counts)| {
-        (some + if counts { names } else { 0 }, all + names)
+fn sum_matches(groups: impl Iterator<Item = (usize, bool)>) -> (usize, usize) {
+    groups.fold((0, 0), |(matching, total), (names, is_match)| {
+        (matching + if is_match { names } else { 0 }, total + names)
     })
 }
 
 /// Renders `6 of 8`, highlighting zero.
-fn count((some, all): (usize, usize)) -> Markup {
+fn count((matching, total): (usize, usize)) -> Markup {
     html! {
-        td class=(if some == 0 { "count none" } else { "count" }) { (some) " of " (all) }
+        td class=(if matching == 0 { "count none" } else { "count" }) { (matching) " of " (total) }
     }
 }
 

@@ -17,8 +17,8 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-use crate::base::sanitize::{escape_line, escape_prose};
-use crate::output::html::prose as text;
+use crate::base::sanitize::escape_line;
+use crate::output::html::render_message;
 
 pub(crate) use diff::{ComparedInputs, ComparisonInfo, diff};
 pub(crate) use index::{ReportedProfile, SiteContents, report};
@@ -65,22 +65,12 @@ impl PageSection {
     }
 }
 
-/// Renders a page. `lead` is the subtitle, and `data` is embedded as JSON.
-#[must_use]
-pub(crate) fn render_page(
+/// Renders a page. `lead` is the subtitle, `parent` the URL and label of the page above it, and
+/// `data` is embedded as JSON.
+fn render_page(
     title: &str,
     lead: &str,
-    sections: &[PageSection],
-    data: &impl Serialize,
-) -> String {
-    render_page_with_parent(title, lead, None, sections, data)
-}
-
-/// Renders a page with an optional link to its parent, given as URL and label.
-fn render_page_with_parent(
-    title: &str,
-    lead: &str,
-    up: Option<(&str, &str)>,
+    parent: Option<(&str, &str)>,
     sections: &[PageSection],
     data: &impl Serialize,
 ) -> String {
@@ -100,9 +90,9 @@ fn render_page_with_parent(
             body {
                 a.skip href="#content" { "Skip to content" }
                 header {
-                    @if let Some((address, name)) = up { p.up { a href=(address) { (name) } } }
+                    @if let Some((address, name)) = parent { p.up { a href=(address) { (name) } } }
                     h1 { (title) }
-                    @if !lead.is_empty() { p.lead { (text(&escape_prose(lead))) } }
+                    @if !lead.is_empty() { p.lead { (render_message(lead)) } }
                     @if sections.iter().filter(|section| section.listed).count() > 1 {
                         nav aria-label="Sections" {
                             ul {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 
-use crate::analysis::messages::artifacts;
+use crate::analysis::messages::{artifacts, format_document, pluralize};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -14,8 +14,9 @@ use crate::gardener::matching::{QueriedSide, ResolvedQuery};
 use crate::ops::table::{
     self, CellValue, ProfileTable, TableError, TableFilters, TableKind, TableSubject,
 };
+use crate::output::html::prose;
 use crate::output::pages::data::{CellExplanations, PageData, TableLabels, has_explanations};
-use crate::output::pages::{PageSection, matrix, render_page_with_parent};
+use crate::output::pages::{PageSection, matrix, render_page};
 use crate::output::views::match_::{MatchQuery, MatchView};
 use crate::output::views::table::{self as tables, TableNotation};
 
@@ -82,7 +83,7 @@ impl<'t> ProfilePage<'t> {
         let reasons = explained.map(|first| reasons(profile, written, first));
         let mut tables = vec![(options.kind, first)];
         tables.extend(kinds.iter().map(|kind| table(*kind)));
-        let place = crate::analysis::messages::format_document(subject.file, subject.document);
+        let place = format_document(subject.file, subject.document);
         Self {
             name: subject.name.to_string(),
             place,
@@ -93,13 +94,13 @@ impl<'t> ProfilePage<'t> {
     }
 
     /// Creates a page that shows a reason instead of tables.
-    pub(crate) fn without_tables(subject: TableSubject<'t>, why: String) -> Self {
+    pub(crate) fn without_tables(subject: TableSubject<'t>, reason: String) -> Self {
         Self {
             name: subject.name.to_string(),
-            place: crate::analysis::messages::format_document(subject.file, subject.document),
+            place: format_document(subject.file, subject.document),
             tables: Vec::new(),
             reasons: None,
-            untold: Some(why),
+            untold: Some(reason),
         }
     }
 
@@ -141,9 +142,9 @@ fn reasons<'t>(
 ) -> CellExplanations {
     let matcher = profile.matcher(Preview::default());
     let (catalog, regions) = (profile.catalog(), profile.regions());
-    let unknown =
-        artifacts::describe_unavailable_lookup(profile).map(|why| escape_line(&why).into_owned());
-    let all = ResolvedQuery {
+    let unknown = artifacts::describe_unavailable_lookup(profile)
+        .map(|reason| escape_line(&reason).into_owned());
+    let entries = ResolvedQuery {
         machines: (0..matcher.machines().len()).collect(),
         images: (0..profile.profile.machine_images.len()).collect(),
         versions: (0..matcher.versions().len()).collect(),
@@ -157,28 +158,22 @@ fn reasons<'t>(
         bastion: false,
         now: table.now,
     };
-    let about = (&matcher, catalog.as_ref());
-    let view = MatchView::new(
-        (profile, written),
-        about,
-        all,
-        match_query,
-        table.subject.file,
-    );
+    let (lookups, file) = ((&matcher, catalog.as_ref()), table.subject.file);
+    let view = MatchView::new((profile, written), lookups, entries, match_query, file);
     CellExplanations::new(table, &view, unknown)
 }
 
 /// Renders one page for one or more profiles.
 pub(crate) fn profiles(
     pages: Vec<ProfilePage<'_>>,
-    start: PageFrame,
+    frame: PageFrame,
     options: ProfilePageOptions<'_>,
 ) -> String {
-    let words = TableNotation::unabridged(false);
+    let notation = TableNotation::unabridged(false);
     let several = pages.len() > 1;
     let title = match &pages[..] {
-        [one] => one.name.clone(),
-        several => crate::analysis::messages::pluralize(several.len(), "profile"),
+        [page] => page.name.clone(),
+        several => pluralize(several.len(), "profile"),
     };
     let places: Vec<&str> = pages.iter().map(|page| page.place.as_str()).collect();
     let mut lead = match several {
@@ -189,23 +184,23 @@ pub(crate) fn profiles(
             options.now
         ),
     };
-    if !start.lead.is_empty() {
-        lead = format!("{}; {lead}", start.lead);
+    if !frame.lead.is_empty() {
+        lead = format!("{}; {lead}", frame.lead);
     }
-    let mut sections = start.sections;
+    let mut sections = frame.sections;
     let (mut tables, mut all_reasons) = (Vec::new(), BTreeMap::new());
     let mut listed = Vec::new();
     for (number, page) in pages.into_iter().enumerate() {
         let mut links = Vec::new();
         let mut reasons = page.reasons;
-        if let Some(why) = page.untold {
-            let body = maud::html! { p { (crate::output::html::prose(&escape_line(&why))) } };
+        if let Some(reason) = page.untold {
+            let body = html! { p { (prose(&escape_line(&reason))) } };
             sections.push(PageSection::new("tables", "Tables", body));
         }
         for (kind, table) in page.tables {
             let id = match number {
                 0 => slug(kind).to_owned(),
-                more => format!("{}-{}", slug(kind), more + 1),
+                number => format!("{}-{}", slug(kind), number + 1),
             };
             links.push((id.clone(), heading(kind)));
             let heading = if several {
@@ -215,21 +210,19 @@ pub(crate) fn profiles(
             };
             let body = match table {
                 Ok(mut profile_table) => {
-                    let at = tables.len();
-                    all_reasons.extend(reasons.take().map(|reasons| (at, reasons)));
-                    let body = matrix::draw(&profile_table, at, &words, options.quiet);
-                    for listed in profile_table
-                        .rows
-                        .iter_mut()
-                        .filter_map(|row| row.listed.as_mut())
-                    {
-                        listed.artifacts.clear();
+                    let index = tables.len();
+                    all_reasons.extend(reasons.take().map(|reasons| (index, reasons)));
+                    let body = matrix::draw(&profile_table, index, &notation, options.quiet);
+                    for row in &mut profile_table.rows {
+                        if let Some(listed) = &mut row.listed {
+                            listed.artifacts.clear();
+                        }
                     }
                     tables.push(profile_table);
                     body
                 }
-                Err(why) => {
-                    maud::html! { p { (crate::output::html::prose(&escape_line(&why.to_string()))) } }
+                Err(error) => {
+                    html! { p { (prose(&escape_line(&error.to_string()))) } }
                 }
             };
             let section = PageSection::new(id, heading, body);
@@ -241,13 +234,13 @@ pub(crate) fn profiles(
         let body = overview(&listed);
         sections.insert(0, PageSection::new("profiles", "Profiles", body));
     }
-    sections.extend(start.last);
+    sections.extend(frame.last);
     let data = PageData {
         shown: tables.iter().map(TableLabels::new).collect(),
         tables: tables::json(&tables, options.now),
         reasons: all_reasons,
     };
-    render_page_with_parent(&title, &lead, start.up, &sections, &data)
+    render_page(&title, &lead, frame.up, &sections, &data)
 }
 
 /// A profile's name, its file, and the URL fragment and heading of each table.
@@ -267,8 +260,8 @@ fn overview(profiles: &[ProfileLinks]) -> Markup {
                             th scope="row" { (escape_line(name)) }
                             td { (escape_line(place)) }
                             td {
-                                @for (at, (id, heading)) in links.iter().enumerate() {
-                                    @if at > 0 { ", " }
+                                @for (index, (id, heading)) in links.iter().enumerate() {
+                                    @if index > 0 { ", " }
                                     a href={ "#" (id) } { (heading) }
                                 }
                             }

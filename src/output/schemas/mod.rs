@@ -42,12 +42,12 @@ pub fn names() -> Vec<(String, String)> {
 #[must_use]
 pub fn find(name: &str) -> Option<Json> {
     let mut schema = SchemaBuilder::default();
-    let (title, about, body) = if name == MANIFEST {
-        let about = "Validates CloudProfiles, NamespacedCloudProfiles, Shoots and lists of them. Other \
-         objects are not checked.";
+    let (title, description, body) = if name == MANIFEST {
+        let description = "Validates CloudProfiles, NamespacedCloudProfiles, Shoots and lists of \
+                           them. Other objects are not checked.";
         (
             "Gardener manifest".to_owned(),
-            about.to_owned(),
+            description.to_owned(),
             schema.manifest(),
         )
     } else if let Some(kind) = kinds().find(|kind| kind.to_lowercase() == name) {
@@ -58,13 +58,13 @@ pub fn find(name: &str) -> Option<Json> {
         )
     } else {
         let config = config_kinds().find(|config| config.schema_name() == name)?;
-        let about = match config.kind {
+        let description = match config.kind {
             CONFIG_KIND => "The `spec.providerConfig` of a profile.",
             _ => "A provider-specific configuration in a Shoot.",
         };
         (
             format!("{} of {}", config.kind, config.title),
-            about.to_owned(),
+            description.to_owned(),
             json!([
                 schema.config(config),
                 header(config.api_version, config.kind)
@@ -74,7 +74,7 @@ pub fn find(name: &str) -> Option<Json> {
     Some(json!({
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": title,
-        "description": about,
+        "description": description,
         "allOf": body,
         "$defs": schema.definitions,
     }))
@@ -193,7 +193,7 @@ impl SchemaBuilder {
         let Some(api_type) = root(kind) else {
             return json!([]);
         };
-        let mut all = vec![
+        let mut schemas = vec![
             self.object(TypeNamespace::Core, api_type),
             header(API_VERSION, kind),
         ];
@@ -203,18 +203,18 @@ impl SchemaBuilder {
             .at(&["spec"])
             .is_some_and(|spec| spec.field("machineImages").is_some())
         {
-            all.extend(self.provider_parts(kind == "CloudProfile"));
+            schemas.extend(self.provider_parts(kind == "CloudProfile"));
         }
         if kind == "Shoot" {
-            all.extend(self.shoot_configs());
+            schemas.extend(self.shoot_configs());
         }
-        Json::Array(all)
+        Json::Array(schemas)
     }
 
     /// Returns the subschemas that select a Shoot's configurations by the `type` next to them.
     fn shoot_configs(&mut self) -> Vec<Json> {
         let field = |name: &str, schema: Json| json!({"type": "object", "properties": {name: schema}, "required": [name]});
-        let mut all = Vec::new();
+        let mut schemas = Vec::new();
         for extension in Extension::all() {
             let mut sections = json!({});
             for (section, api_type) in extension.configs() {
@@ -241,9 +241,10 @@ impl SchemaBuilder {
             };
             let in_owner = |schema: Json| field("spec", field(owner, schema));
             let condition = in_owner(field("type", json!({"const": extension.name})));
-            all.push(json!({"if": condition, "then": in_owner(json!({"properties": sections}))}));
+            schemas
+                .push(json!({"if": condition, "then": in_owner(json!({"properties": sections}))}));
         }
-        all
+        schemas
     }
 
     fn config(&mut self, config: ConfigKind) -> Json {
@@ -252,25 +253,29 @@ impl SchemaBuilder {
 
     /// Returns one conditional subschema per provider. They are separate from the `spec` type,
     /// which also appears in `status`, where `providerConfig` is not decoded.
-    fn provider_parts(&mut self, typed: bool) -> Vec<Json> {
+    fn provider_parts(&mut self, has_type: bool) -> Vec<Json> {
         let parts = config_kinds().filter(|config| config.kind == CONFIG_KIND);
-        let one = |config: ConfigKind| {
-            let mut spec = json!({"properties": {"providerConfig": header(config.api_version, config.kind)}, "required": ["providerConfig"]});
-            if typed {
-                spec = json!({"properties": {"type": {"const": config.extension}, "providerConfig": header(config.api_version, config.kind)},
-                    "required": ["type", "providerConfig"]});
-            }
+        let build = |config: ConfigKind| {
+            let header = header(config.api_version, config.kind);
+            let spec = if has_type {
+                json!({
+                    "properties": {"type": {"const": config.extension}, "providerConfig": header},
+                    "required": ["type", "providerConfig"],
+                })
+            } else {
+                json!({"properties": {"providerConfig": header}, "required": ["providerConfig"]})
+            };
             let then = self.config(config);
             json!({
                 "if": {"properties": {"spec": spec}, "required": ["spec"]},
                 "then": {"properties": {"spec": {"properties": {"providerConfig": then}}}},
             })
         };
-        parts.map(one).collect()
+        parts.map(build).collect()
     }
 
     fn manifest(&mut self) -> Json {
-        let mut all = Vec::new();
+        let mut schemas = Vec::new();
         for (kind, api_type) in ROOTS {
             let then = if kind.ends_with("List") {
                 self.object(TypeNamespace::Core, api_type)
@@ -282,11 +287,11 @@ impl SchemaBuilder {
                 );
                 reference(kind)
             };
-            all.push(json!({"if": header(API_VERSION, kind), "then": then}));
+            schemas.push(json!({"if": header(API_VERSION, kind), "then": then}));
         }
         let items = json!({"properties": {"items": {"items": {"$ref": "#"}}}});
-        all.push(json!({"if": header("v1", "List"), "then": items}));
-        Json::Array(all)
+        schemas.push(json!({"if": header("v1", "List"), "then": items}));
+        Json::Array(schemas)
     }
 
     /// Returns a reference to a type, adding its definition on first use.
@@ -300,12 +305,13 @@ impl SchemaBuilder {
                 if let Some(values) = descriptions::values(api_type.name, field.name) {
                     // The enum only drives completion. Decoding accepts other values, and `cpcap
                     // lint` reports them.
-                    schema = json!({"anyOf": [{"enum": values}, schema]});
-                    if let Json::Object(list) = self.shape(owner, &Shape::List(&Shape::String))
-                        && matches!(field.shape, Shape::List(_))
-                    {
-                        let items = json!({"anyOf": [{"enum": values}, list["items"]]});
-                        schema = json!({"type": list["type"], "items": items});
+                    let suggest = |schema: &Json| json!({"anyOf": [{"enum": values}, schema]});
+                    match field.shape {
+                        Shape::List(_) => {
+                            let item = self.shape(owner, &Shape::String);
+                            schema["items"] = suggest(&item);
+                        }
+                        _ => schema = suggest(&schema),
                     }
                 }
                 if let Some(text) = descriptions::field(api_type.name, field.name) {
@@ -397,11 +403,12 @@ mod tests {
     use crate::base::model::schema::{Shape, Type, root};
 
     /// Collects all reachable types, skipping `status` and `metadata`.
-    fn below(api_type: &'static Type, found: &mut Vec<&'static Type>) {
-        if found.iter().any(|other| std::ptr::eq(*other, api_type)) {
+    fn below(api_type: &'static Type, types: &mut Vec<&'static Type>) {
+        // Types are statics without an ID, and different providers reuse their names.
+        if types.iter().any(|other| std::ptr::eq(*other, api_type)) {
             return;
         }
-        found.push(api_type);
+        types.push(api_type);
         for field in api_type
             .fields
             .iter()
@@ -412,7 +419,7 @@ mod tests {
                 shape = inner;
             }
             if let Shape::Object(inner) = shape {
-                below(inner, found);
+                below(inner, types);
             }
         }
     }

@@ -11,40 +11,36 @@ use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// Renders the differences as a tree.
 pub(crate) fn document(rendered: &RenderedProfile<'_, '_>, sources: &Sources) -> Document {
-    let mut printer = OverrideWriter::default();
+    let mut writer = OverrideWriter::default();
     let changes = rendered.changes();
-    printer.out.line([name(rendered.item, sources)]);
-    printer.out.line([format!(
+    writer.out.line([name(rendered.item, sources)]);
+    writer.out.line([format!(
         "compared with {}",
         name(rendered.parent.item, sources)
     )]);
-    printer.changes(&changes);
+    writer.changes(&changes);
     match &rendered.provider_part {
-        ProviderConfigMerge::Unknown => printer.line(
+        ProviderConfigMerge::Unknown => writer.line(
             1,
             OverrideMarker::Same,
             "providerConfig: not compared; the provider extension merges it",
         ),
         ProviderConfigMerge::Merged { versions } if !versions.is_empty() => {
-            printer.out.line(["  providerConfig.machineImages"]);
+            writer.out.line(["  providerConfig.machineImages"]);
             for (image, version, replaces) in versions {
-                let (mark, text) = if *replaces {
+                let (marker, text) = if *replaces {
                     (OverrideMarker::Replaced, ", instead of the parent's")
                 } else {
                     (OverrideMarker::Added, "")
                 };
-                printer.line(
-                    2,
-                    mark,
-                    &format!("{}{text}", messages::image_version(image, version)),
-                );
+                writer.line(2, marker, &(messages::image_version(image, version) + text));
             }
         }
         ProviderConfigMerge::Absent
         | ProviderConfigMerge::Parents
         | ProviderConfigMerge::Merged { .. } => {}
     }
-    printer.out
+    writer.out
 }
 
 #[derive(Clone, Copy)]
@@ -62,8 +58,8 @@ struct OverrideWriter {
 }
 
 impl OverrideWriter {
-    fn line(&mut self, depth: usize, mark: OverrideMarker, text: &str) {
-        let (symbol, style) = match mark {
+    fn line(&mut self, depth: usize, marker: OverrideMarker, text: &str) {
+        let (symbol, style) = match marker {
             OverrideMarker::Added => ("+", TextStyle::new(Color::Green)),
             OverrideMarker::Changed => ("~", TextStyle::new(Color::Yellow)),
             OverrideMarker::Replaced => ("!", TextStyle::new(Color::Yellow).bold()),
@@ -95,19 +91,11 @@ impl OverrideWriter {
             self.field(1, change, "limits.");
         }
         if let Some(bundle) = changes.bundle {
-            let behind = if bundle.parent > 0 {
-                format!(" appended to the parent's {}", bundle.parent)
-            } else {
-                String::new()
-            };
-            self.line(
-                1,
-                OverrideMarker::Added,
-                &format!(
-                    "caBundle: {}{behind}",
-                    pluralize(bundle.added, "certificate")
-                ),
-            );
+            let mut text = format!("caBundle: {}", pluralize(bundle.added, "certificate"));
+            if bundle.parent > 0 {
+                text += &format!(" appended to the parent's {}", bundle.parent);
+            }
+            self.line(1, OverrideMarker::Added, &text);
             if bundle.torn {
                 let no_newline = "caBundle: the parent's bundle has no trailing newline, so concatenating them \
                  corrupts certificates";
@@ -122,75 +110,56 @@ impl OverrideWriter {
         } else {
             &change.name
         };
-        match change.how {
-            OverrideKind::Added => {
-                self.line(depth, OverrideMarker::Added, &format!("{name}: added"));
+        let is_identical = change.fields.is_empty();
+        let (marker, suffix) = match change.how {
+            OverrideKind::Added => (OverrideMarker::Added, " added"),
+            OverrideKind::Replaced if is_identical => {
+                (OverrideMarker::Replaced, " replaced by an identical entry")
             }
-            OverrideKind::Replaced if change.fields.is_empty() => {
-                self.line(
-                    depth,
-                    OverrideMarker::Replaced,
-                    &format!("{name}: replaced by an identical entry"),
-                );
+            OverrideKind::Replaced => (OverrideMarker::Replaced, " replaced"),
+            OverrideKind::Adjusted if is_identical && change.versions.is_empty() => {
+                (OverrideMarker::Same, " unchanged")
             }
-            OverrideKind::Replaced => self.line(
-                depth,
-                OverrideMarker::Replaced,
-                &format!("{name}: replaced"),
-            ),
-            OverrideKind::Adjusted if change.fields.is_empty() && change.versions.is_empty() => {
-                self.line(depth, OverrideMarker::Same, &format!("{name}: unchanged"));
-            }
-            OverrideKind::Adjusted => {
-                self.line(depth, OverrideMarker::Changed, &format!("{name}:"));
-            }
+            OverrideKind::Adjusted => (OverrideMarker::Changed, ""),
+        };
+        self.line(depth, marker, &format!("{name}:{suffix}"));
+        for field in &change.fields {
+            self.field(depth + 1, field, "");
         }
-        change
-            .fields
-            .iter()
-            .for_each(|field| self.field(depth + 1, field, ""));
-        change
-            .versions
-            .iter()
-            .for_each(|version| self.entry(depth + 1, version));
+        for version in &change.versions {
+            self.entry(depth + 1, version);
+        }
     }
 
     fn field(&mut self, depth: usize, change: &FieldChange, prefix: &str) {
-        let field = format!("{prefix}{}", change.field);
-        match (&change.from, &change.to) {
-            (Some(from), Some(to)) => self.line(
-                depth,
-                OverrideMarker::Changed,
-                &format!("{field}: {} -> {}", value(from), value(to)),
-            ),
-            (None, Some(to)) => self.line(
-                depth,
-                OverrideMarker::Added,
-                &format!("{field}: {}", value(to)),
-            ),
-            (Some(from), None) => self.line(
-                depth,
-                OverrideMarker::Lost,
-                &format!("{field}: {} is lost", value(from)),
-            ),
-            (None, None) => {}
-        }
+        let [from, to] = [&change.from, &change.to].map(|json| json.as_ref().map(format_value));
+        let (marker, text) = match (from, to) {
+            (Some(from), Some(to)) => (OverrideMarker::Changed, format!("{from} -> {to}")),
+            (None, Some(to)) => (OverrideMarker::Added, to),
+            (Some(from), None) => (OverrideMarker::Lost, format!("{from} is lost")),
+            (None, None) => return,
+        };
+        self.line(depth, marker, &format!("{prefix}{}: {text}", change.field));
     }
 }
 
 /// Formats a value in YAML flow style.
-fn value(json: &Json) -> String {
+fn format_value(json: &Json) -> String {
     match json {
         Json::String(text) if text.is_empty() => "\"\"".to_owned(),
         Json::String(text) => text.clone(),
         Json::Array(items) => format!(
             "[{}]",
-            items.iter().map(value).collect::<Vec<_>>().join(", ")
+            items
+                .iter()
+                .map(format_value)
+                .collect::<Vec<_>>()
+                .join(", ")
         ),
         Json::Object(map) => {
             let entries: Vec<String> = map
                 .iter()
-                .map(|(key, inner)| format!("{key}: {}", value(inner)))
+                .map(|(key, inner)| format!("{key}: {}", format_value(inner)))
                 .collect();
             format!("{{{}}}", entries.join(", "))
         }

@@ -129,7 +129,7 @@ fn describe_pass(summary: &Summary) -> String {
 /// Joins the nonzero counts. Each has a noun and the text that follows it.
 fn describe_counts(counts: &[(usize, &str, &str)]) -> Option<String> {
     let parts: Vec<String> = (counts.iter().filter(|(count, ..)| *count > 0))
-        .map(|(count, noun, rest)| pluralize(*count, noun) + *rest)
+        .map(|(count, noun, suffix)| pluralize(*count, noun) + *suffix)
         .collect();
     (!parts.is_empty()).then(|| join_with_and(&parts))
 }

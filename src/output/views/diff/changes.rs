@@ -1,13 +1,12 @@
 //! Presents the effects of an edit by `add`, `retire` or `migrate` as a `diff` report.
 
-use std::collections::BTreeSet;
 use std::fmt;
 
-use super::released::with_assessment;
-use super::{ChangeReport, DiffFindings, DiffOutcome, DiffReport, DiffView};
+use super::released::copy_objects;
+use super::{ChangeReport, DiffReport};
 use crate::base::source::Sources;
-use crate::ops::assessment::Assessment;
-use crate::ops::diff::Diff;
+use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
+use crate::ops::diff::{Comparison, Diff};
 
 /// The effects of an edit on the Shoots in the input.
 pub struct EditEffects<'a> {
@@ -51,28 +50,17 @@ impl<'a> EditEffects<'a> {
             return render(assessment);
         }
         let diff = self.diff;
-        let [unreadable, rejected, unchecked, notes] = &[
-            &diff.unreadable,
-            &diff.refused,
-            &diff.unchecked,
-            &diff.notes,
-        ]
-        .map(|findings| findings.iter().collect::<Vec<_>>());
-        let view = DiffView {
-            objects: &diff.objects,
-            findings: DiffFindings {
-                unreadable,
-                refused: rejected,
-                unchecked,
-                open: &diff.open,
-                notes,
-            },
-            denied: &BTreeSet::new(),
-            verdict: diff.verdict(),
-            end: DiffOutcome::Fine,
-            sources: self.sources,
-        };
-        with_assessment(view, render)
+        let comparison = Comparison::from_released(Diff {
+            objects: copy_objects(&diff.objects),
+            has_objects: true,
+            unreadable: diff.unreadable.clone(),
+            refused: diff.refused.clone(),
+            unchecked: diff.unchecked.clone(),
+            open: diff.open.clone(),
+            notes: diff.notes.clone(),
+        });
+        let policy = LandscapePolicy::strict();
+        render(&Assessment::new(&comparison, policy, ExitPolicy::Edit))
     }
 }
 

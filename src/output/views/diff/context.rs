@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Sources};
 use crate::ops::assessment::Assessment;
-use crate::ops::diff::ComparedObject;
 
 /// What is needed to describe an item.
 #[derive(Clone, Copy)]
@@ -26,13 +26,13 @@ impl ReportContext<'_> {
 /// Creates a finding that the assessment itself reports about an object.
 pub(super) fn object_finding(
     code: &'static str,
-    object: ComparedObject<'_>,
+    object: &DecodedObject<'_>,
     place: Option<Place>,
     message: String,
 ) -> Finding {
-    let place = place.unwrap_or_else(|| object.item.name_at());
+    let place = place.unwrap_or_else(|| object.name_at());
     Finding {
-        subject: Arc::clone(object.item.subject()),
+        subject: Arc::clone(object.subject()),
         ..Finding::without_rule(code, Severity::Error, Origin::Change, place, message)
     }
 }

@@ -1,11 +1,9 @@
 //! The building blocks of the report: its status, sections and entries.
 
-use std::collections::HashMap;
-
 use super::messages::{MAX_NAMES, list_shoots};
 use super::siblings::MAX_UNGROUPED;
 use crate::analysis::impact::AffectedPool;
-use crate::analysis::messages::{join_truncated, pluralize};
+use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::base::source::Sources;
 use crate::ops::assessment::{Category, Verdict};
 
@@ -44,6 +42,35 @@ impl From<Verdict> for ReportStatus {
     }
 }
 
+/// The sign in front of an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum EntryMarker {
+    Failure,
+    Warning,
+    Unknown,
+    Note,
+    Added,
+    Removed,
+    Changed,
+    /// Nodes are drained, and then replaced or updated.
+    Rollout,
+}
+
+impl EntryMarker {
+    pub(crate) fn symbol(self) -> &'static str {
+        match self {
+            Self::Failure => "✗",
+            Self::Warning => "!",
+            Self::Unknown => "?",
+            Self::Note => "•",
+            Self::Added => "+",
+            Self::Removed => "-",
+            Self::Changed => "~",
+            Self::Rollout => "↻",
+        }
+    }
+}
+
 /// Each category is a section of the report.
 impl Category {
     pub(crate) fn heading(self) -> &'static str {
@@ -69,13 +96,13 @@ impl Category {
         matches!(self, Self::Routine | Self::Existing | Self::Note)
     }
 
-    fn default_symbol(self) -> &'static str {
+    fn default_marker(self) -> EntryMarker {
         match self {
-            Self::Error | Self::Denied => "✗",
-            Self::Risk | Self::Policy | Self::Accepted | Self::Warning => "!",
-            Self::Unknown => "?",
-            Self::Nodes | Self::Unanalyzed | Self::Routine => "~",
-            Self::Advice | Self::Existing | Self::Note => "•",
+            Self::Error | Self::Denied => EntryMarker::Failure,
+            Self::Risk | Self::Policy | Self::Accepted | Self::Warning => EntryMarker::Warning,
+            Self::Unknown => EntryMarker::Unknown,
+            Self::Nodes | Self::Unanalyzed | Self::Routine => EntryMarker::Changed,
+            Self::Advice | Self::Existing | Self::Note => EntryMarker::Note,
         }
     }
 }
@@ -86,7 +113,7 @@ pub(crate) struct ReportEntry {
     pub section: Category,
     /// The heading that the entry is listed under, such as `CloudProfile aws`. May be empty.
     pub object: String,
-    pub symbol: &'static str,
+    pub marker: EntryMarker,
     pub text: String,
     /// `file:line:column`, or empty.
     pub location: String,
@@ -109,7 +136,7 @@ impl ReportEntry {
         Self {
             section,
             object: object.into(),
-            symbol: section.default_symbol(),
+            marker: section.default_marker(),
             text: text.into(),
             location: String::new(),
             details: Vec::new(),
@@ -128,9 +155,11 @@ impl ReportEntry {
     }
 
     /// Marks a risk that fails the command.
-    pub(crate) fn failing(self, fails: bool) -> Self {
-        let symbol = if fails { "✗" } else { self.symbol };
-        Self { symbol, ..self }
+    pub(crate) fn failing(mut self, fails: bool) -> Self {
+        if fails {
+            self.marker = EntryMarker::Failure;
+        }
+        self
     }
 
     pub(crate) fn add_detail(&mut self, label: &str, text: Option<String>) {
@@ -203,17 +232,9 @@ impl ReportEntry {
 
     /// Groups entries by their object heading, in order of first appearance.
     pub(crate) fn group_by_object<'e>(entries: &[&'e Self]) -> Vec<(&'e str, Vec<&'e Self>)> {
+        let mut groups = group_by_key(entries.iter().map(|&entry| (entry.object.as_str(), entry)));
         // Entries without a heading come first, so that they do not appear to belong to an object.
-        let mut groups = vec![("", Vec::new())];
-        let mut positions = HashMap::from([("", 0)]);
-        for &entry in entries {
-            let position = *positions.entry(entry.object.as_str()).or_insert_with(|| {
-                groups.push((entry.object.as_str(), Vec::new()));
-                groups.len() - 1
-            });
-            groups[position].1.push(entry);
-        }
-        groups.retain(|(_, entries)| !entries.is_empty());
+        groups.sort_by_key(|(object, _)| !object.is_empty());
         groups
     }
 }

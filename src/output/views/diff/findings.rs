@@ -3,11 +3,13 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::impact::AffectedPool;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity, Subject};
+use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources, Span};
 use crate::check::lint::LintOutcome;
-use crate::ops::assessment::Category;
+use crate::ops::assessment::{AssessedItem, Category};
 
 /// An item of an assessment in the form of a finding.
 #[derive(Clone, Debug)]
@@ -61,6 +63,23 @@ impl ReportFinding {
             risk: None,
             shoots: Vec::new(),
             finding,
+        }
+    }
+
+    /// Adds the risk's name, its advice and the Shoots of `pools` to a finding.
+    pub(super) fn for_risk(
+        item: &AssessedItem<'_>,
+        kind: RiskKind,
+        pools: &[AffectedPool<'_>],
+        mut finding: Finding,
+    ) -> Self {
+        finding.help = (item.category == Category::Risk).then(|| kind.advice().to_owned());
+        let shoots = pools.chunk_by(|a, b| a.at == b.at);
+        let shoots = shoots.map(|pools| qualified_name(pools[0].namespace, pools[0].shoot));
+        Self {
+            risk: Some(kind),
+            shoots: shoots.collect(),
+            ..Self::new(item.category, item.fails, finding)
         }
     }
 

@@ -1,8 +1,7 @@
 //! Describes one change: what differs, its effect and its cause.
 
 use super::messages::{
-    MAX_NAMES, abbreviate, artifact_transition, name_list, remaining_references, transition,
-    value_transition,
+    MAX_NAMES, artifact_transition, name_list, remaining_references, transition, value_transition,
 };
 use super::siblings::CombinedChange;
 use crate::analysis::impact::{
@@ -11,7 +10,7 @@ use crate::analysis::impact::{
 };
 use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
-use crate::analysis::messages::{self, QuoteStyle, format_date, pluralize};
+use crate::analysis::messages::{self, QuoteStyle, format_date};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
@@ -102,18 +101,17 @@ impl<'a> ChangeDescription<'a> {
             ImpactDetail::NoArtifact(..) => {
                 format!("provider image is missing for {}", self.artifact_changes())
             }
-            ImpactDetail::Default => match change.images.first() {
-                Some((image, _)) => format!(
-                    "default {image} version for {}: {}",
-                    self.labelled_machine_types(),
-                    self.versions()
-                ),
-                None => format!(
-                    "default image for {}: {values}",
-                    self.labelled_machine_types()
-                ),
-            },
-            ImpactDetail::Stuck(dead_end) => self.upgrade_path(dead_end),
+            ImpactDetail::Default => {
+                let machines = self.labelled_machine_types();
+                match change.images.first() {
+                    Some((image, _)) => format!(
+                        "default {image} version for {machines}: {}",
+                        self.versions()
+                    ),
+                    None => format!("default image for {machines}: {values}"),
+                }
+            }
+            ImpactDetail::Stuck(missing_path) => self.upgrade_path(missing_path),
             ImpactDetail::Maintenance(_) => self.maintenance(),
             ImpactDetail::Vocabulary if change.causes == [ImpactCause::ReorderedVocabulary] => {
                 format!(
@@ -223,18 +221,18 @@ impl<'a> ChangeDescription<'a> {
         text
     }
 
-    fn upgrade_path(&self, dead_end: &MissingUpgradePath<'_>) -> String {
+    fn upgrade_path(&self, missing_path: &MissingUpgradePath<'_>) -> String {
         let mut subject = self.entry();
         if !self.change.machine_types.is_empty() {
             subject += &format!(" on {}", self.labelled_machine_types());
         }
-        if !dead_end.kubernetes.is_empty() {
+        if !missing_path.kubernetes.is_empty() {
             subject += &format!(
                 " with Kubernetes {}",
-                name_list(&dead_end.kubernetes, "version", self.expand)
+                name_list(&missing_path.kubernetes, "version", self.expand)
             );
         }
-        if dead_end.in_place {
+        if missing_path.in_place {
             subject += " (in-place updates only)";
         }
         let expiry = |value: &ChangeValue| match value.expiration() {
@@ -259,10 +257,14 @@ impl<'a> ChangeDescription<'a> {
     /// Returns `m5.large with gardenlinux 1877.2.0 in eu, us: ami-1 → ami-2 (eu), ami-3 → ami-4 (us)`.
     fn artifact_changes(&self) -> String {
         let change = self.change;
-        let groups = messages::group_by_key(change.moves().iter().map(|moved| {
+        let groups = messages::group_by_key(change.moves().iter().map(|replacement| {
             (
-                (moved.image, moved.before.as_deref(), moved.after.as_deref()),
-                moved.region,
+                (
+                    replacement.image,
+                    replacement.before.as_deref(),
+                    replacement.after.as_deref(),
+                ),
+                replacement.region,
             )
         }));
         let shown = if self.expand || groups.len() <= 2 {
@@ -373,10 +375,8 @@ impl<'a> ChangeDescription<'a> {
     fn capability_effect(&self) -> Option<String> {
         let mut entries = vec![self.machine_types(), self.images()];
         entries.retain(|names| !names.is_empty());
-        match (
-            self.change.causes == [ImpactCause::ReorderedVocabulary],
-            entries.is_empty(),
-        ) {
+        let is_reordered = self.change.causes == [ImpactCause::ReorderedVocabulary];
+        match (is_reordered, entries.is_empty()) {
             (true, true) => {
                 Some("none at present; every machine type keeps its flavors".to_owned())
             }
@@ -404,8 +404,8 @@ impl<'a> ChangeDescription<'a> {
             ImpactCause::ChangedLists | ImpactCause::ChangedParent
         );
         match &change.what {
-            ImpactDetail::Stuck(dead_end) if change.after.is_some() => Some(
-                describe_missing_upgrade_path(dead_end.fault, QuoteStyle::Plain),
+            ImpactDetail::Stuck(missing_path) if change.after.is_some() => Some(
+                describe_missing_upgrade_path(missing_path.fault, QuoteStyle::Plain),
             ),
             ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
             ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => {
@@ -451,7 +451,7 @@ impl<'a> ChangeDescription<'a> {
             Some(ChangeValue::Image { version, .. }) => Some(version.clone()),
             other => other.as_ref().map(ToString::to_string),
         });
-        transition(before.as_deref(), after.as_deref())
+        transition(before, after)
     }
 
     /// Returns `boot=uefi → boot=bios`, omitting the capabilities that both flavors share.
@@ -470,7 +470,7 @@ impl<'a> ChangeDescription<'a> {
         };
         match (only_in(before, after), only_in(after, before)) {
             (old, new) if old.is_empty() || new.is_empty() => self.values(),
-            (old, new) => transition(Some(&old), Some(&new)),
+            (old, new) => transition(Some(old), Some(new)),
         }
     }
 
@@ -489,10 +489,7 @@ impl<'a> ChangeDescription<'a> {
                 .collect();
             (!changed.is_empty()).then(|| changed.join(", "))
         };
-        transition(
-            describe(&before, &after).as_deref(),
-            describe(&after, &before).as_deref(),
-        )
+        transition(describe(&before, &after), describe(&after, &before))
     }
 
     /// The machine types with a noun, because a name such as `small` is unclear on its own.
@@ -519,7 +516,7 @@ impl<'a> ChangeDescription<'a> {
             return format!("now expires {}", format_date(*date));
         }
         let [before, after] = [before, after].map(|value| value.as_ref().map(describe_lifecycle));
-        transition(before.as_deref(), after.as_deref())
+        transition(before, after)
     }
 
     fn machine_types(&self) -> String {
@@ -527,24 +524,15 @@ impl<'a> ChangeDescription<'a> {
     }
 
     fn types(&self) -> String {
-        let types = [
-            &self.change.machine_types[..],
-            &self.change.volume_types[..],
-        ]
-        .concat();
+        let types = [&self.change.machine_types[..], &self.change.volume_types].concat();
         name_list(&types, "type", self.expand)
     }
 
     fn images(&self) -> String {
-        let images = &self.change.images;
-        let names = images
-            .iter()
-            .map(|(image, version)| format!("{image} {version}").trim_end().to_owned());
-        abbreviate(
-            names,
-            &pluralize(images.len(), "image version"),
-            self.expand,
-        )
+        let images = self.change.images.iter();
+        let names =
+            images.map(|(image, version)| format!("{image} {version}").trim_end().to_owned());
+        name_list(names, "image version", self.expand)
     }
 
     fn in_regions(&self) -> String {

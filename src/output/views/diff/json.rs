@@ -351,30 +351,29 @@ impl<'a> DiffReport<'a> {
         assessment: &Assessment<'_>,
         sources: &'a Sources,
     ) -> Self {
+        let convert = |item| finding(item, sources);
         let [unreadable, rejected, unchecked, notes] =
-            findings.map(|all| all.into_iter().map(|one| finding(one, sources)).collect());
+            findings.map(|list| list.into_iter().map(convert).collect());
         let mut counts = BTreeMap::new();
         for impact in objects.iter().flat_map(|object| &object.impacts) {
             *counts.entry(impact.kind().code()).or_default() += 1;
         }
         let details = assessment.comparison.details.iter();
         let objects = objects.iter().zip(details.zip(assessment.change_risks()));
-        let (findings, affected) = (
-            list_findings(assessment, sources),
-            AffectedCounts::new(assessment),
-        );
+        let findings = list_findings(assessment, sources);
+        let affected = AffectedCounts::new(assessment);
         Self {
             schema_version: SCHEMA_VERSION,
             exit_code: assessment.summary.exit_code(),
             verdict: assessment.server_verdict(),
-            findings: Some(findings.iter().map(|one| one.json(sources)).collect()),
+            findings: Some(findings.iter().map(|item| item.json(sources)).collect()),
             not_known: open.iter().map(|open| not_known(open, sources)).collect(),
             unreadable,
             refused: rejected,
             unchecked,
             notes,
             objects: objects
-                .map(|(one, (details, risks))| object(one, &details.unanalyzed, risks, sources))
+                .map(|(item, (details, risks))| object(item, &details.unanalyzed, risks, sources))
                 .collect(),
             nodes: pool_plans(&assessment.comparison.nodes, sources),
             coverage: assessment.comparison.coverage.clone(),
@@ -388,19 +387,19 @@ impl<'a> DiffReport<'a> {
     }
 }
 
-fn not_known<'v>(open: &'v OpenQuestion, sources: &'v Sources) -> NotKnown<'v> {
-    let places = open.places.iter().chain(&open.users);
+fn not_known<'v>(question: &'v OpenQuestion, sources: &'v Sources) -> NotKnown<'v> {
+    let places = question.places.iter().chain(&question.users);
     NotKnown {
-        reason: &open.why,
-        object: name(&open.subject),
-        places: places.map(|at| place(*at, sources)).collect(),
-        message: messages::uncertainty(open, sources),
+        reason: &question.why,
+        object: name(&question.subject),
+        places: places.map(|location| place(*location, sources)).collect(),
+        message: messages::uncertainty(question, sources),
     }
 }
 
-fn place(at: Place, sources: &Sources) -> JsonPlace<'_> {
-    let source = sources.get(at.file);
-    let position = source.position(at.span.start);
+fn place(location: Place, sources: &Sources) -> JsonPlace<'_> {
+    let source = sources.get(location.file);
+    let position = source.position(location.span.start);
     JsonPlace {
         file: source.name(),
         line: position.line,
@@ -468,13 +467,13 @@ fn object<'v>(
             })
             .collect(),
         impacts: (object.impacts.iter().zip(risks))
-            .map(|(one, risk)| impact(one, risk, sources))
+            .map(|(item, risk)| impact(item, risk, sources))
             .collect(),
     }
 }
 
 fn impact<'v>(impact: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) -> JsonImpact<'v> {
-    let dead_end = impact.missing_upgrade_path();
+    let missing_path = impact.missing_upgrade_path();
     JsonImpact {
         kind: impact.kind(),
         risk: risk.map(|risk| risk.kind),
@@ -488,14 +487,14 @@ fn impact<'v>(impact: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) 
         regions: &impact.regions,
         before: impact.before.as_deref(),
         after: impact.after.as_deref(),
-        fault: dead_end.map(|dead_end| dead_end.fault),
-        in_place: dead_end.is_some_and(|dead_end| dead_end.in_place),
-        kubernetes: dead_end.map_or(&[], |dead_end| &dead_end.kubernetes),
+        fault: missing_path.map(|missing_path| missing_path.fault),
+        in_place: missing_path.is_some_and(|missing_path| missing_path.in_place),
+        kubernetes: missing_path.map_or(&[], |missing_path| &missing_path.kubernetes),
         gone: impact.is_removed(),
         refuses: impact.rejection_scope(),
         no_artifact: impact.missing().map(|missing| missing.why.code()),
-        old: impact.old.map(|at| place(at, sources)),
-        new: impact.new.map(|at| place(at, sources)),
+        old: impact.old.map(|location| place(location, sources)),
+        new: impact.new.map(|location| place(location, sources)),
         pools: impact
             .pools
             .iter()
@@ -510,7 +509,7 @@ fn impact<'v>(impact: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) 
 }
 
 fn image_versions<'v>(impact: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
-    let mut all: Vec<ImageVersion<'v>> = impact
+    let mut versions: Vec<ImageVersion<'v>> = impact
         .images
         .iter()
         .map(|(image, version)| ImageVersion {
@@ -519,17 +518,17 @@ fn image_versions<'v>(impact: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
             artifacts: Vec::new(),
         })
         .collect();
-    for moved in impact.moves() {
-        if let Some(version) = all.get_mut(moved.image) {
-            let (before, after) = (moved.before.as_deref(), moved.after.as_deref());
+    for replacement in impact.moves() {
+        if let Some(version) = versions.get_mut(replacement.image) {
+            let (before, after) = (replacement.before.as_deref(), replacement.after.as_deref());
             version.artifacts.push(Artifact {
-                region: moved.region,
+                region: replacement.region,
                 before,
                 after,
             });
         }
     }
-    all
+    versions
 }
 
 codes!(OpenReason {

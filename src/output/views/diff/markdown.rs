@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::{ChangeReport, ReportEntry, ReportStatus};
+use super::{ChangeReport, EntryMarker, ReportEntry, ReportStatus};
 use crate::ops::assessment::Category;
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
 
@@ -91,9 +91,9 @@ fn object_heading(object: &str) -> String {
 }
 
 fn list_item(entry: &ReportEntry) -> String {
-    let icon = match entry.symbol {
-        "✗" => "❌ ",
-        "!" => "⚠️ ",
+    let icon = match entry.marker {
+        EntryMarker::Failure => "❌ ",
+        EntryMarker::Warning => "⚠️ ",
         _ => "",
     };
     let mut item = format!("- {icon}{}\n", escape(&entry.line()));

@@ -31,12 +31,9 @@ impl ChangeMatrix {
     pub(super) fn new(object: String, impacts: &[Change<'_>]) -> Option<Self> {
         let (mut columns, mut changes, mut machines) = (Vec::new(), Vec::new(), Vec::new());
         let mut column_indexes = HashMap::new();
-        for impact in impacts
-            .iter()
-            .filter(|impact| !impact.machine_types.is_empty())
-        {
+        for impact in impacts {
             let kind = impact.kind();
-            let Some(label) = cell_label(kind) else {
+            let Some(label) = cell_label(kind).filter(|_| !impact.machine_types.is_empty()) else {
                 continue;
             };
             let mut cells = Vec::new();
@@ -48,22 +45,16 @@ impl ChangeMatrix {
                     columns.push(image_version(image, version));
                     columns.len() - 1
                 });
-                cells.push((
-                    column,
-                    CellChange {
-                        kind,
-                        label,
-                        values,
-                    },
-                ));
+                let change = CellChange {
+                    kind,
+                    label,
+                    values,
+                };
+                cells.push((column, change));
             }
             if !cells.is_empty() {
-                machines.extend(
-                    impact
-                        .machine_types
-                        .iter()
-                        .map(|name| (*name, changes.len())),
-                );
+                let names = impact.machine_types.iter();
+                machines.extend(names.map(|name| (*name, changes.len())));
                 changes.push(cells);
             }
         }
@@ -105,10 +96,11 @@ fn cell_label(kind: ImpactKind) -> Option<&'static str> {
 fn values_by_image(impact: &Change<'_>) -> Vec<Vec<String>> {
     let flavors = (impact.kind() == ImpactKind::Flavor).then(|| value_transition(impact));
     let mut values = vec![Vec::from_iter(flavors); impact.images.len()];
-    for moved in impact.moves() {
-        let change = artifact_transition(moved.before.as_deref(), moved.after.as_deref());
-        if let Some(lines) = values.get_mut(moved.image) {
-            lines.push(match moved.region {
+    for replacement in impact.moves() {
+        let change =
+            artifact_transition(replacement.before.as_deref(), replacement.after.as_deref());
+        if let Some(lines) = values.get_mut(replacement.image) {
+            lines.push(match replacement.region {
                 "" => change,
                 region => format!("{region}: {change}"),
             });

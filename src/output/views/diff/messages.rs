@@ -1,8 +1,10 @@
 //! Describes objects and uncertainties, and abbreviates lists of names.
 
+use std::fmt::Display;
+
 use crate::analysis::impact::{AffectedPool, Change};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{self, pluralize};
+use crate::analysis::messages::{self, join_with_commas, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
 use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason};
@@ -12,14 +14,16 @@ use crate::output::views::short_artifact_name;
 pub(super) const MAX_NAMES: usize = 4;
 
 /// Explains why the verdict is unknown, and how to resolve that.
-pub(super) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
-    let subject = format!("{} {}", open.subject.kind(), open.subject.qualified());
-    let (at, users) = (
-        locations(&open.places, sources),
-        locations(&open.users, sources),
+pub(super) fn uncertainty(question: &OpenQuestion, sources: &Sources) -> String {
+    let subject = format!(
+        "{} {}",
+        question.subject.kind(),
+        question.subject.qualified()
     );
-    let count_users = |noun| pluralize(open.users.len(), noun);
-    match &open.why {
+    let places = locations(&question.places, sources);
+    let users = locations(&question.users, sources);
+    let count_users = |noun| pluralize(question.users.len(), noun);
+    match &question.why {
         OpenReason::Pairing(ambiguous) => messages::describe_ambiguous_pairing(ambiguous, sources),
         OpenReason::NoShoots { removed, elsewhere } => {
             let reason = if *removed {
@@ -34,41 +38,38 @@ pub(super) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
                 "The stored objects have no Shoots for this profile either; check that they are \
                  from the right garden cluster"
             };
-            format!("{subject} ({at}): the removed entries may still be in use. {reason}")
+            format!("{subject} ({places}): the removed entries may still be in use. {reason}")
         }
         OpenReason::RemovedUsers => format!(
-            "{subject} ({at}): the removed entries are used by {} that the change also deletes \
+            "{subject} ({places}): the removed entries are used by {} that the change also deletes \
              ({users}). Wait for the deletion to finish before you apply the profile",
             count_users("object"),
         ),
         OpenReason::MissingProfiles(profiles) => {
-            let profiles: Vec<String> = profiles
-                .iter()
-                .map(|name| format!("NamespacedCloudProfile {name}"))
-                .collect();
+            let profiles = (profiles.iter()).map(|name| format!("NamespacedCloudProfile {name}"));
             format!(
-                "{subject} ({at}): {} ({users}) may use the removed entries through a profile that \
+                "{subject} ({places}): {} ({users}) may use the removed entries through a profile that \
                  is not in the input. Pass {} with --with",
                 count_users("Shoot"),
-                name_list(&profiles, "NamespacedCloudProfile", false),
+                name_list(profiles, "NamespacedCloudProfile", false),
             )
         }
         OpenReason::UnnamedVersions { versions, by_pools } => format!(
-            "{subject}: the change removes {} ({at}). This may affect {} whose exact version is \
+            "{subject}: the change removes {} ({places}). This may affect {} whose exact version is \
              unknown ({users}). Set the full version in the manifest, or use Shoots exported \
               from the cluster",
             messages::join_with_and(versions),
             count_users(if *by_pools { "worker pool" } else { "Shoot" }),
         ),
         OpenReason::Unreadable(values) => format!(
-            "{subject} ({at}): the result depends on {} ({users}), which cannot be determined. Fix \
+            "{subject} ({places}): the result depends on {} ({users}), which cannot be determined. Fix \
              or render the file, or exclude it",
             name_list(values, "value", false),
         ),
         OpenReason::Reference => format!(
-            "{subject} is defined at {at}, so the reference in {} is ambiguous ({users}). {}",
+            "{subject} is defined at {places}, so the reference in {} is ambiguous ({users}). {}",
             count_users("object"),
-            if open.is_in_one_file() {
+            if question.is_in_one_file() {
                 "Keep only one definition"
             } else {
                 "Keep each landscape in its own directory"
@@ -82,10 +83,15 @@ fn locations(places: &[Place], sources: &Sources) -> String {
     messages::join_with_and(&messages::truncate_list(places, MAX_NAMES, ""))
 }
 
+/// Returns `Shoot garden-shop/web`.
+pub(super) fn object_name(item: &DecodedObject<'_>) -> String {
+    format!("{} {}", item.object.kind.as_str(), item.object.qualified())
+}
+
 /// Returns `CloudProfile aws`, followed by the file if another object has the same name.
 pub(super) fn object_title(object: &ChangedObject<'_>, sources: &Sources) -> String {
     let item = object.item;
-    let mut title = format!("{} {}", item.object.kind.as_str(), item.object.qualified());
+    let mut title = object_name(item);
     if object.has_namesake {
         let file = sources.get(item.file).name();
         title += &format!(
@@ -132,7 +138,7 @@ pub(super) fn remaining_references(referrers: &DanglingReferences<'_>, expand: b
             name if duplicates.contains(&name) => format!("{name} ({})", item.source.name()),
             name => name,
         });
-        abbreviate(names, &pluralize(items.len(), noun), expand)
+        name_list(names, noun, expand)
     };
     let mut parts = Vec::new();
     if !referrers.shoots.is_empty() {
@@ -149,27 +155,25 @@ pub(super) fn remaining_references(referrers: &DanglingReferences<'_>, expand: b
 }
 
 /// Returns `a, b`, or `7 regions (a, b, c, …)` for a long list.
-pub(super) fn name_list<T: AsRef<str>>(names: &[T], noun: &str, expand: bool) -> String {
-    let owned = names.iter().map(|name| name.as_ref().to_owned());
-    abbreviate(owned, &pluralize(names.len(), noun), expand)
-}
-
-/// Joins all names, or returns `total` followed by the first few.
-pub(super) fn abbreviate(
-    names: impl ExactSizeIterator<Item = String>,
-    total: &str,
+pub(super) fn name_list(
+    names: impl IntoIterator<Item = impl AsRef<str>, IntoIter: ExactSizeIterator>,
+    noun: &str,
     expand: bool,
 ) -> String {
+    let names = names.into_iter();
     if expand || names.len() <= MAX_NAMES {
-        return names.collect::<Vec<_>>().join(", ");
+        return join_with_commas(&names.collect::<Vec<_>>());
     }
-    let first: Vec<String> = names.take(MAX_NAMES - 1).collect();
-    format!("{total} ({}, …)", first.join(", "))
+    let total = pluralize(names.len(), noun);
+    let first: Vec<_> = names.take(MAX_NAMES - 1).collect();
+    format!("{total} ({}, …)", join_with_commas(&first))
 }
 
 /// Returns `old → new`.
-pub(super) fn transition(before: Option<&str>, after: Option<&str>) -> String {
-    format!("{} → {}", before.unwrap_or("none"), after.unwrap_or("none"))
+pub(super) fn transition<T: Display>(before: Option<T>, after: Option<T>) -> String {
+    let describe =
+        |value: Option<T>| value.map_or_else(|| "none".into(), |value| value.to_string());
+    format!("{} → {}", describe(before), describe(after))
 }
 
 /// Returns `ami-1 → ami-2`.
@@ -182,9 +186,7 @@ pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> 
 
 /// Returns the old and the new value of a change.
 pub(super) fn value_transition(change: &Change<'_>) -> String {
-    let [before, after] =
-        [&change.before, &change.after].map(|value| value.as_ref().map(ToString::to_string));
-    transition(before.as_deref(), after.as_deref())
+    transition(change.before.as_ref(), change.after.as_ref())
 }
 
 /// Returns each Shoot with its pools. An ambiguous name is followed by its file.

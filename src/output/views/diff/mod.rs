@@ -1,6 +1,6 @@
 //! Renders an assessment, for `cpcap diff`, `cpcap check` and the editing commands.
 //!
-//! For people it is turned into a `ChangeReport`, which the text, Markdown and HTML formats share.
+//! It is converted to a `ChangeReport`, which the text, Markdown and HTML formats share.
 
 mod changes;
 mod context;
@@ -22,7 +22,7 @@ mod summary;
 mod text;
 
 pub use changes::EditEffects;
-pub(crate) use entry::{ReportEntry, ReportStatus};
+pub(crate) use entry::{EntryMarker, ReportEntry, ReportStatus};
 pub(crate) use findings::{FindingJson, ReportFinding, annotations};
 pub use json::{DiffReport, SCHEMA_VERSION};
 pub use markdown::LIMIT;

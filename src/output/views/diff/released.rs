@@ -73,19 +73,10 @@ pub fn markdown(view: DiffView<'_>) -> String {
     })
 }
 
-pub(super) fn with_assessment<T>(
-    view: DiffView<'_>,
-    render: impl FnOnce(&Assessment<'_>) -> T,
-) -> T {
+fn with_assessment<T>(view: DiffView<'_>, render: impl FnOnce(&Assessment<'_>) -> T) -> T {
     let copy = |findings: &[&Finding]| findings.iter().copied().cloned().collect();
-    let objects = view.objects.iter().map(|object| ChangedObject {
-        lost: object.lost.clone(),
-        not_judged: object.not_judged.clone(),
-        impacts: object.impacts.clone(),
-        ..*object
-    });
     let comparison = Comparison::from_released(Diff {
-        objects: objects.collect(),
+        objects: copy_objects(view.objects),
         has_objects: true,
         unreadable: copy(view.findings.unreadable),
         refused: copy(view.findings.refused),
@@ -93,12 +84,8 @@ pub(super) fn with_assessment<T>(
         open: view.findings.open.to_vec(),
         notes: copy(view.findings.notes),
     });
-    let denied: Vec<_> = view
-        .denied
-        .iter()
-        .copied()
-        .map(DeniedKind::Impact)
-        .collect();
+    let denied = view.denied.iter().copied();
+    let denied: Vec<_> = denied.map(DeniedKind::Impact).collect();
     let exit = match view.end {
         DiffOutcome::Fine => ExitPolicy::Edit,
         end => ExitPolicy::Report {
@@ -107,9 +94,16 @@ pub(super) fn with_assessment<T>(
             is_complete: end != DiffOutcome::Failed,
         },
     };
-    render(&Assessment::new(
-        &comparison,
-        LandscapePolicy::strict(),
-        exit,
-    ))
+    let policy = LandscapePolicy::strict();
+    render(&Assessment::new(&comparison, policy, exit))
+}
+
+pub(super) fn copy_objects<'a>(objects: &[ChangedObject<'a>]) -> Vec<ChangedObject<'a>> {
+    let copies = objects.iter().map(|object| ChangedObject {
+        lost: object.lost.clone(),
+        not_judged: object.not_judged.clone(),
+        impacts: object.impacts.clone(),
+        ..*object
+    });
+    copies.collect()
 }

@@ -1,11 +1,12 @@
-//! The format-independent report on an assessment: entries for people, and findings for programs.
+//! The format-independent report on an assessment: entries to display, and findings for JSON and CI.
 
 use std::sync::Arc;
 
 use super::context::{ReportContext, object_finding};
 use super::matrix::ChangeMatrix;
 use super::{
-    ReportEntry, ReportFinding, ReportStatus, fields, messages, nodes, risks, routine, summary,
+    EntryMarker, ReportEntry, ReportFinding, ReportStatus, fields, messages, nodes, risks, routine,
+    summary,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
@@ -53,12 +54,8 @@ impl ChangeReport {
         let mut entries = context.finding_entries();
         entries.extend(risks::entries(context));
         entries.extend(fields::entries(context));
-        entries.extend(
-            assessment
-                .items
-                .iter()
-                .filter_map(|item| context.entry(item)),
-        );
+        let items = assessment.items.iter();
+        entries.extend(items.filter_map(|item| context.entry(item)));
         entries.extend(routine::entries(context));
         let matrices = assessment.comparison.objects().filter_map(|object| {
             let title = messages::object_title(&object, sources);
@@ -99,13 +96,8 @@ impl ChangeReport {
 
 /// Lists an entry once if many objects have it, as when all Shoots get the same edit.
 fn fold_across_objects(entries: Vec<ReportEntry>, expand: bool) -> Vec<ReportEntry> {
-    let keyed = entries.into_iter().map(|entry| {
-        (
-            (entry.section, entry.text.clone(), entry.details.clone()),
-            entry,
-        )
-    });
-    let groups = group_by_key(keyed).into_iter();
+    let key = |entry: &ReportEntry| (entry.section, entry.text.clone(), entry.details.clone());
+    let groups = group_by_key(entries.into_iter().map(|entry| (key(&entry), entry))).into_iter();
     groups
         .flat_map(|(_, entries)| {
             let is_folded = entries.iter().any(|entry| !entry.similar.is_empty());
@@ -194,9 +186,10 @@ impl<'a> ReportContext<'a> {
                 ReportEntry::new(item.category, "", text)
             }
             ItemContent::Object(object) => self.object_entry(item.category, object),
-            ItemContent::NodeStep(ref step) => nodes::step_entry(self, step),
+            ItemContent::NodeStep(ref step) => nodes::describe_step(self, step).entry,
             ItemContent::NodeRisk(ref risk) => {
-                nodes::risk_entry(self, item.category, risk).failing(item.fails)
+                let entry = nodes::describe_risk(self, item.category, risk).entry;
+                entry.failing(item.fails)
             }
             ItemContent::Finding(_)
             | ItemContent::Risk(_)
@@ -226,20 +219,17 @@ impl<'a> ReportContext<'a> {
                 let title = messages::object_title(object, self.sources);
                 let user = object.lost.all().next().map(DecodedObject::name_at);
                 let message = format!("{title} is deleted but still in use");
-                wrap(object_finding(
-                    "check/deleted-in-use",
-                    *object,
-                    user,
-                    message,
-                ))
+                let code = "check/deleted-in-use";
+                wrap(object_finding(code, object.item, user, message))
             }
             ItemContent::Change(object, change) => {
                 let message = routine::describe(self, item.category, *object, &[change]).text;
-                wrap(object_finding("check/denied", *object, change.new, message))
+                let finding = object_finding("check/denied", object.item, change.new, message);
+                wrap(finding)
             }
             ItemContent::Object(object) => {
-                let message = self.entry(item)?.text;
-                wrap(object_finding("check/renamed", *object, None, message))
+                let message = self.object_entry(item.category, *object).text;
+                wrap(object_finding("check/renamed", object.item, None, message))
             }
             ItemContent::Field(..) => return None,
         };
@@ -251,22 +241,22 @@ impl<'a> ReportContext<'a> {
 
     fn object_entry(self, category: Category, object: ComparedObject<'a>) -> ReportEntry {
         let title = messages::object_title(&object, self.sources);
-        let (symbol, text) = match (object.state, object.other) {
+        let (marker, text) = match (object.state, object.other) {
             (_, Some(previous)) => (
-                "~",
+                EntryMarker::Changed,
                 messages::renamed(&title, previous, &object.lost, self.expand),
             ),
-            (ChangeState::Added, _) => ("+", format!("added {title}")),
-            (ChangeState::Removed, _) => ("-", format!("removed {title}")),
+            (ChangeState::Added, _) => (EntryMarker::Added, format!("added {title}")),
+            (ChangeState::Removed, _) => (EntryMarker::Removed, format!("removed {title}")),
             _ => (
-                "~",
+                EntryMarker::Changed,
                 format!(
                     "modified {title}: no effect on versions, image selection or maintenance was found"
                 ),
             ),
         };
         ReportEntry {
-            symbol,
+            marker,
             location: self.sources.place_of(object.item.name_at()),
             ..ReportEntry::new(category, "", text)
         }

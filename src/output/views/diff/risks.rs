@@ -11,7 +11,6 @@ use crate::analysis::impact::ImpactCause;
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
-use crate::base::model::object::qualified_name;
 use crate::base::source::Place;
 use crate::ops::assessment::{
     AssessedItem, AssessedRisk, Category, CauseId, ItemContent, RiskDecision, RiskEffect,
@@ -47,13 +46,13 @@ struct EffectText {
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
 pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let risks = (context.assessment.items.iter()).filter_map(|item| match &item.content {
-        ItemContent::Risk(risk) => Some(((item.category, risk.cause), risk)),
+        ItemContent::Risk(risk) => Some(((item.category, risk.cause), (risk, item.fails))),
         _ => None,
     });
     let causes = group_by_key(risks)
         .into_iter()
         .map(|((category, cause), risks)| {
-            let AssessedRisk { object, edit, .. } = *risks[0];
+            let AssessedRisk { object, edit, .. } = *risks[0].0;
             let key = match edit.and_then(SiblingKey::new) {
                 Some(key) if !context.expand && !object.is_shoot() => {
                     GroupKey::Siblings(object.item.name_at(), key)
@@ -62,20 +61,14 @@ pub(super) fn entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             };
             ((category, key), risks)
         });
-    let failing: BTreeSet<_> = (context.assessment.items.iter())
-        .filter_map(|item| match &item.content {
-            ItemContent::Risk(risk) if item.fails => Some((item.category, risk.cause)),
-            _ => None,
-        })
-        .collect();
     let mut entries = Vec::new();
     for ((category, _), mut causes) in group_by_key(causes) {
         if causes.len() > MAX_UNGROUPED {
             causes = vec![causes.concat()];
         }
         for risks in causes {
-            let fails = (risks.iter()).any(|risk| failing.contains(&(category, risk.cause)));
-            entries.push(describe(context, category, &risks).failing(fails));
+            let (risks, fails): (Vec<_>, Vec<_>) = risks.into_iter().unzip();
+            entries.push(describe(context, category, &risks).failing(fails.contains(&true)));
         }
     }
     entries
@@ -96,17 +89,9 @@ pub(super) fn finding<'a>(
     let place = place.or_else(|| risk.edit?.new);
     let finding = Finding {
         anchor: anchor(risk),
-        help: (item.category == Category::Risk).then(|| risk.kind.advice().to_owned()),
-        ..object_finding("check/risk", risk.object, place, message)
+        ..object_finding("check/risk", risk.object.item, place, message)
     };
-    let shoots = risk.pools.chunk_by(|a, b| a.at == b.at);
-    ReportFinding {
-        risk: Some(risk.kind),
-        shoots: shoots
-            .map(|pools| qualified_name(pools[0].namespace, pools[0].shoot))
-            .collect(),
-        ..ReportFinding::new(item.category, item.fails, finding)
-    }
+    ReportFinding::for_risk(item, risk.kind, &risk.pools, finding)
 }
 
 /// Describes `risks`, whose causes are the same or siblings. There is at least one.
@@ -203,20 +188,13 @@ fn describe_effects<'a>(
                     .map(|pool| pool.region)
                     .filter(|_| depends_on_region(kind)),
             );
+            let date = risk.date.map(|date| format!("after {}", format_date(date)));
+            let regions = (!regions.is_empty()).then(|| name_list(&regions, "region", expand));
             EffectText {
                 kind,
                 text: risk.effect.clone(),
                 place: risk.place,
-                details: vec![
-                    (
-                        "when",
-                        risk.date.map(|date| format!("after {}", format_date(date))),
-                    ),
-                    (
-                        "regions",
-                        (!regions.is_empty()).then(|| name_list(&regions, "region", expand)),
-                    ),
-                ],
+                details: vec![("when", date), ("regions", regions)],
                 reason: risk.reason.clone(),
                 explains_edit: true,
                 is_edit: false,
@@ -269,8 +247,8 @@ fn add_further_effects(
         entry.add_detail("also", Some(text));
     }
     if omitted > 0 {
-        let more = format!("{} (use --expand)", pluralize(omitted, "similar effect"));
-        entry.add_detail("also", Some(more));
+        let note = format!("{} (use --expand)", pluralize(omitted, "similar effect"));
+        entry.add_detail("also", Some(note));
     }
 }
 

@@ -3,7 +3,7 @@
 use super::context::ReportContext;
 use super::impacts::ChangeDescription;
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
-use super::{ReportEntry, messages};
+use super::{EntryMarker, ReportEntry, messages};
 use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
 use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
@@ -93,10 +93,12 @@ pub(super) fn describe<'a>(
         ..ReportEntry::new(category, title, description.text())
     };
     if category == Category::Routine {
-        entry.symbol = match change.kind() {
-            ImpactKind::Added | ImpactKind::Compatible => "+",
-            ImpactKind::Removed | ImpactKind::Incompatible | ImpactKind::NoArtifact => "-",
-            _ => "~",
+        entry.marker = match change.kind() {
+            ImpactKind::Added | ImpactKind::Compatible => EntryMarker::Added,
+            ImpactKind::Removed | ImpactKind::Incompatible | ImpactKind::NoArtifact => {
+                EntryMarker::Removed
+            }
+            _ => EntryMarker::Changed,
         };
     }
     let is_relabeled = keeps_provider_images(object, change);

@@ -89,8 +89,10 @@ impl<'a> CombinedChange<'a> {
         change.regions = distinct(all().flat_map(|other| other.regions.iter().copied()));
         change.regions.sort_by(|a, b| compare_naturally(a, b));
         let moves = combine_moves(siblings, &change.images);
-        if let ImpactDetail::NoArtifact(_, own) | ImpactDetail::Artifact(own) = &mut change.what {
-            *own = moves;
+        if let ImpactDetail::NoArtifact(_, replacements) | ImpactDetail::Artifact(replacements) =
+            &mut change.what
+        {
+            *replacements = moves;
         }
         Self {
             change,
@@ -107,11 +109,11 @@ fn combine_moves<'a>(
     let positions: HashMap<_, usize> = images.iter().copied().zip(0..).collect();
     let mut moves = Vec::new();
     for change in siblings {
-        moves.extend(change.moves().iter().filter_map(|moved| {
-            let image = *positions.get(change.images.get(moved.image)?)?;
+        moves.extend(change.moves().iter().filter_map(|replacement| {
+            let image = *positions.get(change.images.get(replacement.image)?)?;
             Some(ArtifactReplacement {
                 image,
-                ..moved.clone()
+                ..replacement.clone()
             })
         }));
     }

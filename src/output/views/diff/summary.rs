@@ -10,6 +10,7 @@ use crate::check::rules::change::unknown_stored_state;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::assessment::{Assessment, Category, ItemContent, SideEffect, Summary, Verdict};
 use crate::ops::diff::{ChangeState, ChangedObject, Diff, OpenReason};
+use crate::output::findings::format_counts;
 
 /// Returns the verdict of `diff` as one sentence.
 pub(super) fn headline(assessment: &Assessment<'_>) -> String {
@@ -24,12 +25,7 @@ pub(super) fn headline(assessment: &Assessment<'_>) -> String {
     let unknown = unknown_reasons(&assessment.comparison.diff, summary);
     let mut clauses = rejection_reasons(assessment);
     let denied = assessment.denied.join(",");
-    let at_risk = (summary.shoots_at_risk > 0 && verdict != Verdict::Rejected).then(|| {
-        format!(
-            "puts {} at risk",
-            pluralize(summary.shoots_at_risk, "Shoot")
-        )
-    });
+    let at_risk = describe_shoots_at_risk(summary).filter(|_| verdict != Verdict::Rejected);
     if verdict == Verdict::Denied && unknown.is_empty() {
         let at_risk = at_risk.map(|text| format!(" and {text}"));
         return format!(
@@ -50,13 +46,14 @@ pub(super) fn headline(assessment: &Assessment<'_>) -> String {
     format!("{label}: {}", clauses.join("; "))
 }
 
+fn describe_shoots_at_risk(summary: &Summary) -> Option<String> {
+    let count = summary.shoots_at_risk;
+    (count > 0).then(|| format!("puts {} at risk", pluralize(count, "Shoot")))
+}
+
 /// Lists what a change that does not fail does to Shoots. Each part continues `the change …`.
 pub(crate) fn describe_effects(summary: &Summary) -> Vec<String> {
-    let mut effects = Vec::new();
-    if summary.shoots_at_risk > 0 {
-        let shoots = pluralize(summary.shoots_at_risk, "Shoot");
-        effects.push(format!("puts {shoots} at risk"));
-    }
+    let mut effects = Vec::from_iter(describe_shoots_at_risk(summary));
     if summary.may_harm_others {
         effects.push("may harm Shoots that are not in the input".to_owned());
     }
@@ -150,15 +147,13 @@ fn rejection_reasons(assessment: &Assessment<'_>) -> Vec<String> {
 }
 
 fn unknown_reasons(diff: &Diff<'_>, summary: &Summary) -> Vec<String> {
-    let unchecked = diff.unchecked.iter();
-    let without_profile = unchecked
-        .filter(|finding| rules::role(finding.rule) == Some(RuleRole::Unchecked))
-        .count();
-    let skipped = diff
-        .unchecked
-        .iter()
-        .filter(|finding| finding.rule.starts_with("input/"))
-        .count();
+    let count_unchecked = |is_counted: fn(&str) -> bool| {
+        let findings = diff.unchecked.iter();
+        findings.filter(|finding| is_counted(finding.rule)).count()
+    };
+    let without_profile = count_unchecked(|rule| rules::role(rule) == Some(RuleRole::Unchecked));
+    let without_state = count_unchecked(|rule| rule == unknown_stored_state::RULE.name);
+    let skipped = count_unchecked(|rule| rule.starts_with("input/"));
     let unreadable = diff.unreadable.len() + diff.unchecked.len() - without_profile - skipped;
     let mut reasons = Vec::new();
     if skipped > 0 {
@@ -172,11 +167,6 @@ fn unknown_reasons(diff: &Diff<'_>, summary: &Summary) -> Vec<String> {
     } else if summary.has_unread_input {
         reasons.push("part of the input could not be read".to_owned());
     }
-    let without_state = diff
-        .unchecked
-        .iter()
-        .filter(|finding| finding.rule == unknown_stored_state::RULE.name)
-        .count();
     if without_state > 0 {
         reasons.push("the result depends on the live objects".to_owned());
     }
@@ -186,8 +176,8 @@ fn unknown_reasons(diff: &Diff<'_>, summary: &Summary) -> Vec<String> {
             pluralize(without_profile - without_state, "object")
         ));
     }
-    for open in &diff.open {
-        let reason = match open.why {
+    for question in &diff.open {
+        let reason = match question.why {
             OpenReason::Pairing(_) => "several objects have the same name",
             OpenReason::Reference => "a profile reference is ambiguous",
             OpenReason::Unreadable(_) => "some values cannot be determined",
@@ -215,23 +205,17 @@ pub(super) fn totals(assessment: &Assessment<'_>) -> String {
         (ChangeState::Renamed, "renamed"),
     ];
     let objects = states.into_iter().filter_map(|(state, verb)| {
-        let number = assessment
-            .comparison
-            .diff
-            .objects
-            .iter()
-            .filter(|object| object.state == state)
-            .count();
-        (number > 0).then(|| format!("{} {verb}", pluralize(number, "object")))
+        let objects = assessment.comparison.diff.objects.iter();
+        let count = objects.filter(|object| object.state == state).count();
+        (count > 0).then(|| format!("{} {verb}", pluralize(count, "object")))
     });
-    let categories = [(Category::Error, "error"), (Category::Risk, "risk")];
-    let problems = categories.into_iter().filter_map(|(category, noun)| {
-        let number = assessment.summary.count(category);
-        (number > 0).then(|| pluralize(number, noun))
-    });
+    let problems = format_counts(&[
+        (assessment.summary.count(Category::Error), "error"),
+        (assessment.summary.count(Category::Risk), "risk"),
+    ]);
     let mut parts = vec![
         objects.collect::<Vec<_>>().join(", "),
-        problems.collect::<Vec<_>>().join(", "),
+        problems.join(", "),
         affected(assessment),
     ];
     parts.retain(|part| !part.is_empty());
@@ -247,8 +231,8 @@ fn affected(assessment: &Assessment<'_>) -> String {
     match affected.shoots_with_pools {
         _ if affected.shoots == 0 => String::new(),
         0 => format!("{shoots} affected"),
-        all if all == affected.shoots => format!("{shoots} affected ({pools})"),
-        some => format!("{shoots} affected ({pools} in {some} of them)"),
+        count if count == affected.shoots => format!("{shoots} affected ({pools})"),
+        count => format!("{shoots} affected ({pools} in {count} of them)"),
     }
 }
 
@@ -262,19 +246,13 @@ pub(super) struct AffectedCounts {
 
 impl AffectedCounts {
     pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
-        let changes = assessment
-            .comparison
-            .details
-            .iter()
-            .flat_map(|details| &details.changes);
-        let at_risk = assessment
-            .items
-            .iter()
-            .flat_map(|item| match &item.content {
-                ItemContent::Risk(risk) => risk.pools.as_slice(),
-                ItemContent::NodeRisk(risk) => &risk.pools,
-                _ => &[],
-            });
+        let details = assessment.comparison.details.iter();
+        let changes = details.flat_map(|details| &details.changes);
+        let at_risk = (assessment.items.iter()).flat_map(|item| match &item.content {
+            ItemContent::Risk(risk) => risk.pools.as_slice(),
+            ItemContent::NodeRisk(risk) => &risk.pools,
+            _ => &[],
+        });
         let (mut shoots, mut pools) = (HashSet::new(), HashSet::new());
         for pool in changes.flat_map(|change| &change.pools).chain(at_risk) {
             shoots.insert(pool.at);

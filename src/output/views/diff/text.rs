@@ -1,8 +1,8 @@
 //! Renders the report for a terminal.
 
-use super::{ChangeReport, ReportEntry, ReportExtent, ReportStatus};
+use super::{ChangeReport, EntryMarker, ReportEntry, ReportExtent, ReportStatus};
 use crate::ops::assessment::Category;
-use crate::output::{Color, Document, DocumentBlock, ListMarker, Paragraph, StyledText, TextStyle};
+use crate::output::{Color, Document, ListMarker, StyledText, TextStyle};
 
 impl ChangeReport {
     /// Renders the report. `--quiet` drops the verdict and the totals.
@@ -51,7 +51,7 @@ fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out:
     let mut entries = entries.to_vec();
     if entries.len() > limit {
         // Additions matter least, so they are omitted first.
-        entries.sort_by_key(|entry| entry.symbol == "+");
+        entries.sort_by_key(|entry| entry.marker == EntryMarker::Added);
     }
     let (shown, omitted) = entries.split_at(limit.min(entries.len()));
     for (object, entries) in ReportEntry::group_by_object(shown) {
@@ -79,20 +79,10 @@ fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out:
 }
 
 fn write_entry(entry: &ReportEntry, indent: usize, style: TextStyle, out: &mut Document) {
-    out.push(DocumentBlock::Paragraph(Paragraph {
-        lead: vec![StyledText::new(entry.symbol, style), " ".into()],
-        text: StyledText::prose(&entry.line()),
-        first: indent,
-        rest: indent + 2,
-        ..Paragraph::default()
-    }));
+    let lead = vec![StyledText::new(entry.marker.symbol(), style), " ".into()];
+    out.hanging_paragraph(indent, lead, StyledText::prose(&entry.line()));
     for detail in &entry.detail_lines() {
-        out.push(DocumentBlock::Paragraph(Paragraph {
-            text: StyledText::prose(detail),
-            first: indent + 4,
-            rest: indent + 6,
-            ..Paragraph::default()
-        }));
+        out.hanging_paragraph(indent + 4, Vec::new(), StyledText::prose(detail));
     }
 }
 

@@ -3,8 +3,8 @@
 
 use crate::gardener::capability::{Bit, CapabilityRow, FlavorSelection};
 use crate::output::Document;
-use crate::output::views::match_::MatchView;
-use crate::output::views::match_::printer::{MatchPrinter, MatchStatus, write_line};
+use crate::output::views::match_::printer::{MatchStatus, write_line};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView};
 use crate::output::wrap::{padded, width};
 
 const INDENT: usize = 4;
@@ -17,13 +17,13 @@ struct BitColumn<'t> {
 
 /// Writes the table for a machine type index and a version index.
 pub(super) fn write(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     (machine, version): (usize, usize),
     selection: &FlavorSelection<'_>,
-    printer: MatchPrinter,
+    options: MatchDisplayOptions,
     out: &mut Document,
 ) {
-    let matcher = profile.matcher;
+    let matcher = view.matcher;
     let flavors = &matcher.versions()[version].flavors;
     if matcher.vocabulary().is_empty() || flavors.is_empty() {
         return;
@@ -31,14 +31,14 @@ pub(super) fn write(
     let mut rows: Vec<(String, &CapabilityRow<'_>)> =
         vec![("machine type".to_owned(), &matcher.machines()[machine].row)];
     rows.extend(flavors.iter().enumerate().map(|(index, row)| {
-        let mark = if selection.compatible.contains(&index) {
+        let status = if selection.compatible.contains(&index) {
             MatchStatus::Yes
         } else {
             MatchStatus::No
         };
-        (format!("flavor {index} {}", mark.symbol()), row)
+        (format!("flavor {index} {}", status.symbol()), row)
     }));
-    let labels = rows
+    let label_width = rows
         .iter()
         .map(|(label, _)| width(label))
         .max()
@@ -46,10 +46,9 @@ pub(super) fn write(
     let text = "As bits: ✓ marks flavors that share a 1 with the machine type in every \
         capability; the largest number wins.";
     out.paragraph(2, text);
-    let available = printer
-        .look
+    let available = options
         .width
-        .saturating_sub(INDENT + labels + 2)
+        .saturating_sub(INDENT + label_width + 2)
         .max(20);
     for block in blocks(&matcher.layout().bits().collect::<Vec<_>>(), available) {
         let line = |label: &str, cell: &dyn Fn(&BitColumn<'_>) -> String| {
@@ -57,35 +56,27 @@ pub(super) fn write(
                 .iter()
                 .map(|column| padded(&cell(column), column.width))
                 .collect::<Vec<_>>();
-            format!("{}  {}", padded(label, labels), cells.join(" "))
+            format!("{}  {}", padded(label, label_width), cells.join(" "))
         };
-        write_line(out, INDENT, &format!("{:labels$}  {}", "", names(&block)));
         write_line(
             out,
             INDENT,
-            &line("", &|column| column.bit.value.to_owned()),
+            &format!("{:label_width$}  {}", "", names(&block)),
         );
+        let values = line("", &|column| column.bit.value.to_owned());
+        write_line(out, INDENT, &values);
         for (label, row) in &rows {
-            write_line(
-                out,
-                INDENT,
-                &line(label, &|column| u8::from(row.has(column.at)).to_string()),
-            );
+            let bits = line(label, &|column| u8::from(row.has(column.at)).to_string());
+            write_line(out, INDENT, &bits);
         }
         let step = |column: &BitColumn<'_>| {
-            selection
-                .steps
-                .iter()
-                .position(|step| step.bit == column.bit)
+            (selection.steps.iter()).position(|step| step.bit == column.bit)
         };
         if block.iter().any(|column| step(column).is_some()) {
-            write_line(
-                out,
-                INDENT,
-                &line("step", &|column| {
-                    step(column).map_or_else(String::new, |step| (step + 1).to_string())
-                }),
-            );
+            let steps = line("step", &|column| {
+                step(column).map_or_else(String::new, |step| (step + 1).to_string())
+            });
+            write_line(out, INDENT, &steps);
         }
     }
 }
@@ -94,24 +85,19 @@ pub(super) fn write(
 fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<'t>>> {
     let mut blocks: Vec<Vec<BitColumn<'_>>> = vec![Vec::new()];
     let mut used = 0;
-    let mut at = 0;
-    while at < bits.len() {
-        let capability = bits[at].1.capability;
-        let values = bits[at..]
+    for group in bits.chunk_by(|(_, a), (_, b)| a.capability == b.capability) {
+        let capability = group[0].1.capability;
+        let mut columns: Vec<_> = group
             .iter()
-            .take_while(|(_, bit)| bit.capability == capability)
-            .count();
-        let mut columns: Vec<BitColumn<'_>> = bits[at..at + values]
-            .iter()
-            .map(|(at, bit)| BitColumn {
-                at: *at,
-                bit: *bit,
+            .map(|&(index, bit)| BitColumn {
+                at: index,
+                bit,
                 width: width(bit.value) + 1,
             })
             .collect();
         widen(&mut columns);
-        let wide: usize = columns.iter().map(|column| column.width + 1).sum();
-        if used > 0 && used + wide > available {
+        let total: usize = columns.iter().map(|column| column.width + 1).sum();
+        if used > 0 && used + total > available {
             blocks.push(Vec::new());
             used = 0;
         }
@@ -126,7 +112,6 @@ fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<
                 block.push(column);
             }
         }
-        at += values;
     }
     blocks
 }
@@ -135,8 +120,8 @@ fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<
 fn names(block: &[BitColumn<'_>]) -> String {
     let groups = block.chunk_by(|a, b| a.bit.capability == b.bit.capability);
     let name = |group: &[BitColumn<'_>]| {
-        let wide: usize = group.iter().map(|column| column.width + 1).sum();
-        padded(group[0].bit.capability, wide - 1)
+        let total: usize = group.iter().map(|column| column.width + 1).sum();
+        padded(group[0].bit.capability, total - 1)
     };
     groups.map(name).collect::<Vec<_>>().join(" ")
 }
@@ -146,8 +131,8 @@ fn widen(columns: &mut [BitColumn<'_>]) {
     let Some(name) = columns.first().map(|column| width(column.bit.capability)) else {
         return;
     };
-    let all: usize = columns.iter().map(|column| column.width + 1).sum();
+    let total: usize = columns.iter().map(|column| column.width + 1).sum();
     if let Some(last) = columns.last_mut() {
-        last.width += (name + 2).saturating_sub(all);
+        last.width += (name + 2).saturating_sub(total);
     }
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use crate::analysis::messages::join_with_and;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::{CapabilityComparison, ComparedValues, ValuesOrigin};
-use crate::output::views::match_::messages;
-use crate::output::views::match_::printer::{MatchPrinter, MatchStatus};
+use crate::output::views::match_::printer::MatchStatus;
+use crate::output::views::match_::{MatchDisplayOptions, messages};
 use crate::output::wrap::width;
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, StyledText, TableCell, TextStyle,
@@ -23,7 +23,7 @@ pub(super) fn write(
     comparison: &CapabilityComparison<'_>,
     legacy: bool,
     has_fallback: bool,
-    printer: MatchPrinter,
+    options: MatchDisplayOptions,
     out: &mut Document,
 ) {
     let labels = labels(comparison, legacy, has_fallback);
@@ -32,12 +32,11 @@ pub(super) fn write(
         .map(|(label, _)| width(label))
         .max()
         .unwrap_or(0);
-    let available = printer
-        .look
+    let available = options
         .width
         .saturating_sub(INDENT + label_width + 2)
         .max(20);
-    let all: Vec<CapabilityColumn> = (0..comparison.capabilities.len())
+    let all_columns: Vec<CapabilityColumn> = (0..comparison.capabilities.len())
         .map(|index| CapabilityColumn {
             index,
             width: natural_width(comparison, index),
@@ -45,22 +44,23 @@ pub(super) fn write(
         .collect();
     // To save space, omit the capabilities that neither side restricts.
     let (shown, unrestricted): (Vec<CapabilityColumn>, Vec<CapabilityColumn>) =
-        if total(&all) <= available {
-            (all, Vec::new())
+        if total(&all_columns) <= available {
+            (all_columns, Vec::new())
         } else {
-            all.into_iter()
+            all_columns
+                .into_iter()
                 .partition(|column| is_restricted(comparison, column.index))
         };
     for (number, columns) in blocks(&shown, available).into_iter().enumerate() {
         if number > 0 {
             out.blank();
         }
-        block(comparison, &labels, (label_width, columns), out);
+        block(comparison, &labels, label_width, columns, out);
     }
     if !unrestricted.is_empty() {
-        let names: Vec<String> = unrestricted
+        let names: Vec<&str> = unrestricted
             .iter()
-            .map(|column| comparison.capabilities[column.index].to_owned())
+            .map(|column| comparison.capabilities[column.index])
             .collect();
         out.paragraph(
             INDENT,
@@ -142,7 +142,7 @@ fn labels(
         labels.push(("worker pool".to_owned(), None));
     }
     for (index, flavor) in comparison.flavors.iter().enumerate() {
-        let (mark, suffix) = match &comparison.selection.selected {
+        let (status, suffix) = match &comparison.selection.selected {
             _ if !flavor.fits() => (MatchStatus::No, ""),
             SelectionOutcome::One(chosen) if *chosen == index && has_fallback => {
                 (MatchStatus::Yes, " preferred")
@@ -158,7 +158,7 @@ fn labels(
         } else {
             format!("flavor {index}")
         };
-        labels.push((format!("{name} {}{suffix}", mark.symbol()), Some(mark)));
+        labels.push((format!("{name} {}{suffix}", status.symbol()), Some(status)));
     }
     labels
 }
@@ -166,7 +166,8 @@ fn labels(
 fn block(
     comparison: &CapabilityComparison<'_>,
     labels: &[(String, Option<MatchStatus>)],
-    (label_width, columns): (usize, &[CapabilityColumn]),
+    label_width: usize,
+    columns: &[CapabilityColumn],
     out: &mut Document,
 ) {
     let widths = std::iter::once(label_width).chain(columns.iter().map(|column| column.width));
@@ -179,7 +180,7 @@ fn block(
         padding: (0, 2),
         ..DocumentTable::new(std::iter::once("").chain(header), widths)
     };
-    for (row, (label, mark)) in labels.iter().enumerate() {
+    for (row, (label, status)) in labels.iter().enumerate() {
         let cells = columns.iter().map(|column| {
             let index = column.index;
             match (row, &comparison.worker) {
@@ -192,8 +193,11 @@ fn block(
             }
         });
         table.row(
-            std::iter::once(TableCell::new(label, mark.map_or(TextStyle::PLAIN, colour)))
-                .chain(cells),
+            std::iter::once(TableCell::new(
+                label,
+                status.map_or(TextStyle::PLAIN, colour),
+            ))
+            .chain(cells),
         );
     }
     out.push(DocumentBlock::Table(table));
@@ -226,8 +230,8 @@ fn cell(side: &ComparedValues<'_>, clash: bool) -> TableCell {
     TableCell::new(cell_text(side, clash), style)
 }
 
-fn colour(mark: MatchStatus) -> TextStyle {
-    match mark {
+fn colour(status: MatchStatus) -> TextStyle {
+    match status {
         MatchStatus::Yes => TextStyle::new(Color::Green),
         MatchStatus::No => TextStyle::new(Color::Red),
         MatchStatus::Beware => TextStyle::new(Color::Yellow),

@@ -1,18 +1,16 @@
 //! Explains individual combinations, for `resolve --explain` and the detail panel of HTML tables.
 
-use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict, VersionGroup};
-use crate::output::views::match_::printer::{MatchPrinter, MatchStatus};
+use crate::gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
+use crate::output::views::match_::printer::MatchStatus;
 use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts, pairs};
 use crate::output::{Document, StyledText};
 
 /// Disables wrapping and abbreviation.
-const PRINTER: MatchPrinter = MatchPrinter {
-    look: MatchDisplayOptions {
-        color: false,
-        width: usize::MAX / 2,
-        expand: true,
-        explain: false,
-    },
+const UNABRIDGED: MatchDisplayOptions = MatchDisplayOptions {
+    color: false,
+    width: usize::MAX / 2,
+    expand: true,
+    explain: false,
 };
 
 /// A group of equivalent machine types with a group of equivalent versions.
@@ -25,9 +23,9 @@ pub(crate) struct GroupPair<'p, 'm, 'a, 't> {
 
 /// Returns all combinations, ordered by machine type.
 pub(crate) fn pairs<'p, 'm, 'a, 't>(
-    profile: &'p MatchView<'m, 'a, 't>,
+    view: &'p MatchView<'m, 'a, 't>,
 ) -> impl Iterator<Item = GroupPair<'p, 'm, 'a, 't>> {
-    profile.answers.machines.iter().flat_map(|group| {
+    view.answers.machines.iter().flat_map(|group| {
         group.images.iter().flat_map(move |image| {
             let pair = move |versions| GroupPair {
                 group,
@@ -53,40 +51,29 @@ impl GroupPair<'_, '_, '_, '_> {
     /// Writes the comparison, the tie-break and the provider image, for a terminal of this width.
     pub(crate) fn write_selection(
         &self,
-        profile: &MatchView<'_, '_, '_>,
+        view: &MatchView<'_, '_, '_>,
         width: usize,
         out: &mut Document,
     ) {
-        let printer = MatchPrinter {
-            look: MatchDisplayOptions {
-                width,
-                ..PRINTER.look
-            },
+        let options = MatchDisplayOptions {
+            width,
+            ..UNABRIDGED
         };
-        pairs::write_comparison(profile, self.group, self.versions, printer, out);
-        if self.versions.verdict == PairVerdict::Fits {
-            artifacts::write(
-                profile,
-                self.group.machines[0],
-                self.versions(),
-                printer,
-                out,
-            );
-        }
+        pairs::write_selection(view, self.group, self.versions, options, out);
     }
 
     /// Explains the compatibility result and the flavor selection.
-    pub(crate) fn reasons(&self, profile: &MatchView<'_, '_, '_>) -> Document {
+    pub(crate) fn reasons(&self, view: &MatchView<'_, '_, '_>) -> Document {
         let mut out = Document::default();
         if self.group.usable {
-            pairs::write_comparison(profile, self.group, self.versions, PRINTER, &mut out);
-            let image = *profile.matcher.profile().machine_images[self.image.image].name;
+            pairs::write_comparison(view, self.group, self.versions, UNABRIDGED, &mut out);
+            let image = view.image_name(self.image.image);
             let default = &self.image.default;
-            pairs::write_default(profile, self.group, Some(image), default, 0, &mut out);
+            pairs::write_default(view, self.group, Some(image), default, 0, &mut out);
         } else {
             let text = format!("{} {}", MatchStatus::No.symbol(), pairs::UNUSABLE);
             out.paragraph(0, StyledText::new(text, MatchStatus::No.style()));
-            pairs::write_comparison(profile, self.group, self.versions, PRINTER, &mut out);
+            pairs::write_comparison(view, self.group, self.versions, UNABRIDGED, &mut out);
         }
         out
     }
@@ -94,14 +81,14 @@ impl GroupPair<'_, '_, '_, '_> {
 
 /// Describes the artifact lookup for a machine type and a version in each group of regions.
 pub(crate) fn artifacts_by_region<'m>(
-    profile: &MatchView<'m, '_, '_>,
+    view: &MatchView<'m, '_, '_>,
     machine: usize,
     version: usize,
 ) -> Vec<(Vec<&'m str>, MatchStatus, String)> {
-    let answers = artifacts::look_up(profile, machine, version).into_iter();
-    let placed = answers.map(|answer| {
-        let (mark, text) = artifacts::describe_lookup(profile, (machine, version), &answer);
-        (answer.regions, mark, text)
+    let results = artifacts::look_up(view, machine, version).into_iter();
+    let placed = results.map(|regional| {
+        let (status, text) = artifacts::describe_lookup(view, (machine, version), &regional);
+        (regional.regions, status, text)
     });
     placed.collect()
 }

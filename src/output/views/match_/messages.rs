@@ -1,11 +1,12 @@
 //! The messages of `match` output.
 
 use crate::analysis::messages::artifacts::{describe_ambiguity, format_flavor_indices};
-use crate::analysis::messages::join_with_and;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::analysis::messages::{format_document, join_with_and};
+use crate::base::model::lifecycle::Classification;
 use crate::gardener::capability::{EliminationStep, FlavorSelection, SelectionOutcome};
 use crate::gardener::matching::{
-    CapabilityComparison, DefaultFault, DefaultImageVersion, MachineGroup, TieBreak, ValuesOrigin,
+    CapabilityComparison, DefaultFault, DefaultImageVersion, FlavorSide, MachineGroup, TieBreak,
+    ValuesOrigin,
 };
 use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
 use crate::output::views::match_::versions::default_index;
@@ -13,34 +14,23 @@ use crate::output::views::match_::{MatchView, artifacts, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Writes the heading for a profile.
-pub(super) fn profile(profile: &MatchView<'_, '_, '_>, out: &mut Document) {
-    let place = crate::analysis::messages::format_document(profile.file, profile.document);
-    let place = if profile.prefix.is_root() {
-        place
-    } else {
-        format!("{place}, {}", profile.prefix)
-    };
-    out.paragraph(
-        0,
-        StyledText::new(
-            format!("{} ({place}) as of {}", profile.name, profile.answers.now),
-            TextStyle::BOLD,
-        ),
-    );
-    if let Some(demand) = profile.matcher.demand() {
+pub(super) fn profile(view: &MatchView<'_, '_, '_>, out: &mut Document) {
+    let mut place = format_document(view.file, view.document);
+    if !view.prefix.is_root() {
+        place += &format!(", {}", view.prefix);
+    }
+    let heading = format!("{} ({place}) as of {}", view.name, view.answers.now);
+    out.paragraph(0, StyledText::new(heading, TextStyle::BOLD));
+    if let Some(demand) = view.matcher.demand() {
         let requested: Vec<String> = demand
             .values()
             .map(|(name, value)| format!("{name} {value}"))
             .collect();
-        out.paragraph(
-            0,
-            format!(
-                "For a worker pool that requires {} (preview feature).",
-                join_with_and(&requested)
-            ),
-        );
+        let requested = join_with_and(&requested);
+        let text = format!("For a worker pool that requires {requested} (preview feature).");
+        out.paragraph(0, text);
     }
-    if profile.matcher.vocabulary().is_empty() {
+    if view.matcher.vocabulary().is_empty() {
         out.paragraph(
             0,
             "Legacy format (no machineCapabilities): only the architecture is compared.",
@@ -50,24 +40,24 @@ pub(super) fn profile(profile: &MatchView<'_, '_, '_>, out: &mut Document) {
 
 /// Returns the machine type names of a group.
 pub(super) fn machines<'t>(
-    profile: &MatchView<'_, '_, 't>,
+    view: &MatchView<'_, '_, 't>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<&'t str> {
     group
         .machines
         .iter()
-        .map(|index| *profile.matcher.machines()[*index].machine_type.name)
+        .map(|index| *view.matcher.machines()[*index].machine_type.name)
         .collect()
 }
 
 /// Returns the machine type names of a group, with duplicates numbered.
 pub(super) fn machine_names(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<String> {
     let machines = group.machines.iter();
     machines
-        .map(|index| machine_name(profile.matcher, *index))
+        .map(|index| machine_name(view.matcher, *index))
         .collect()
 }
 
@@ -135,35 +125,29 @@ pub(super) fn describe_incompatibility(
     if !common.is_empty() {
         return join_with_and(&common);
     }
-    let each = comparison
-        .flavors
-        .iter()
-        .enumerate()
-        .map(|(index, flavor)| {
-            let clashing = flavor
-                .clashes
-                .iter()
-                .zip(&comparison.capabilities)
-                .filter(|(clash, _)| **clash);
-            format!(
-                "flavor {index} differs in {}",
-                join_with_and(
-                    &clashing
-                        .map(|(_, name)| (*name).to_owned())
-                        .collect::<Vec<_>>()
-                )
-            )
-        });
-    format!(
-        "no flavor matches: {}",
-        join_with_and(&each.collect::<Vec<_>>())
-    )
+    let describe = |(index, flavor)| {
+        let names = join_with_and(&clashing_capabilities(comparison, flavor));
+        format!("flavor {index} differs in {names}")
+    };
+    let flavors = comparison.flavors.iter().enumerate();
+    let differences: Vec<_> = flavors.map(describe).collect();
+    format!("no flavor matches: {}", join_with_and(&differences))
+}
+
+/// Returns the capabilities in which a flavor has no value in common with the machine type.
+pub(super) fn clashing_capabilities<'t>(
+    comparison: &CapabilityComparison<'t>,
+    flavor: &FlavorSide<'_>,
+) -> Vec<&'t str> {
+    let names = comparison.capabilities.iter().zip(&flavor.clashes);
+    let clashing = names.filter(|(_, clashes)| **clashes);
+    clashing.map(|(name, _)| *name).collect()
 }
 
 /// Explains flavor selection step by step, and warns if the operator guide predicts a different
 /// result.
 pub(super) fn selection(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     machine: usize,
     version: usize,
     comparison: &CapabilityComparison<'_>,
@@ -173,9 +157,9 @@ pub(super) fn selection(
     let selection = &comparison.selection;
     match &selection.compatible[..] {
         [] => {}
-        [one] => out.paragraph(
+        [index] => out.paragraph(
             2,
-            format!("Gardener selects flavor {one}, the only compatible one."),
+            format!("Gardener selects flavor {index}, the only compatible one."),
         ),
         _ if selection.steps.is_empty() => outcome(&selection.selected, has_fallback, out),
         several => {
@@ -186,12 +170,8 @@ pub(super) fn selection(
             );
             out.paragraph(2, text);
             for (number, step) in selection.steps.iter().enumerate() {
-                let text = format!(
-                    "{}. {}",
-                    number + 1,
-                    self::step(profile, machine, version, step)
-                );
-                out.paragraph(4, text);
+                let text = self::step(view, machine, version, step);
+                out.paragraph(4, format!("{}. {text}", number + 1));
             }
             outcome(&selection.selected, has_fallback, out);
         }
@@ -204,54 +184,50 @@ pub(super) fn selection(
 fn outcome(selected: &SelectionOutcome, has_fallback: bool, out: &mut Document) {
     match selected {
         SelectionOutcome::Nothing => {}
-        SelectionOutcome::One(one) if has_fallback => out.paragraph(
+        SelectionOutcome::One(index) if has_fallback => out.paragraph(
             2,
             format!(
-                "Gardener prefers flavor {one}, but uses another where it has no provider image."
+                "Gardener prefers flavor {index}, but uses another where it has no provider image."
             ),
         ),
-        SelectionOutcome::One(one) => out.paragraph(2, format!("Gardener selects flavor {one}.")),
+        SelectionOutcome::One(index) => {
+            out.paragraph(2, format!("Gardener selects flavor {index}."))
+        }
         SelectionOutcome::Ambiguous(ties) => {
-            write_status_line(
-                out,
-                2,
-                MatchStatus::Beware,
-                &format!("{}.", capitalised(&describe_ambiguity(ties))),
-            );
+            let text = capitalised(&describe_ambiguity(ties)) + ".";
+            write_status_line(out, 2, MatchStatus::Beware, &text);
         }
     }
 }
 
 fn step(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     machine: usize,
     version: usize,
     step: &EliminationStep<'_>,
 ) -> String {
-    let matcher = profile.matcher;
+    let matcher = view.matcher;
     let (capability, value) = (step.bit.capability, step.bit.value);
-    let (one, other) = (step.kept.len() == 1, step.dropped.len() == 1);
-    let lists = if one { "lists" } else { "list" };
-    let not = if other {
-        "does not and is eliminated"
+    let lists = if step.kept.len() == 1 {
+        "lists"
     } else {
-        "do not and are eliminated"
+        "list"
+    };
+    let not = match step.dropped.len() {
+        1 => "does not and is eliminated",
+        _ => "do not and are eliminated",
     };
     let also = match matcher.tie_break(version, step) {
-        TieBreak::Preferred => String::new(),
-        TieBreak::Breadth => "also ".to_owned(),
+        TieBreak::Preferred => "",
+        TieBreak::Breadth => "also ",
     };
     let mut text = format!(
         "{capability}: {} {also}{lists} {value}, {} {not}",
         format_flavor_indices(&step.kept),
         format_flavor_indices(&step.dropped)
     );
-    let at = matcher
-        .layout()
-        .bits()
-        .find(|(_, bit)| *bit == step.bit)
-        .map(|(at, _)| at);
-    if at.is_some_and(|at| !matcher.machines()[machine].row.has(at)) {
+    let column = matcher.layout().bits().find(|(_, bit)| *bit == step.bit);
+    if column.is_some_and(|(index, _)| !matcher.machines()[machine].row.has(index)) {
         text +=
             &format!(" (only flavors are compared here: the machine type itself has no {value})");
     }
@@ -259,16 +235,16 @@ fn step(
 }
 
 fn write_guide_difference(
-    taken: &FlavorSelection<'_>,
+    actual: &FlavorSelection<'_>,
     documented: &FlavorSelection<'_>,
     out: &mut Document,
 ) {
     let name = |selected: &SelectionOutcome| match selected {
         SelectionOutcome::Nothing => "nothing".to_owned(),
-        SelectionOutcome::One(one) => format!("flavor {one}"),
+        SelectionOutcome::One(index) => format!("flavor {index}"),
         SelectionOutcome::Ambiguous(ties) => format!("none of {}", format_flavor_indices(ties)),
     };
-    let by = documented.steps.last().map_or_else(String::new, |step| {
+    let reason = documented.steps.last().map_or_else(String::new, |step| {
         let lists = if step.kept.len() == 1 {
             "lists"
         } else {
@@ -282,11 +258,11 @@ fn write_guide_difference(
         )
     });
     let text = format!(
-        "According to the operator guide, {} would be selected{by}, because it compares only \
+        "According to the operator guide, {} would be selected{reason}, because it compares only \
          each flavor's most preferred value per capability. Gardener actually compares all \
          values and selects {}.",
         name(&documented.selected),
-        name(&taken.selected)
+        name(&actual.selected)
     );
     write_status_line(out, 2, MatchStatus::Beware, &text);
 }
@@ -294,12 +270,12 @@ fn write_guide_difference(
 /// Describes how a pool's image or version is defaulted. `image` is the name in the Shoot, if any.
 /// Returns `None` if nothing is defaulted.
 pub(super) fn describe_default(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: Option<&str>,
     default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> Option<(MatchStatus, String)> {
-    let shoot = match (image, profile.version.filter(|version| !version.is_empty())) {
+    let pool = match (image, view.version.filter(|version| !version.is_empty())) {
         (Some(image), None) => format!("A pool with image `{image}` and no version"),
         (Some(image), Some(version)) => {
             format!("A pool with image `{image}` and version {version}")
@@ -307,114 +283,79 @@ pub(super) fn describe_default(
         (None, None) => "A pool without an image".to_owned(),
         (None, Some(version)) => format!("A pool with version {version} and no image"),
     };
-    match default {
-        Ok(DefaultImageVersion::Kept) => None,
+    let (version, only_deprecated) = match default {
+        Ok(DefaultImageVersion::Kept) => return None,
         Ok(DefaultImageVersion::Chosen {
             version,
             only_deprecated,
             ..
-        }) => {
-            let named = format!("{} {}", *version.image.name, *version.version.version());
-            let state = version
-                .version
-                .expirable
-                .classification_at(profile.answers.now);
-            let text = format!("{shoot} gets {named}");
-            Some(match state {
-                CurrentClassification::Known(
-                    Classification::Expired | Classification::Unavailable,
-                ) => (
-                    MatchStatus::No,
-                    format!("{text}, which is {state}, so the API server rejects it."),
-                ),
-                _ if matches!(
-                    profile
-                        .matcher
-                        .answer(&profile.matcher.machines()[group.machines[0]], version)
-                        .selected,
-                    SelectionOutcome::Ambiguous(_)
-                ) =>
-                {
-                    (
-                        MatchStatus::Beware,
-                        format!("{text}, whose flavors are ambiguous, so machine creation fails."),
-                    )
-                }
-                _ if !default_can_start(profile, group, default) && profile.regions.is_empty() => (
-                    MatchStatus::No,
-                    format!("{text}, but the profile has none of the requested regions."),
-                ),
-                _ if !default_can_start(profile, group, default)
-                    && regions::regions_without_type(profile, group.machines[0]).len()
-                        == profile.regions.len() =>
-                {
-                    let regions = profile.regions.join(", ");
-                    let effect = "the API server rejects the Shoot in every zone";
-                    (
-                        MatchStatus::No,
-                        format!(
-                            "{text}, but the machine type is not available in {regions}: {effect}."
-                        ),
-                    )
-                }
-                _ if !default_can_start(profile, group, default) => {
-                    let regions = profile.regions.join(", ");
-                    let rejected = default_index(profile.matcher, default).is_some_and(|version| {
-                        artifacts::is_rejected_by_webhook(profile, group.machines[0], version)
-                    });
-                    if rejected {
-                        let effect = "the provider webhook rejects the Shoot";
-                        (
-                            MatchStatus::No,
-                            format!("{text}, which has no provider image in {regions}: {effect}."),
-                        )
-                    } else {
-                        (
-                            MatchStatus::Beware,
-                            format!(
-                                "{text}, which has no provider image in {regions}: machine \
-                                 creation fails."
-                            ),
-                        )
-                    }
-                }
-                _ if *only_deprecated => (
-                    MatchStatus::Beware,
-                    format!("{text}, which is {state}: no supported version is compatible."),
-                ),
-                _ => (MatchStatus::Yes, format!("{text}.")),
-            })
+        }) => (version, *only_deprecated),
+        Err(fault) => {
+            let reason = describe_rejection(fault, image.is_some());
+            return Some((MatchStatus::No, format!("{pool} is rejected: {reason}.")));
         }
-        Err(fault) => Some((
+    };
+    let (matcher, machine) = (view.matcher, group.machines[0]);
+    let state = (version.version.expirable).classification_at(view.answers.now);
+    let (status, caveat) =
+        if state == Classification::Expired || state == Classification::Unavailable {
+            let caveat = format!(", which is {state}, so the API server rejects it");
+            (MatchStatus::No, caveat)
+        } else if let SelectionOutcome::Ambiguous(_) = matcher
+            .answer(&matcher.machines()[machine], version)
+            .selected
+        {
+            let caveat = ", whose flavors are ambiguous, so machine creation fails";
+            (MatchStatus::Beware, caveat.to_owned())
+        } else if let Some(index) = default_index(matcher, default)
+            && !view.can_start(machine, index)
+        {
+            describe_start_failure(view, machine, index)
+        } else if only_deprecated {
+            let caveat = format!(", which is {state}: no supported version is compatible");
+            (MatchStatus::Beware, caveat)
+        } else {
+            (MatchStatus::Yes, String::new())
+        };
+    let (image, version) = (*version.image.name, *version.version.version());
+    Some((status, format!("{pool} gets {image} {version}{caveat}.")))
+}
+
+/// Returns the clause that explains why a version cannot start in any requested region.
+fn describe_start_failure(
+    view: &MatchView<'_, '_, '_>,
+    machine: usize,
+    version: usize,
+) -> (MatchStatus, String) {
+    let regions = view.regions.join(", ");
+    let no_image = |effect| format!(", which has no provider image in {regions}: {effect}");
+    if view.regions.is_empty() {
+        let clause = ", but the profile has none of the requested regions";
+        (MatchStatus::No, clause.to_owned())
+    } else if regions::regions_without_type(view, machine).len() == view.regions.len() {
+        let effect = "the API server rejects the Shoot in every zone";
+        let clause = format!(", but the machine type is not available in {regions}: {effect}");
+        (MatchStatus::No, clause)
+    } else if artifacts::is_rejected_by_webhook(view, machine, version) {
+        (
             MatchStatus::No,
-            format!(
-                "{shoot} is rejected: {}.",
-                describe_rejection(fault, image.is_some())
-            ),
-        )),
+            no_image("the provider webhook rejects the Shoot"),
+        )
+    } else {
+        (MatchStatus::Beware, no_image("machine creation fails"))
     }
 }
 
-/// Returns whether the default version can start in a requested region.
-fn default_can_start(
-    profile: &MatchView<'_, '_, '_>,
-    group: &MachineGroup<'_, '_, '_>,
-    default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
-) -> bool {
-    default_index(profile.matcher, default)
-        .is_none_or(|version| profile.can_start(group.machines[0], version))
-}
-
-fn describe_rejection(fault: &DefaultFault, named: bool) -> String {
+fn describe_rejection(fault: &DefaultFault, has_image: bool) -> String {
     match fault {
         DefaultFault::NoImages => "the profile has no images".to_owned(),
         DefaultFault::NoSuchImage => "the image is not in the profile".to_owned(),
         DefaultFault::NoImageFits => "no image has a compatible version".to_owned(),
         DefaultFault::NotAVersion => "this is not a version or a version prefix".to_owned(),
-        DefaultFault::NoCandidate { preview: 0, .. } if named => {
+        DefaultFault::NoCandidate { preview: 0, .. } if has_image => {
             "the image has no compatible version".to_owned()
         }
-        DefaultFault::NoCandidate { preview: 1.., .. } if named => {
+        DefaultFault::NoCandidate { preview: 1.., .. } if has_image => {
             "only preview versions are compatible, and they must be specified explicitly".to_owned()
         }
         DefaultFault::NoCandidate { image, preview: 0 } => {

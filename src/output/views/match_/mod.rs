@@ -20,7 +20,7 @@ use std::collections::BTreeSet;
 
 use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::path::FieldPath;
-use crate::base::sanitize::escape_line as clean;
+use crate::base::sanitize::escape_line;
 use crate::gardener::matching::{
     BastionSelection, MachineGroup, MatchResults, Matcher, QueriedSide, ValueOrigins,
 };
@@ -31,7 +31,6 @@ pub(crate) use artifacts::by_machine_type as artifacts;
 pub(crate) use flavors::flavor;
 pub use json::{MatchReport, SCHEMA_VERSION, json};
 
-use printer::MatchPrinter;
 pub(crate) use printer::MatchStatus;
 pub use query::MatchQuery;
 pub(crate) use versions::describe_lifecycle;
@@ -68,7 +67,7 @@ pub struct MatchView<'m, 'a, 't> {
     pub bastion: Option<BastionSelection<'t>>,
 }
 
-impl MatchView<'_, '_, '_> {
+impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
     /// Returns whether a new worker pool can use any requested combination, or whether the bastion
     /// can start.
     #[must_use]
@@ -80,6 +79,21 @@ impl MatchView<'_, '_, '_> {
             .machines
             .iter()
             .any(|group| self.compatible_versions(group).next().is_some())
+    }
+
+    /// Returns the context for artifact lookups, unless `providerConfig` is unknown or invalid.
+    pub(crate) fn decoded_artifacts(&self) -> Option<ArtifactContext<'m, 'a, 't>> {
+        self.artifacts.filter(|lookup| lookup.undecodable.is_none())
+    }
+
+    /// Returns the number of requested images.
+    fn image_count(&self) -> usize {
+        (self.answers.machines.first()).map_or(0, |group| group.images.len())
+    }
+
+    /// Returns the name of the image at an index in the profile.
+    fn image_name(&self, image: usize) -> &'t str {
+        *self.matcher.profile().machine_images[image].name
     }
 
     /// Returns the versions that are compatible with a machine type group, in image order.
@@ -123,35 +137,27 @@ pub struct QuietColumns {
 
 /// Renders the results for a terminal.
 #[must_use]
-pub(crate) fn text(profiles: &[MatchView<'_, '_, '_>], options: MatchDisplayOptions) -> Document {
+pub(crate) fn text(views: &[MatchView<'_, '_, '_>], options: MatchDisplayOptions) -> Document {
     let mut out = Document::default();
-    for (at, profile) in profiles.iter().enumerate() {
-        let printer = MatchPrinter { look: options };
-        if at > 0 {
+    for (index, view) in views.iter().enumerate() {
+        if index > 0 {
             out.blank();
         }
-        messages::profile(profile, &mut out);
-        if let Some(bastion) = &profile.bastion {
-            bastion::write(profile, bastion, printer, &mut out);
+        messages::profile(view, &mut out);
+        if let Some(bastion) = &view.bastion {
+            bastion::write(view, bastion, options, &mut out);
             continue;
         }
-        let (machines, images) = (
-            profile.answers.machines.len(),
-            profile
-                .answers
-                .machines
-                .first()
-                .map_or(0, |group| group.images.len()),
-        );
-        match profile.answers.asked {
-            _ if options.explain => pairs::write(profile, printer, &mut out),
+        let (machines, images) = (view.answers.machines.len(), view.image_count());
+        match view.answers.asked {
+            _ if options.explain => pairs::write(view, options, &mut out),
             QueriedSide::Pairs if machines * images <= MAX_DETAILED_PAIRS => {
-                pairs::write(profile, printer, &mut out);
+                pairs::write(view, options, &mut out);
             }
-            QueriedSide::MachineType => listing::images(profile, printer, &mut out),
-            QueriedSide::Pairs if images > machines => listing::images(profile, printer, &mut out),
+            QueriedSide::MachineType => listing::images(view, options, &mut out),
+            QueriedSide::Pairs if images > machines => listing::images(view, options, &mut out),
             QueriedSide::Pairs | QueriedSide::Image => {
-                listing::machine_types(profile, printer, &mut out);
+                listing::machine_types(view, options, &mut out);
             }
         }
     }
@@ -161,32 +167,31 @@ pub(crate) fn text(profiles: &[MatchView<'_, '_, '_>], options: MatchDisplayOpti
 /// Renders `--quiet` output: one line per compatible image version, or per machine type if only
 /// images were requested.
 #[must_use]
-pub fn quiet(profiles: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
+pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
     let mut out = String::new();
-    for profile in profiles {
-        let same =
-            |other: &&MatchView<'_, '_, '_>| other.name.qualified() == profile.name.qualified();
-        let lead = if columns.profile && profiles.iter().filter(same).count() > 1 {
-            let document = match profile.document {
+    for view in views {
+        let same = |other: &&MatchView<'_, '_, '_>| other.name.qualified() == view.name.qualified();
+        let lead = if columns.profile && views.iter().filter(same).count() > 1 {
+            let document = match view.document {
                 0 => String::new(),
                 other => format!("#{other}"),
             };
-            let name = format!("{}:{}{document}", profile.name.qualified(), profile.file);
-            format!("{} ", clean(&name))
+            let name = format!("{}:{}{document}", view.name.qualified(), view.file);
+            format!("{} ", escape_line(&name))
         } else if columns.profile {
-            format!("{} ", clean(&profile.name.qualified()))
+            format!("{} ", escape_line(&view.name.qualified()))
         } else {
             String::new()
         };
-        if let Some(bastion) = &profile.bastion {
-            bastion::quiet(profile, bastion, &lead, &mut out);
+        if let Some(bastion) = &view.bastion {
+            bastion::quiet(view, bastion, &lead, &mut out);
             continue;
         }
         let mut lines = String::new();
-        match profile.answers.asked {
-            QueriedSide::Image => quiet_machine_types(profile, &lead, &mut lines),
+        match view.answers.asked {
+            QueriedSide::Image => quiet_machine_types(view, &lead, &mut lines),
             QueriedSide::Pairs | QueriedSide::MachineType => {
-                quiet_versions(profile, columns, &lead, &mut lines);
+                quiet_versions(view, columns, &lead, &mut lines);
             }
         }
         // Duplicate entries in the profile would repeat a line.
@@ -199,10 +204,10 @@ pub fn quiet(profiles: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> Strin
     out
 }
 
-fn quiet_machine_types(profile: &MatchView<'_, '_, '_>, lead: &str, out: &mut String) {
+fn quiet_machine_types(view: &MatchView<'_, '_, '_>, lead: &str, out: &mut String) {
     let compatible =
-        |group: &&MachineGroup<'_, '_, '_>| profile.compatible_versions(group).next().is_some();
-    let groups = profile.answers.machines.iter().filter(compatible);
+        |group: &&MachineGroup<'_, '_, '_>| view.compatible_versions(group).next().is_some();
+    let groups = view.answers.machines.iter().filter(compatible);
     let mut compatible_indices: Vec<usize> = groups
         .flat_map(|group| group.machines.iter().copied())
         .collect();
@@ -210,19 +215,19 @@ fn quiet_machine_types(profile: &MatchView<'_, '_, '_>, lead: &str, out: &mut St
     for machine in compatible_indices {
         *out += &format!(
             "{lead}{}\n",
-            clean(&profile.matcher.machines()[machine].machine_type.name)
+            escape_line(&view.matcher.machines()[machine].machine_type.name)
         );
     }
 }
 
 fn quiet_versions(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     columns: QuietColumns,
     lead: &str,
     out: &mut String,
 ) {
-    let matcher = profile.matcher;
-    let groups = profile.answers.machines.iter();
+    let matcher = view.matcher;
+    let groups = view.answers.machines.iter();
     let mut machines: Vec<_> = groups
         .flat_map(|group| group.machines.iter().map(move |machine| (group, machine)))
         .collect();
@@ -230,20 +235,14 @@ fn quiet_versions(
     for (group, machine) in machines {
         let name = *matcher.machines()[*machine].machine_type.name;
         let name = if columns.machine_type {
-            format!("{} ", clean(name))
+            format!("{} ", escape_line(name))
         } else {
             String::new()
         };
-        for version in profile.compatible_versions(group) {
+        for version in view.compatible_versions(group) {
             let version = &matcher.versions()[version];
-            *out += &format!(
-                "{lead}{name}{}\n",
-                clean(&format!(
-                    "{} {}",
-                    *version.image.name,
-                    *version.version.version()
-                ))
-            );
+            let image = format!("{} {}", *version.image.name, *version.version.version());
+            *out += &format!("{lead}{name}{}\n", escape_line(&image));
         }
     }
 }

@@ -1,23 +1,30 @@
 //! The detailed result for a machine type and an image: versions, capability comparison and
 //! selected flavor.
 
-use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict, VersionGroup};
-use crate::output::views::match_::printer::{MatchPrinter, MatchStatus, write_status_line};
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::matching::{
+    DefaultFault, DefaultImageVersion, ImageAnswer, MachineGroup, PairVerdict, VersionGroup,
+};
+use crate::output::views::match_::printer::{MatchStatus, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
 use crate::output::views::match_::{
-    MatchView, artifacts, bit_table, comparison, messages, regions,
+    MatchDisplayOptions, MatchView, artifacts, bit_table, comparison, messages, regions,
 };
 use crate::output::{Document, StyledText};
 
 pub(super) const UNUSABLE: &str = "not usable (usable: false), so new worker pools are rejected";
 
-pub(super) fn write(profile: &MatchView<'_, '_, '_>, printer: MatchPrinter, out: &mut Document) {
-    for group in &profile.answers.machines {
+pub(super) fn write(
+    view: &MatchView<'_, '_, '_>,
+    options: MatchDisplayOptions,
+    out: &mut Document,
+) {
+    for group in &view.answers.machines {
         if !group.usable {
             out.blank();
             let text = format!(
                 "{}: {} {UNUSABLE}",
-                printer.names(&messages::machine_names(profile, group)),
+                options.join_names(&messages::machine_names(view, group)),
                 MatchStatus::No.symbol()
             );
             out.paragraph(0, StyledText::new(text, MatchStatus::No.style()));
@@ -25,75 +32,78 @@ pub(super) fn write(profile: &MatchView<'_, '_, '_>, printer: MatchPrinter, out:
         }
         for image in &group.images {
             out.blank();
-            pair(profile, group, image, printer, out);
+            pair(view, group, image, options, out);
         }
-        write_default(profile, group, None, &group.default, 0, out);
+        write_default(view, group, None, &group.default, 0, out);
     }
 }
 
 fn pair(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
-    printer: MatchPrinter,
+    options: MatchDisplayOptions,
     out: &mut Document,
 ) {
-    let name = *profile.matcher.profile().machine_images[image.image].name;
-    let (mark, status) = status(profile, group, image);
+    let name = view.image_name(image.image);
+    let (status, description) = image_status(view, group, image);
     let heading = format!(
-        "{} × {name}: {} {status}",
-        printer.names(&messages::machine_names(profile, group)),
-        mark.symbol()
+        "{} × {name}: {} {description}",
+        options.join_names(&messages::machine_names(view, group)),
+        status.symbol()
     );
-    out.paragraph(0, StyledText::new(heading, mark.style()));
-    regions::write_unavailable(profile, group.machines[0], 2, printer, out);
+    out.paragraph(0, StyledText::new(heading, status.style()));
+    regions::write_unavailable(view, group.machines[0], 2, options, out);
     if image.groups.is_empty() {
         return;
     }
+    let same = match view.matcher.vocabulary().is_empty() {
+        true => "architectures",
+        false => "flavors",
+    };
     for versions in &image.groups {
         out.blank();
-        version_group(
-            profile,
-            group,
-            versions,
-            default_index(profile.matcher, &image.default),
-            printer,
-            out,
-        );
+        let list = VersionList {
+            versions: &versions.versions,
+            mark: group_status(view, group, versions),
+            default: default_index(view.matcher, &image.default),
+            same: Some(same),
+        };
+        versions::write(view, &list, options, 2, out);
+        write_selection(view, group, versions, options, out);
     }
     out.blank();
-    write_default(profile, group, Some(name), &image.default, 0, out);
+    write_default(view, group, Some(name), &image.default, 0, out);
 }
 
 /// Summarizes whether a new worker pool can use any version of an image.
-pub(super) fn status(
-    profile: &MatchView<'_, '_, '_>,
+pub(super) fn image_status(
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, String) {
-    let (mark, status) = by_capabilities(profile, group, image);
+    let (status, description) = by_capabilities(view, group, image);
     let machine = group.machines[0];
     let mut compatible = image.fitting.iter();
     // With `--region`, a version must also be able to start there.
-    if image.fitting.is_empty() || compatible.any(|version| profile.can_start(machine, *version)) {
-        (mark, status.to_owned())
+    if image.fitting.is_empty() || compatible.any(|version| view.can_start(machine, *version)) {
+        (status, description.to_owned())
     } else {
         (
             MatchStatus::No,
-            regions::describe_unavailable(profile, machine),
+            regions::describe_unavailable(view, machine),
         )
     }
 }
 
 fn by_capabilities(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, &'static str) {
     let any = |verdict: PairVerdict| image.groups.iter().any(|group| group.verdict == verdict);
     let compatible = &image.fitting;
-    let clear =
-        |versions: &&VersionGroup| group_status(profile, group, versions) == MatchStatus::Yes;
+    let clear = |versions: &&VersionGroup| group_status(view, group, versions) == MatchStatus::Yes;
     let clear = image
         .groups
         .iter()
@@ -123,66 +133,42 @@ fn by_capabilities(
     }
 }
 
-fn version_group(
-    profile: &MatchView<'_, '_, '_>,
+/// Writes the comparison and the flavor selection, followed by the provider images.
+pub(super) fn write_selection(
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
-    default: Option<usize>,
-    printer: MatchPrinter,
+    options: MatchDisplayOptions,
     out: &mut Document,
 ) {
-    let same = if profile.matcher.vocabulary().is_empty() {
-        "architectures"
-    } else {
-        "flavors"
-    };
-    versions::write(
-        profile,
-        &VersionList {
-            versions: &versions.versions,
-            mark: group_status(profile, group, versions),
-            default,
-            same: Some(same),
-        },
-        printer,
-        2,
-        out,
-    );
-    write_comparison(profile, group, versions, printer, out);
+    write_comparison(view, group, versions, options, out);
     if versions.verdict == PairVerdict::Fits {
-        artifacts::write(profile, group.machines[0], &versions.versions, printer, out);
+        artifacts::write(view, group.machines[0], &versions.versions, options, out);
     }
 }
 
 /// Writes the capability comparison and the flavor selection for a machine type group and a version
 /// group.
 pub(super) fn write_comparison(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
-    printer: MatchPrinter,
+    options: MatchDisplayOptions,
     out: &mut Document,
 ) {
     let (machine, version) = (group.machines[0], versions.versions[0]);
-    let matcher = profile.matcher;
+    let matcher = view.matcher;
     let legacy = matcher.vocabulary().is_empty();
-    let compared = matcher.compare(profile.origins, machine, version);
+    let compared = matcher.compare(view.origins, machine, version);
     let has_fallback = compared.selection.compatible.len() > 1
-        && artifacts::any_fallback(profile, machine, &versions.versions);
+        && artifacts::any_fallback(view, machine, &versions.versions);
     if !compared.flavors.is_empty() {
-        comparison::write(&compared, legacy, has_fallback, printer, out);
+        comparison::write(&compared, legacy, has_fallback, options, out);
     }
     match versions.verdict {
         PairVerdict::Incompatible => {
-            write_status_line(
-                out,
-                2,
-                MatchStatus::No,
-                &format!(
-                    "Incompatible: {}.",
-                    messages::describe_incompatibility(&compared, legacy)
-                ),
-            );
+            let reason = messages::describe_incompatibility(&compared, legacy);
+            write_status_line(out, 2, MatchStatus::No, &format!("Incompatible: {reason}."));
         }
         PairVerdict::UnknownArchitecture => {
             let text = "The capabilities match, but the API server rejects worker pools whose machine type \
@@ -190,11 +176,11 @@ pub(super) fn write_comparison(
             write_status_line(out, 2, MatchStatus::No, text);
         }
         PairVerdict::OtherArchitecture => {
-            let per_version = &matcher.versions()[version];
+            let image_version = &matcher.versions()[version];
             let text = format!(
                 "The capabilities match, but the API server also checks the flavors' \
                  architectures, and {} does not include {}.",
-                messages::values(&per_version.architectures),
+                messages::values(&image_version.architectures),
                 matcher.machines()[machine].architecture.unwrap_or_default()
             );
             write_status_line(out, 2, MatchStatus::No, &text);
@@ -208,38 +194,27 @@ pub(super) fn write_comparison(
         PairVerdict::Fits => {}
     }
     if !legacy {
-        messages::selection(profile, machine, version, &compared, has_fallback, out);
-        if printer.look.explain {
-            bit_table::write(
-                profile,
-                (machine, version),
-                &compared.selection,
-                printer,
-                out,
-            );
+        messages::selection(view, machine, version, &compared, has_fallback, out);
+        if options.explain {
+            bit_table::write(view, (machine, version), &compared.selection, options, out);
         }
     }
 }
 
 /// Returns the status of a version group, ignoring its classification.
 pub(super) fn group_status(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
 ) -> MatchStatus {
-    let matcher = profile.matcher;
-    let answer = matcher.answer(
+    let matcher = view.matcher;
+    let result = matcher.answer(
         &matcher.machines()[group.machines[0]],
         &matcher.versions()[versions.versions[0]],
     );
     match versions.verdict {
         _ if !group.usable => MatchStatus::No,
-        PairVerdict::Fits
-            if matches!(
-                answer.selected,
-                crate::gardener::capability::SelectionOutcome::Ambiguous(_)
-            ) =>
-        {
+        PairVerdict::Fits if matches!(result.selected, SelectionOutcome::Ambiguous(_)) => {
             MatchStatus::Beware
         }
         PairVerdict::Fits => MatchStatus::Yes,
@@ -250,17 +225,14 @@ pub(super) fn group_status(
 }
 
 pub(super) fn write_default(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: Option<&str>,
-    default: &Result<
-        crate::gardener::matching::DefaultImageVersion<'_, '_, '_>,
-        crate::gardener::matching::DefaultFault,
-    >,
+    default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
     indent: usize,
     out: &mut Document,
 ) {
-    if let Some((mark, text)) = messages::describe_default(profile, group, image, default) {
-        write_status_line(out, indent, mark, &text);
+    if let Some((status, text)) = messages::describe_default(view, group, image, default) {
+        write_status_line(out, indent, status, &text);
     }
 }

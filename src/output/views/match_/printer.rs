@@ -2,20 +2,13 @@
 
 use std::borrow::Borrow;
 
-use crate::analysis::messages::numbered_name;
-use crate::analysis::messages::truncate_list;
+use crate::analysis::messages::{numbered_name, truncate_list};
 use crate::gardener::matching::Matcher;
 use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::{Color, Document, DocumentBlock, Paragraph, StyledText, TextStyle};
+use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// Longer lists of names are abbreviated.
 const SHOWN_NAMES: usize = 6;
-
-/// Applies the display options.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct MatchPrinter {
-    pub look: MatchDisplayOptions,
-}
 
 /// A compatibility status. Each has its own symbol, so the output is readable without colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,28 +45,26 @@ impl MatchStatus {
     }
 }
 
-impl MatchPrinter {
+impl MatchDisplayOptions {
     /// Joins names, abbreviating a long list unless `--expand` is set.
-    pub(crate) fn names<S: Borrow<str>>(self, names: &[S]) -> String {
-        if names.len() <= SHOWN_NAMES || self.look.expand {
+    pub(super) fn join_names<S: Borrow<str>>(self, names: &[S]) -> String {
+        if names.len() <= SHOWN_NAMES || self.expand {
             return names.join(", ");
         }
         let mut parts = truncate_list(names.iter().map(S::borrow), SHOWN_NAMES / 2, "… and ");
-        let rest = parts.pop().unwrap_or_default();
-        format!("{} {rest}", parts.join(", "))
+        let omitted = parts.pop().unwrap_or_default();
+        format!("{} {omitted}", parts.join(", "))
     }
 }
 
 /// Writes a paragraph with a status symbol and a hanging indent.
-pub(super) fn write_status_line(out: &mut Document, indent: usize, mark: MatchStatus, text: &str) {
-    let lead = vec![mark.span(), " ".into()];
-    out.push(DocumentBlock::Paragraph(Paragraph {
-        lead,
-        text: text.into(),
-        first: indent,
-        rest: indent + 2,
-        ..Paragraph::default()
-    }));
+pub(super) fn write_status_line(
+    out: &mut Document,
+    indent: usize,
+    status: MatchStatus,
+    text: &str,
+) {
+    out.hanging_paragraph(indent, vec![status.span(), " ".into()], text);
 }
 
 /// Writes an indented line.

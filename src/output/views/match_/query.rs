@@ -27,28 +27,28 @@ pub struct MatchQuery<'q> {
 }
 
 impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
-    /// Runs the query. `written` is the profile before defaulting, and `named` holds the entries
+    /// Runs the query. `written` is the profile before defaulting, and `entries` holds the entries
     /// that match the requested names.
     #[must_use]
     pub fn new(
         (profile, written): (&'m EffectiveProfile<'t>, &'a CloudProfile<'t>),
         (matcher, catalog): (&'m Matcher<'a, 't>, Option<&'m Catalog<'a, 't>>),
-        named: ResolvedQuery,
-        match_query: MatchQuery<'m>,
+        entries: ResolvedQuery,
+        query: MatchQuery<'m>,
         file: &'m str,
     ) -> Self
     where
         'm: 'a,
     {
-        let regions = match_query.regions;
-        let question = MatchRequest {
-            asked: match_query.asked,
-            machines: named.machines,
-            images: named.images,
-            versions: named.versions,
-            version: match_query.version,
-            regions: if match_query.in_regions { regions } else { &[] },
-            now: match_query.now,
+        let regions = query.regions;
+        let request = MatchRequest {
+            asked: query.asked,
+            machines: entries.machines,
+            images: entries.images,
+            versions: entries.versions,
+            version: query.version,
+            regions: if query.in_regions { regions } else { &[] },
+            now: query.now,
         };
         let origins = ValueOrigins::new(written);
         let item = profile.item;
@@ -61,18 +61,16 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
             prefix: &item.object.prefix,
             matcher,
             origins,
-            version: match_query.version,
+            version: query.version,
             artifacts: catalog.map(|catalog| ArtifactContext {
                 catalog,
                 regions,
                 undecodable: artifacts.and_then(|artifacts| artifacts.undecodable.as_ref()),
             }),
             regions,
-            in_regions: match_query.in_regions,
-            answers: ask(matcher, origins, &question),
-            bastion: match_query
-                .bastion
-                .then(|| select_bastion(matcher, match_query.now)),
+            in_regions: query.in_regions,
+            answers: ask(matcher, origins, &request),
+            bastion: query.bastion.then(|| select_bastion(matcher, query.now)),
         }
     }
 }

@@ -3,54 +3,54 @@
 use crate::gardener::matching::regions_without_machine_type;
 use crate::gardener::provider::lookup::InRegions;
 use crate::output::Document;
-use crate::output::views::match_::printer::{MatchPrinter, MatchStatus, write_status_line};
-use crate::output::views::match_::{MatchView, artifacts};
+use crate::output::views::match_::printer::{MatchStatus, write_status_line};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts};
 
 /// Returns the requested regions in which no zone offers the machine type.
 pub(super) fn regions_without_type<'t>(
-    profile: &MatchView<'_, '_, 't>,
+    view: &MatchView<'_, '_, 't>,
     machine: usize,
 ) -> Vec<&'t str> {
-    let name = *profile.matcher.machines()[machine].machine_type.name;
-    regions_without_machine_type(profile.matcher.profile(), name)
+    let name = *view.matcher.machines()[machine].machine_type.name;
+    regions_without_machine_type(view.matcher.profile(), name)
         .map(|region| *region.name)
-        .filter(|region| profile.regions.contains(region))
+        .filter(|region| view.regions.contains(region))
         .collect()
 }
 
 /// Returns whether a requested region has both the machine type and an artifact. Unknown artifacts
 /// are assumed to exist.
 pub(super) fn can_start(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     machine: usize,
-    answers: &[InRegions<'_, '_>],
+    results: &[InRegions<'_, '_>],
 ) -> bool {
     // Without `--region`, an empty region list is a validation error that `lint` reports.
-    if profile.regions.is_empty() && profile.in_regions {
+    if view.regions.is_empty() && view.in_regions {
         return false;
     }
-    let lacking = regions_without_type(profile, machine);
+    let without_type = regions_without_type(view, machine);
     let available = |regions: &[&str]| {
-        regions.is_empty() || regions.iter().any(|region| !lacking.contains(region))
+        regions.is_empty() || regions.iter().any(|region| !without_type.contains(region))
     };
-    match profile.artifacts {
+    match view.artifacts {
         Some(lookup) if lookup.undecodable.is_some() => false,
-        Some(_) if !answers.is_empty() => answers
+        Some(_) if !results.is_empty() => results
             .iter()
-            .any(|answer| artifacts::may_exist(&answer.found) && available(&answer.regions)),
-        _ => available(profile.regions),
+            .any(|regional| artifacts::may_exist(&regional.found) && available(&regional.regions)),
+        _ => available(view.regions),
     }
 }
 
 /// Explains why no machine can start in the requested regions.
-pub(super) fn describe_unavailable(profile: &MatchView<'_, '_, '_>, machine: usize) -> String {
-    let (all, lacking) = (profile.regions, regions_without_type(profile, machine));
-    let names = all.join(", ");
-    if all.is_empty() {
+pub(super) fn describe_unavailable(view: &MatchView<'_, '_, '_>, machine: usize) -> String {
+    let (requested, without_type) = (view.regions, regions_without_type(view, machine));
+    let names = requested.join(", ");
+    if requested.is_empty() {
         "unavailable: the profile has none of the requested regions".to_owned()
-    } else if lacking.len() == all.len() {
+    } else if without_type.len() == requested.len() {
         format!("unavailable in {names}: no zone offers the machine type")
-    } else if lacking.is_empty() {
+    } else if without_type.is_empty() {
         format!("unavailable in {names}: no provider image")
     } else {
         format!("unavailable in {names}: no region has both the machine type and a provider image")
@@ -59,17 +59,17 @@ pub(super) fn describe_unavailable(profile: &MatchView<'_, '_, '_>, machine: usi
 
 /// Reports the requested regions that lack a machine type, unless all of them do.
 pub(super) fn write_unavailable(
-    profile: &MatchView<'_, '_, '_>,
+    view: &MatchView<'_, '_, '_>,
     machine: usize,
     indent: usize,
-    printer: MatchPrinter,
+    options: MatchDisplayOptions,
     out: &mut Document,
 ) {
-    let lacking = regions_without_type(profile, machine);
-    if profile.in_regions && !lacking.is_empty() && lacking.len() < profile.regions.len() {
+    let without_type = regions_without_type(view, machine);
+    if view.in_regions && !without_type.is_empty() && without_type.len() < view.regions.len() {
         let text = format!(
             "The machine type is not available in any zone of {}.",
-            printer.names(&lacking)
+            options.join_names(&without_type)
         );
         write_status_line(out, indent, MatchStatus::No, &text);
     }

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
-use crate::base::sanitize::escape_line as clean;
-use crate::gardener::matching::{DefaultFault, DefaultImageVersion, Matcher};
-use crate::output::views::match_::MatchView;
-use crate::output::views::match_::printer::{MatchPrinter, MatchStatus, version_name};
+use crate::base::sanitize::escape_line;
+use crate::gardener::matching::{DefaultFault, DefaultImageVersion, IndexedImageVersion, Matcher};
+use crate::output::views::match_::printer::{MatchStatus, version_name};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView};
 use crate::output::wrap::width;
 use crate::output::{Document, StyledText};
 
@@ -36,17 +36,17 @@ pub(super) struct VersionList<'l> {
 
 /// Writes one line per version or summary.
 pub(super) fn write(
-    profile: &MatchView<'_, '_, '_>,
-    listed: &VersionList<'_>,
-    printer: MatchPrinter,
+    view: &MatchView<'_, '_, '_>,
+    list: &VersionList<'_>,
+    options: MatchDisplayOptions,
     indent: usize,
     out: &mut Document,
 ) {
-    let (matcher, now) = (profile.matcher, profile.answers.now);
+    let (matcher, now) = (view.matcher, view.answers.now);
     let mut lines = Vec::new();
     // Group by classification, most useful first.
     let mut states: Vec<CurrentClassification<'_>> = Vec::new();
-    for version in listed.versions {
+    for version in list.versions {
         let state = matcher.current(*version, now);
         if !states.contains(&state) {
             states.push(state);
@@ -54,21 +54,21 @@ pub(super) fn write(
     }
     states.sort_by_key(|state| rank(*state));
     for state in states {
-        let alike: Vec<usize> = listed
+        let group: Vec<usize> = list
             .versions
             .iter()
             .copied()
             .filter(|version| matcher.current(*version, now) == state)
             .collect();
-        let fold = alike.len() > SHOWN && !printer.look.expand;
-        let one_by_one = if fold { &alike[..1] } else { &alike[..] };
+        let fold = group.len() > SHOWN && !options.expand;
+        let individual = if fold { &group[..1] } else { &group[..] };
         lines.extend(
-            one_by_one
+            individual
                 .iter()
-                .map(|version| version_line(matcher, *version, listed, now)),
+                .map(|version| version_line(matcher, *version, list, now)),
         );
         if fold {
-            lines.push(summary_line(matcher, &alike[1..], state, listed, now));
+            lines.push(summary_line(matcher, &group[1..], state, list, now));
         }
     }
     let column = lines
@@ -78,8 +78,8 @@ pub(super) fn write(
         .unwrap_or(0);
     for line in lines {
         let pad = column + 2 - width(&line.version);
-        let compatible = indent + 4 + column + width(&line.description) <= printer.look.width;
-        let description = if compatible {
+        let fits = indent + 4 + column + width(&line.description) <= options.width;
+        let description = if fits {
             format!("{:pad$}{}", "", line.description)
         } else {
             String::new()
@@ -89,7 +89,7 @@ pub(super) fn write(
             line.mark.span(),
             StyledText::from(format!(" {}{description}", line.version)),
         ]);
-        if !compatible {
+        if !fits {
             out.paragraph(indent + 4, line.description);
         }
     }
@@ -98,11 +98,11 @@ pub(super) fn write(
 fn version_line(
     matcher: &Matcher<'_, '_>,
     index: usize,
-    listed: &VersionList<'_>,
+    list: &VersionList<'_>,
     now: Time,
 ) -> VersionLine {
     let version = version_name(matcher, index);
-    let lead = if listed.default == Some(index) {
+    let lead = if list.default == Some(index) {
         "default; "
     } else {
         ""
@@ -112,9 +112,9 @@ fn version_line(
         describe_lifecycle(&matcher.versions()[index].version.expirable, now)
     );
     VersionLine {
-        mark: mark_now(listed.mark, matcher.current(index, now)),
-        version: clean(&version).into_owned(),
-        description: clean(&description).into_owned(),
+        mark: mark_now(list.mark, matcher.current(index, now)),
+        version: escape_line(&version).into_owned(),
+        description: escape_line(&description).into_owned(),
     }
 }
 
@@ -122,12 +122,12 @@ fn summary_line(
     matcher: &Matcher<'_, '_>,
     versions: &[usize],
     state: CurrentClassification<'_>,
-    listed: &VersionList<'_>,
+    list: &VersionList<'_>,
     now: Time,
 ) -> VersionLine {
-    let same = listed
+    let same = list
         .same
-        .map_or_else(String::new, |what| format!(", same {what}"));
+        .map_or_else(String::new, |property| format!(", same {property}"));
     let last = versions
         .last()
         .map_or_else(String::new, |last| version_name(matcher, *last));
@@ -150,9 +150,9 @@ fn summary_line(
         _ => {}
     }
     VersionLine {
-        mark: mark_now(listed.mark, state),
+        mark: mark_now(list.mark, state),
         version: format!("… and {} more{same}", versions.len()),
-        description: clean(&description).into_owned(),
+        description: escape_line(&description).into_owned(),
     }
 }
 
@@ -168,9 +168,9 @@ fn rank(state: CurrentClassification<'_>) -> usize {
     }
 }
 
-fn mark_now(mark: MatchStatus, state: CurrentClassification<'_>) -> MatchStatus {
-    if state.is_active() || mark == MatchStatus::No {
-        mark
+fn mark_now(status: MatchStatus, state: CurrentClassification<'_>) -> MatchStatus {
+    if state.is_active() || status == MatchStatus::No {
+        status
     } else {
         MatchStatus::Idle
     }
@@ -228,7 +228,7 @@ pub(super) fn default_index(
     let Ok(DefaultImageVersion::Chosen { version, .. }) = default else {
         return None;
     };
-    let same = |other: &crate::gardener::matching::IndexedImageVersion<'_, '_>| {
+    let same = |other: &IndexedImageVersion<'_, '_>| {
         (other.image_index, other.version_index) == (version.image_index, version.version_index)
     };
     matcher.versions().iter().position(same)

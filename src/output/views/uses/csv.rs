@@ -21,8 +21,8 @@ pub fn csv(view: UsesView<'_>) -> String {
                 );
             }
             for user in &entry.users {
-                let rest = [may_be_used, user.item.source.name()];
-                write_record(&mut out, &[&start[..], &end(user), &rest].concat());
+                let last_fields = [may_be_used, user.item.source.name()];
+                write_record(&mut out, &[&start[..], &end(user), &last_fields].concat());
             }
         }
     }

@@ -13,9 +13,9 @@ pub(super) fn document(view: UsesView<'_>) -> Document {
             ColumnWidths::Natural,
         );
         for entry in view.entries(profile) {
-            let open = messages::uncertainty_note(entry).filter(|_| entry.users.is_empty());
+            let uncertainty = messages::uncertainty_note(entry).filter(|_| entry.users.is_empty());
             let note = messages::presence(entry.presence)
-                .or(open)
+                .or(uncertainty)
                 .map(|note| format!(" ({note})"))
                 .unwrap_or_default();
             let (children, shoots) = (

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::join_truncated;
-use crate::analysis::messages::truncate_list;
-use crate::analysis::messages::{format_document, join_with_commas, pluralize};
+use crate::analysis::messages::{
+    format_document, join_truncated, join_with_commas, pluralize, truncate_list,
+};
 use crate::analysis::uses::{
     CONTROL_PLANE, EntryKind, EntryPresence, EntryUsage, EntryUser, ProfileUses, UsageKind,
 };
@@ -19,8 +19,8 @@ pub(super) const CAVEAT: &str =
     "Only the input was searched. Other Shoots and NamespacedCloudProfiles may use more entries.";
 
 /// Returns the noun for a kind of entry.
-pub(super) fn singular(what: EntryKind) -> &'static str {
-    match what {
+pub(super) fn singular(kind: EntryKind) -> &'static str {
+    match kind {
         EntryKind::KubernetesVersion => "Kubernetes version",
         EntryKind::MachineImage => "machine image",
         EntryKind::ImageVersion => "image version",
@@ -30,8 +30,8 @@ pub(super) fn singular(what: EntryKind) -> &'static str {
 }
 
 /// Returns the heading for a kind of entry.
-pub(super) fn plural(what: EntryKind) -> &'static str {
-    match what {
+pub(super) fn plural(kind: EntryKind) -> &'static str {
+    match kind {
         EntryKind::KubernetesVersion => "Kubernetes versions",
         EntryKind::MachineImage => "Machine images",
         EntryKind::ImageVersion => "Image versions",
@@ -44,7 +44,7 @@ pub(super) fn plural(what: EntryKind) -> &'static str {
 pub(super) fn title(profile: &ProfileUses<'_>) -> String {
     let parent = profile
         .parent
-        .map(|parent| format!(" (parent {})", parent))
+        .map(|parent| format!(" (parent {parent})"))
         .unwrap_or_default();
     format!(
         "{} {}{parent}",
@@ -68,8 +68,8 @@ pub(super) fn subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) -> String
     if !profile.shoots.is_empty() {
         let through = match through {
             0 => String::new(),
-            all if all == profile.shoots.len() => " (indirectly)".to_owned(),
-            some => format!(" ({some} indirectly)"),
+            count if count == profile.shoots.len() => " (indirectly)".to_owned(),
+            count => format!(" ({count} indirectly)"),
         };
         users.push(format!(
             "{}{through}",
@@ -108,13 +108,13 @@ pub(super) const UNCERTAINTY_NOTES: [&str; 3] = [MAY_BE_USED, BY_CHILD, HIDDEN];
 
 /// Returns the broadest reason why an entry's usage is uncertain.
 pub(super) fn uncertainty_note(entry: &EntryUsage<'_>) -> Option<&'static str> {
-    let all = [
+    let reasons = [
         entry.may_be_used,
         entry.may_be_used_by_child,
         entry.is_hidden,
     ];
-    let mut all = UNCERTAINTY_NOTES.into_iter().zip(all).rev();
-    all.find_map(|(remark, is_so)| is_so.then_some(remark))
+    let mut reasons = UNCERTAINTY_NOTES.into_iter().zip(reasons).rev();
+    reasons.find_map(|(note, applies)| applies.then_some(note))
 }
 
 /// Returns a note for an entry that is not listed in the profile.
@@ -147,8 +147,8 @@ impl<'v> ObjectNamer<'v> {
     /// Returns an object's name, and its location if the name is not unique.
     fn of(&self, user: &DecodedObject<'_>) -> (String, Option<String>) {
         let name = user.object.qualified();
-        let several = self.known.get(&name).is_some_and(|number| *number > 1);
-        let place = several.then(|| {
+        let is_ambiguous = self.known.get(&name).is_some_and(|number| *number > 1);
+        let place = is_ambiguous.then(|| {
             let file = self.view.sources.get(user.file).name();
             format_document(file, user.document.index)
         });
@@ -173,33 +173,28 @@ pub(super) fn describe_usage(entry: &EntryUsage<'_>, view: UsesView<'_>) -> Stri
         false => format!("Used by {}", users(&entry.users, view)),
     };
     match uncertainty_note(entry) {
-        Some(open) => format!("{used}; {open}"),
+        Some(note) => format!("{used}; {note}"),
         None => used,
     }
 }
 
 /// Lists the NamespacedCloudProfiles, such as `garden-x/a (adjusts)`.
 pub(super) fn children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
-    let mut all: Vec<(&DecodedObject<'_>, &str)> = Vec::new();
-    for user in users {
-        if let UsageKind::Child(how) = user.how {
-            let next = (user.item, how.code());
-            if all
-                .last()
-                .is_none_or(|last| !last.0.is_same_object(next.0) || last.1 != next.1)
-            {
-                all.push(next);
-            }
-        }
-    }
-    let items: Vec<&DecodedObject<'_>> = all.iter().map(|(item, _)| *item).collect();
-    let subject = ObjectNamer::new(view, &items);
-    let named = all.iter().map(|(item, how)| {
-        let (name, place) = subject.of(item);
+    let mut overrides: Vec<_> = (users.iter())
+        .filter_map(|user| match user.how {
+            UsageKind::Child(relation) => Some((user.item, relation.code())),
+            UsageKind::Shoot { .. } => None,
+        })
+        .collect();
+    overrides.dedup_by_key(|(item, relation)| (item.object_id(), *relation));
+    let items: Vec<&DecodedObject<'_>> = overrides.iter().map(|(item, _)| *item).collect();
+    let namer = ObjectNamer::new(view, &items);
+    let names = overrides.iter().map(|(item, relation)| {
+        let (name, place) = namer.of(item);
         let place = place.map_or_else(String::new, |place| format!("{place}; "));
-        format!("{name} ({place}{how})")
+        format!("{name} ({place}{relation})")
     });
-    list("NamespacedCloudProfile", view.expand, named)
+    list("NamespacedCloudProfile", view.expand, names)
 }
 
 /// Lists the Shoots with their pools, such as `garden-x/a (pool1, pool2)`.
@@ -213,9 +208,9 @@ pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
         .chunk_by(|a, b| a.item.is_same_object(b.item))
         .collect();
     let items: Vec<&DecodedObject<'_>> = groups.iter().map(|group| group[0].item).collect();
-    let subject = ObjectNamer::new(view, &items);
-    let named = groups.iter().map(|group| {
-        let (name, place) = subject.of(group[0].item);
+    let namer = ObjectNamer::new(view, &items);
+    let names = groups.iter().map(|group| {
+        let (name, place) = namer.of(group[0].item);
         let mut pools: Vec<&str> = group.iter().filter_map(|user| pool(user)).collect();
         if !pools.is_empty() && group.iter().any(|user| is_control_plane(user)) {
             pools.insert(0, CONTROL_PLANE);
@@ -233,7 +228,7 @@ pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
             format!("{name} ({})", inside.join("; "))
         }
     });
-    list("Shoot", expand, named)
+    list("Shoot", expand, names)
 }
 
 /// Returns the worker pool that a use refers to.
@@ -261,14 +256,14 @@ fn list(noun: &str, expand: bool, names: impl ExactSizeIterator<Item = String>) 
 
 /// Lists the objects whose profile is missing, if any.
 pub(super) fn dangling(view: &UsesView<'_>) -> Option<String> {
-    let all = &view.uses.dangling;
-    if all.is_empty() {
+    let references = &view.uses.dangling;
+    if references.is_empty() {
         return None;
     }
-    let items: Vec<&DecodedObject<'_>> = all.iter().map(|dangling| dangling.item).collect();
-    let subject = ObjectNamer::new(*view, &items);
-    let names = all.iter().map(|dangling| {
-        let (name, place) = subject.of(dangling.item);
+    let items: Vec<&DecodedObject<'_>> = references.iter().map(|dangling| dangling.item).collect();
+    let namer = ObjectNamer::new(*view, &items);
+    let names = references.iter().map(|dangling| {
+        let (name, place) = namer.of(dangling.item);
         format!(
             "{} {name}{} → {} {}",
             dangling.item.object.kind.as_str(),
@@ -277,14 +272,14 @@ pub(super) fn dangling(view: &UsesView<'_>) -> Option<String> {
             dangling.name
         )
     });
-    let lead = if all.len() == 1 {
+    let lead = if references.len() == 1 {
         "refers to a profile that is"
     } else {
         "refer to profiles that are"
     };
     Some(format!(
         "{} {lead} not in the input: {}",
-        pluralize(all.len(), "object"),
+        pluralize(references.len(), "object"),
         list("object", view.expand, names)
     ))
 }

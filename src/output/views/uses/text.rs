@@ -49,25 +49,17 @@ fn used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) 
         .filter(|width| *width <= WIDEST_NAME)
         .max()
         .unwrap_or(0);
-    for alike in used.chunk_by(|(a, _), (b, _)| a.key.what == b.key.what) {
-        list(messages::plural(alike[0].0.key.what), document);
-        for (entry, name) in alike {
-            let rest = INDENT + column + 2;
-            let mut users = Paragraph {
-                text: messages::users(&entry.users, view).into(),
-                first: rest,
-                rest,
-                ..Paragraph::default()
-            };
+    for group in used.chunk_by(|(a, _), (b, _)| a.key.what == b.key.what) {
+        list(messages::plural(group[0].0.key.what), document);
+        for (entry, name) in group {
+            let mut users =
+                Paragraph::new(INDENT + column + 2, messages::users(&entry.users, view));
             if name.width() > column {
                 document.line([StyledText::from(" ".repeat(INDENT)), name.clone()]);
             } else {
                 let padding = " ".repeat(column + 2 - name.width());
-                users = Paragraph {
-                    lead: vec![name.clone(), padding.into()],
-                    first: INDENT,
-                    ..users
-                };
+                users.lead = vec![name.clone(), padding.into()];
+                users.first = INDENT;
             }
             document.push(DocumentBlock::Paragraph(users));
         }
@@ -94,42 +86,39 @@ fn unused(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document
         return;
     }
     let mut last = None;
-    let mut any = false;
-    let all_kinds = |open| EntryKind::ALL.into_iter().map(move |what| (what, open));
+    let all_kinds = |uncertainty| {
+        EntryKind::ALL
+            .into_iter()
+            .map(move |kind| (kind, uncertainty))
+    };
     let remarks = std::iter::once(None).chain(messages::UNCERTAINTY_NOTES.map(Some));
-    for (what, open) in remarks.flat_map(all_kinds) {
+    for (kind, uncertainty) in remarks.flat_map(all_kinds) {
         let names: Vec<String> = profile
             .entries
             .iter()
-            .filter(|entry| entry.key.what == what && entry.users.is_empty())
-            .filter(|entry| messages::uncertainty_note(entry) == open)
+            .filter(|entry| entry.key.what == kind && entry.users.is_empty())
+            .filter(|entry| messages::uncertainty_note(entry) == uncertainty)
             .map(messages::entry)
             .collect();
         if names.is_empty() {
             continue;
         }
-        if !any || last != open {
-            match open {
-                Some(why) => list(&format!("Usage unknown: {why}"), document),
+        if last != Some(uncertainty) {
+            match uncertainty {
+                Some(reason) => list(&format!("Usage unknown: {reason}"), document),
                 None => list("Not used in the input", document),
             }
         }
-        (any, last) = (true, open);
+        last = Some(uncertainty);
         let limit = if view.expand { names.len() } else { NAMED };
         let lead = vec![StyledText::from(format!(
             "{}: ",
-            pluralize(names.len(), messages::singular(what))
+            pluralize(names.len(), messages::singular(kind))
         ))];
-        let text = join_truncated(&names, NAMED, limit).into();
-        document.push(DocumentBlock::Paragraph(Paragraph {
-            lead,
-            text,
-            first: INDENT,
-            rest: INDENT + 2,
-            ..Paragraph::default()
-        }));
+        let text = join_truncated(&names, NAMED, limit);
+        document.hanging_paragraph(INDENT, lead, text);
     }
-    if !any && view.filter == UsageFilter::Unused {
+    if last.is_none() && view.filter == UsageFilter::Unused {
         document.line(["  all entries are in use"]);
     }
 }

@@ -49,14 +49,14 @@ struct JsonVerb {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'a>(needs: &'a [RequiredVerbs<'_>]) -> VerbsReport<'a> {
-    let objects = needs.iter().map(|needs| JsonObject {
-        file: needs.file,
-        document: needs.item.document.index,
-        namespace: *needs.item.object.meta.namespace,
-        name: *needs.item.object.meta.name,
-        operation: if needs.update { "update" } else { "create" },
-        verbs: needs
+pub fn json<'a>(requirements: &'a [RequiredVerbs<'_>]) -> VerbsReport<'a> {
+    let objects = requirements.iter().map(|required| JsonObject {
+        file: required.file,
+        document: required.item.document.index,
+        namespace: *required.item.object.meta.namespace,
+        name: *required.item.object.meta.name,
+        operation: if required.update { "update" } else { "create" },
+        verbs: required
             .verbs
             .iter()
             .map(|verb| JsonVerb {

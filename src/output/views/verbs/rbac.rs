@@ -37,16 +37,19 @@ impl RbacSubject {
 /// # Errors
 /// Fails only if serialization does.
 pub fn rbac(
-    needs: &[RequiredVerbs<'_>],
+    requirements: &[RequiredVerbs<'_>],
     name: &str,
     subjects: &[&RbacSubject],
 ) -> io::Result<String> {
     let mut namespaces: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for needs in needs.iter().filter(|needs| !needs.verbs.is_empty()) {
+    for required in requirements
+        .iter()
+        .filter(|required| !required.verbs.is_empty())
+    {
         namespaces
-            .entry(*needs.item.object.meta.namespace)
+            .entry(*required.item.object.meta.namespace)
             .or_default()
-            .extend(needs.verbs.iter().map(|verb| verb.name));
+            .extend(required.verbs.iter().map(|verb| verb.name));
     }
     let placeholder = RbacSubject::User(PLACEHOLDER.to_owned());
     let mut comments = Vec::new();
@@ -54,7 +57,7 @@ pub fn rbac(
         comments
             .push("Replace the subject REPLACE-ME, or pass --user, --group or --service-account.");
     }
-    comments.extend(spelling_note(needs));
+    comments.extend(spelling_note(requirements));
     if namespaces.contains_key("") {
         comments.push(
             "Some objects have no namespace. Apply their Role and RoleBinding to the target \

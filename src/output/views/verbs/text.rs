@@ -9,21 +9,21 @@ use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
 };
 
-pub(crate) fn document(needs: &[RequiredVerbs<'_>]) -> Document {
+pub(crate) fn document(objects: &[RequiredVerbs<'_>]) -> Document {
     let mut document = Document::default();
-    if needs.is_empty() {
+    if objects.is_empty() {
         return document;
     }
-    let mut known = BTreeMap::new();
-    for required in needs {
-        *known.entry(required.item.key()).or_insert(0) += 1;
+    let mut counts = BTreeMap::new();
+    for required in objects {
+        *counts.entry(required.item.key()).or_insert(0) += 1;
     }
     let mut table = DocumentTable::new(
         ["Object", "Operation", "Field", "Verb"],
         ColumnWidths::Natural,
     );
-    for needs in needs {
-        let meta = &needs.item.object.meta;
+    for required in objects {
+        let meta = &required.item.object.meta;
         let name = if meta.name.is_empty() {
             format!("{}*", *meta.more().generate_name)
         } else {
@@ -31,31 +31,31 @@ pub(crate) fn document(needs: &[RequiredVerbs<'_>]) -> Document {
         };
         let object = qualified_name(*meta.namespace, &name);
         // Objects in different landscapes can have the same name.
-        let repeated = known
-            .get(&needs.item.key())
+        let repeated = counts
+            .get(&required.item.key())
             .is_some_and(|number| *number > 1);
         let object = if repeated {
-            let place = messages::format_document(needs.file, needs.item.document.index);
+            let place = messages::format_document(required.file, required.item.document.index);
             format!("{object} ({place})")
         } else {
             object
         };
-        let to = if needs.update { "update" } else { "create" };
-        if needs.verbs.is_empty() {
-            table.row([object.as_str(), to, "", "no custom verb"]);
+        let operation = if required.update { "update" } else { "create" };
+        if required.verbs.is_empty() {
+            table.row([object.as_str(), operation, "", "no custom verb"]);
         }
-        for verb in &needs.verbs {
+        for verb in &required.verbs {
             let verb_cell = TableCell::new(verb.name, TextStyle::new(Color::Cyan));
             table.row([
                 TableCell::from(&object),
-                to.into(),
+                operation.into(),
                 format!("spec.{}", verb.field).into(),
                 verb_cell,
             ]);
         }
     }
     document.push(DocumentBlock::Table(table));
-    if let Some(note) = spelling_note(needs) {
+    if let Some(note) = spelling_note(objects) {
         document.remark(|document| {
             document.blank();
             document.line([note]);

@@ -4,10 +4,10 @@ use crate::gardener::nodes::{CauseKind, NodeCause, NodeEffect};
 use crate::ops::diff::{PlannedPool, ShootEvent};
 
 pub(super) fn describe_cause(cause: &NodeCause, pool: PlannedPool<'_>) -> String {
-    let field = match &cause.kind {
-        CauseKind::Resolved { .. } => format!("`{}`", cause.field),
-        _ if cause.is_in_profile => format!("the profile's `{}`", cause.field),
-        _ => format!("`{}`", cause.field),
+    let field = if cause.is_in_profile && !matches!(cause.kind, CauseKind::Resolved { .. }) {
+        format!("the profile's `{}`", cause.field)
+    } else {
+        format!("`{}`", cause.field)
     };
     let kubelet_setting = cause.field.trim_start_matches("spec.kubernetes.kubelet.");
     match &cause.kind {

@@ -3,21 +3,18 @@
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming, PoolChange};
 use crate::ops::diff::{NodeTotals, ShootEvent, ShootPlan};
+use crate::output::views::diff::EntryMarker;
 
 /// The clauses for the headline, such as `replaces 3–9 nodes`.
 pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec<String> {
+    let removes = match totals.removed.minimum {
+        0 => "may remove",
+        _ => "removes",
+    };
     let clauses = [
         ("replaces", totals.replaced, ""),
         ("updates", totals.updated_in_place, " in place"),
-        (
-            if totals.removed.minimum > 0 {
-                "removes"
-            } else {
-                "may remove"
-            },
-            totals.removed,
-            "",
-        ),
+        (removes, totals.removed, ""),
     ];
     let mut clauses: Vec<String> = clauses
         .into_iter()
@@ -33,16 +30,12 @@ pub(in crate::output::views::diff) fn describe_totals(totals: NodeTotals) -> Vec
 
 /// `owner` is `its` or `their`.
 pub(super) fn describe_timing(shoot: &ShootPlan<'_>, timing: NodeTiming, owner: &str) -> String {
+    if let ShootEvent::Deleted { is_confirmed } = shoot.event
+        && !is_confirmed
+    {
+        return "once the annotation `confirmation.gardener.cloud/deletion` allows it".to_owned();
+    }
     match timing {
-        _ if matches!(
-            shoot.event,
-            ShootEvent::Deleted {
-                is_confirmed: false
-            }
-        ) =>
-        {
-            "once the annotation `confirmation.gardener.cloud/deletion` allows it".to_owned()
-        }
         NodeTiming::Immediate => "immediately".to_owned(),
         NodeTiming::NextApply => format!("at {owner} next apply"),
         NodeTiming::NextReconciliation => format!("at {owner} next reconciliation"),
@@ -55,55 +48,61 @@ pub(super) fn shoot_heading(shoot: &ShootPlan<'_>, timing: NodeTiming) -> String
     format!("Shoot {} ({timing})", shoot.item.object.qualified())
 }
 
-/// The symbol and the predicate for an action on `nodes`.
-pub(super) fn describe_action(change: &PoolChange, nodes: NodeRange) -> (&'static str, String) {
+/// The marker and the predicate for an action on `nodes`.
+pub(super) fn describe_action(change: &PoolChange, nodes: NodeRange) -> (EntryMarker, String) {
+    let marker = match change.action {
+        NodeAction::Create => EntryMarker::Added,
+        NodeAction::Delete => EntryMarker::Removed,
+        NodeAction::Roll | NodeAction::InPlace => EntryMarker::Rollout,
+        NodeAction::Unknown => EntryMarker::Unknown,
+        NodeAction::None => EntryMarker::Changed,
+    };
     let count = nodes.describe();
-    match change.action {
-        NodeAction::Create => ("+", format!("creates {count}")),
-        NodeAction::Delete if nodes.maximum > 1 => {
-            ("-", format!("removes {count}, all drained together"))
+    let predicate = match change.action {
+        NodeAction::Create => format!("creates {count}"),
+        NodeAction::Delete if nodes.maximum > 1 => format!("removes {count}, all drained together"),
+        NodeAction::Delete => format!("removes {count}"),
+        NodeAction::Roll => format!("replaces {count}"),
+        NodeAction::InPlace if change.is_manual => {
+            format!("drains and updates {count} in place, each once you label it")
         }
-        NodeAction::Delete => ("-", format!("removes {count}")),
-        NodeAction::Roll => ("↻", format!("replaces {count}")),
-        NodeAction::InPlace if change.is_manual => (
-            "↻",
-            format!("drains and updates {count} in place, each once you label it"),
-        ),
-        NodeAction::InPlace => ("↻", format!("drains and updates {count} in place")),
-        NodeAction::Unknown => ("?", format!("may replace {count}")),
-        NodeAction::None => ("~", "restarts kubelet".to_owned()),
-    }
+        NodeAction::InPlace => format!("drains and updates {count} in place"),
+        NodeAction::Unknown => format!("may replace {count}"),
+        NodeAction::None => "restarts kubelet".to_owned(),
+    };
+    (marker, predicate)
 }
 
-pub(super) fn describe_resize(change: &PoolChange) -> (&'static str, String) {
+pub(super) fn describe_resize(change: &PoolChange) -> (EntryMarker, String) {
     let [before, after] = change.sizes();
     let removed = change.removed_nodes();
     if removed.maximum == 0 {
-        let symbol = if after.minimum > before.minimum {
-            "+"
-        } else {
-            "~"
-        };
         let added: u64 = (change.zones.iter())
             .map(|zone| {
                 let minimum = zone.after.unwrap_or_default().minimum;
                 minimum.saturating_sub(zone.before.unwrap_or_default().maximum)
             })
             .fold(0, u64::saturating_add);
-        return match added {
-            0 if before == after => ("~", format!("spreads {} over more zones", after.describe())),
-            0 => (symbol, format!("changes its size ({before} → {after})")),
-            _ => (
-                "+",
-                format!(
-                    "adds at least {} ({before} → {after})",
-                    NodeRange::exactly(added).describe()
-                ),
-            ),
+        let text = match added {
+            0 if before == after => format!("spreads {} over more zones", after.describe()),
+            0 => format!("changes its size ({before} → {after})"),
+            _ => {
+                let added = NodeRange::exactly(added).describe();
+                format!("adds at least {added} ({before} → {after})")
+            }
+        };
+        return match added > 0 || after.minimum > before.minimum {
+            true => (EntryMarker::Added, text),
+            false => (EntryMarker::Changed, text),
         };
     }
     let amount = match removed.minimum {
-        _ if after.maximum == 0 => return ("-", format!("removes {}", before.describe())),
+        _ if after.maximum == 0 => {
+            return (
+                EntryMarker::Removed,
+                format!("removes {}", before.describe()),
+            );
+        }
         0 => format!("may remove {}", removed.describe()),
         least => format!("removes at least {}", NodeRange::exactly(least).describe()),
     };
@@ -118,5 +117,6 @@ pub(super) fn describe_resize(change: &PoolChange) -> (&'static str, String) {
             }
         })
         .collect();
-    ("-", format!("{amount} {}", join_with_and(&zones)))
+    let zones = join_with_and(&zones);
+    (EntryMarker::Removed, format!("{amount} {zones}"))
 }

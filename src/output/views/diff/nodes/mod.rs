@@ -5,15 +5,14 @@ mod effects;
 mod json;
 
 use std::collections::HashSet;
-use std::sync::Arc;
 
-use super::context::ReportContext;
+use super::context::{ReportContext, object_finding};
+use super::messages::object_name;
 use super::risks::describe_acceptance;
-use super::{ReportEntry, ReportFinding};
+use super::{EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_with_and, pluralize};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::object::qualified_name;
+use crate::base::finding::Finding;
 use crate::base::source::Place;
 use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause, NodeRange};
 use crate::ops::assessment::{AssessedItem, AssessedNodeRisk, Category};
@@ -28,17 +27,13 @@ pub(super) use json::{JsonPoolPlan, pool_plans};
 const MAX_CAUSES: usize = 3;
 
 /// An entry, with what its finding needs in addition.
-struct NodeEntry<'a> {
-    entry: ReportEntry,
+pub(super) struct NodeEntry<'a> {
+    pub entry: ReportEntry,
     object: &'a DecodedObject<'a>,
     /// The edit that causes it.
     place: Place,
     /// Identifies it in fingerprints, which must not change when a message is reworded.
     anchor: String,
-}
-
-pub(super) fn step_entry(context: ReportContext<'_>, step: &NodeStep<'_>) -> ReportEntry {
-    describe_step(context, step).entry
 }
 
 pub(super) fn step_finding(context: ReportContext<'_>, step: &NodeStep<'_>) -> Finding {
@@ -50,14 +45,6 @@ pub(super) fn step_finding(context: ReportContext<'_>, step: &NodeStep<'_>) -> F
     described.into_finding("check/nodes")
 }
 
-pub(super) fn risk_entry(
-    context: ReportContext<'_>,
-    category: Category,
-    risk: &AssessedNodeRisk<'_>,
-) -> ReportEntry {
-    describe_risk(context, category, risk).entry
-}
-
 pub(super) fn risk_finding(
     context: ReportContext<'_>,
     item: &AssessedItem<'_>,
@@ -66,15 +53,7 @@ pub(super) fn risk_finding(
     let kind = risk.risk.kind();
     let mut finding = describe_risk(context, item.category, risk).into_finding("check/risk");
     finding.anchor = format!("{} {}", kind.code(), finding.anchor);
-    finding.help = (item.category == Category::Risk).then(|| kind.advice().to_owned());
-    let shoots = risk.pools.chunk_by(|a, b| a.at == b.at);
-    ReportFinding {
-        risk: Some(kind),
-        shoots: shoots
-            .map(|pools| qualified_name(pools[0].namespace, pools[0].shoot))
-            .collect(),
-        ..ReportFinding::new(item.category, item.fails, finding)
-    }
+    ReportFinding::for_risk(item, kind, &risk.pools, finding)
 }
 
 impl NodeEntry<'_> {
@@ -83,14 +62,13 @@ impl NodeEntry<'_> {
         parts.extend(self.entry.details);
         let message = parts.join("; ");
         Finding {
-            subject: Arc::clone(self.object.subject()),
             anchor: self.anchor,
-            ..Finding::without_rule(code, Severity::Error, Origin::Change, self.place, message)
+            ..object_finding(code, self.object, Some(self.place), message)
         }
     }
 }
 
-fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>) -> NodeEntry<'a> {
+pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>) -> NodeEntry<'a> {
     match *step {
         NodeStep::Action(pool) => {
             let action = describe_action(pool.change, pool.change.nodes);
@@ -111,7 +89,7 @@ fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>) -> NodeEnt
         NodeStep::Hibernated(shoot) => NodeEntry {
             entry: ReportEntry::new(
                 Category::Nodes,
-                format!("{} (hibernated)", title(shoot.item)),
+                format!("{} (hibernated)", object_name(shoot.item)),
                 "has no nodes; waking creates them from the new manifest",
             ),
             object: shoot.item,
@@ -121,15 +99,15 @@ fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>) -> NodeEnt
     }
 }
 
-fn describe_risk<'a>(
+pub(super) fn describe_risk<'a>(
     context: ReportContext<'_>,
     category: Category,
     assessed: &AssessedNodeRisk<'a>,
 ) -> NodeEntry<'a> {
-    let located = |object: &'a DecodedObject<'a>, place, anchor: &str, text: String| NodeEntry {
+    let locate = |object: &'a DecodedObject<'a>, place, anchor: &str, text: String| NodeEntry {
         entry: ReportEntry {
             location: context.location(Some(place)),
-            ..ReportEntry::new(category, title(object), text)
+            ..ReportEntry::new(category, object_name(object), text)
         },
         object,
         place,
@@ -146,12 +124,8 @@ fn describe_risk<'a>(
             };
             let effects = join_with_and(&describe_totals(totals));
             let text = format!("the change {effects}, which needs approval");
-            let mut described = located(
-                pools[0].shoot.item,
-                pools[0].change.causes[0].place,
-                "",
-                text,
-            );
+            let PlannedPool { shoot, change } = pools[0];
+            let mut described = locate(shoot.item, change.causes[0].place, "", text);
             described.entry.object.clear();
             described
                 .entry
@@ -162,7 +136,7 @@ fn describe_risk<'a>(
             let name = new.item.object.qualified();
             let text =
                 format!("renaming it to {name} deletes the cluster and creates an empty one");
-            located(old.item, new.place, "", text)
+            locate(old.item, new.place, "", text)
         }
         NodeRisk::RenamedPool(old, new) => {
             let (old_name, new_name) = (&old.change.name, &new.change.name);
@@ -170,24 +144,20 @@ fn describe_risk<'a>(
                 "renaming pool {old_name} to {new_name} is not a rolling update: the old nodes are \
                  drained together, regardless of `maxUnavailable`"
             );
-            located(old.shoot.item, new.change.place, old_name, text)
+            locate(old.shoot.item, new.change.place, old_name, text)
         }
         NodeRisk::ShrinkingZone(PlannedPool { shoot, change }) => {
             let text = format!(
                 "adding zones to pool {} removes running nodes, although its bounds are not lowered",
                 change.name
             );
-            let place = change.size_causes().next().map(|cause| cause.place);
-            located(
-                shoot.item,
-                place.unwrap_or(change.place),
-                &change.name,
-                text,
-            )
+            let cause = change.size_causes().next();
+            let place = cause.map_or(change.place, |cause| cause.place);
+            locate(shoot.item, place, &change.name, text)
         }
     };
     let (entry, kind) = (&mut described.entry, assessed.risk.kind());
-    (entry.section, entry.symbol) = (category, "!");
+    (entry.section, entry.marker) = (category, EntryMarker::Warning);
     entry.add_detail("risk", Some(kind.code().to_owned()));
     entry.add_detail(
         "accepted",
@@ -196,18 +166,10 @@ fn describe_risk<'a>(
     described
 }
 
-fn title(object: &DecodedObject<'_>) -> String {
-    format!(
-        "{} {}",
-        object.object.kind.as_str(),
-        object.object.qualified()
-    )
-}
-
 fn describe_pool<'a>(
     context: ReportContext<'_>,
     pool: PlannedPool<'a>,
-    (symbol, predicate): (&'static str, String),
+    (marker, predicate): (EntryMarker, String),
     causes: impl Iterator<Item = &'a NodeCause>,
 ) -> NodeEntry<'a> {
     let causes: Vec<_> = causes.collect();
@@ -221,7 +183,7 @@ fn describe_pool<'a>(
             .filter(|_| pool.change.action != NodeAction::Delete))
         .map_or(pool.shoot.place, |cause| cause.place),
         entry: ReportEntry {
-            symbol,
+            marker,
             details: list_causes(context, causes.into_iter().map(|cause| (cause, pool))),
             ..ReportEntry::new(Category::Nodes, heading, text)
         },
@@ -238,27 +200,21 @@ fn describe_fleet<'a>(
 ) -> NodeEntry<'a> {
     let first = pools[0];
     let nodes = pools.iter().map(|pool| pool.change.nodes).sum();
-    let (symbol, predicate) = describe_action(first.change, nodes);
+    let (marker, predicate) = describe_action(first.change, nodes);
     let shoots = count_shoots(pools);
-    let timing = describe_timing(
-        first.shoot,
-        first.change.timing,
-        if shoots == 1 { "its" } else { "their" },
-    );
+    let owner = if shoots == 1 { "its" } else { "their" };
+    let timing = describe_timing(first.shoot, first.change.timing, owner);
     let (pool_count, shoot_count) = (pluralize(pools.len(), "pool"), pluralize(shoots, "Shoot"));
     let text = format!("{pool_count} of {shoot_count} ({timing}): {predicate}");
     let causes = pools.iter().flat_map(|pool| {
         let causes = pool.change.action_causes();
         causes.map(move |cause| (cause, *pool))
     });
+    let heading = profile.map(object_name).unwrap_or_default();
     let mut entry = ReportEntry {
-        symbol,
+        marker,
         details: list_causes(context, causes),
-        ..ReportEntry::new(
-            Category::Nodes,
-            profile.map(title).unwrap_or_default(),
-            text,
-        )
+        ..ReportEntry::new(Category::Nodes, heading, text)
     };
     entry.add_detail("note", explain_action(first));
     let affected: Vec<_> = pools.iter().map(|pool| pool.affected()).collect();

@@ -9,7 +9,10 @@ use crate::gardener::matching::{
     BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
     VersionExclusion, machine_exclusions,
 };
-use crate::output::views::match_::{MatchDisplayOptions, MatchView, bastion as answer};
+use crate::output::views::match_::bastion::{
+    can_start, candidate_versions, is_incompatible, resolve_bastion, unavailable_regions,
+};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView};
 
 /// The selection for a bastion. Fields that could not be determined are omitted.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -108,7 +111,7 @@ pub(super) fn bastion<'v>(
     options: MatchDisplayOptions,
 ) -> JsonBastion<'v> {
     let matcher = view.matcher;
-    let named = answer::resolve_bastion(view, bastion);
+    let resolved = resolve_bastion(view, bastion);
     let machine = bastion
         .machine
         .map(|chosen| &matcher.machines()[chosen.index]);
@@ -117,7 +120,7 @@ pub(super) fn bastion<'v>(
         by,
     };
     let image_choice = |BastionChoice { index, by }: BastionChoice| JsonChosen {
-        name: *matcher.profile().machine_images[index].name,
+        name: view.image_name(index),
         by,
     };
     let version_choice = |BastionChoice { index, by }: BastionChoice| JsonChosen {
@@ -125,22 +128,22 @@ pub(super) fn bastion<'v>(
         by,
     };
     JsonBastion {
-        works: answer::can_start(view, bastion),
+        works: can_start(view, bastion),
         machine_type: bastion.machine.map(machine_choice),
         architecture: machine.and_then(|machine| machine.architecture),
         image: bastion.image.map(image_choice),
         version: bastion.version.map(version_choice),
-        fits: named
+        fits: resolved
             .as_ref()
-            .map(|named| !answer::is_incompatible(view, named)),
+            .map(|resolved| !is_incompatible(view, resolved)),
         reason: bastion.fault,
         message: describe::describe_failure(matcher, bastion, view.answers.now),
-        canonical_version: named.as_ref().map(|named| named.version.clone()),
+        canonical_version: resolved.as_ref().map(|resolved| resolved.version.clone()),
         artifacts: view
             .artifacts
-            .and(named)
-            .map(|named| named.artifacts.into_iter().map(artifact).collect()),
-        unavailable_in: answer::unavailable_regions(view, bastion),
+            .and(resolved)
+            .map(|resolved| resolved.artifacts.into_iter().map(artifact).collect()),
+        unavailable_in: unavailable_regions(view, bastion),
         wanted_architectures: bastion.wanted.iter().copied().collect(),
         candidates: options.explain.then(|| candidates(view, bastion)),
     }
@@ -162,16 +165,16 @@ fn candidates<'v>(
     let machine_types = machines
         .iter()
         .zip(machine_exclusions(matcher.machines(), &bastion.wanted))
-        .map(|(machine, why)| MachineCandidate {
+        .map(|(machine, reason)| MachineCandidate {
             machine_type: *machine.machine_type.name,
-            reason: why,
+            reason,
         });
-    let versions = answer::versions(view, bastion)
+    let versions = candidate_versions(view, bastion)
         .into_iter()
-        .map(|(image, version, why)| VersionCandidate {
-            image: *matcher.profile().machine_images[image].name,
+        .map(|(image, version, reason)| VersionCandidate {
+            image: view.image_name(image),
             version: *matcher.versions()[version].version.version(),
-            reason: why,
+            reason,
         });
     Candidates {
         machine_types: machine_types.collect(),

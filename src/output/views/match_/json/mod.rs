@@ -8,7 +8,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::messages::artifacts;
-use crate::gardener::capability::FlavorSelection;
+use crate::base::model::time::Time;
+use crate::gardener::capability::{self, CapabilityRow, EliminationStep, FlavorSelection};
 use crate::gardener::matching::{
     CapabilityComparison, ComparedValues, DefaultFault, DefaultImageVersion, ImageAnswer,
     MachineGroup, PairVerdict, QueriedSide, TieBreak, ValuesOrigin, VersionGroup,
@@ -291,7 +292,7 @@ struct Gets<'a> {
 #[must_use]
 pub fn json<'v>(
     profiles: &'v [MatchView<'_, '_, '_>],
-    now: crate::base::model::time::Time,
+    now: Time,
     options: MatchDisplayOptions,
 ) -> MatchReport<'v> {
     MatchReport {
@@ -304,7 +305,7 @@ pub fn json<'v>(
 
 fn profile<'v>(view: &'v MatchView<'_, '_, '_>, options: MatchDisplayOptions) -> JsonProfile<'v> {
     let vocabulary = view.matcher.vocabulary();
-    let definition = |definition: &'v crate::gardener::capability::Definition<'_>| Definition {
+    let definition = |definition: &'v capability::Definition<'_>| Definition {
         name: *definition.name,
         values: definition.values.iter().map(|value| value.value).collect(),
     };
@@ -318,7 +319,7 @@ fn profile<'v>(view: &'v MatchView<'_, '_, '_>, options: MatchDisplayOptions) ->
                     .iter()
                     .map(|versions| answer(view, group, image, versions, options)),
             );
-            let name = *view.matcher.profile().machine_images[image.image].name;
+            let name = view.image_name(image.image);
             defaults.push(default(view, group, Some(name), &image.default));
         }
         if view.answers.asked != QueriedSide::Image {
@@ -363,7 +364,7 @@ fn answer<'v>(
     };
     JsonAnswer {
         machine_types: messages::machines(view, group),
-        image: *matcher.profile().machine_images[image.image].name,
+        image: view.image_name(image.image),
         versions: versions
             .versions
             .iter()
@@ -407,39 +408,28 @@ fn version<'v>(view: &'v MatchView<'_, '_, '_>, machine: usize, index: usize) ->
                 classification: to.as_str(),
             })
             .collect(),
-        artifacts: view.artifacts.map(|lookup| match lookup.undecodable {
-            None => look_up(view, machine, index)
-                .into_iter()
-                .map(|answer| JsonArtifact {
-                    fallback_flavor: fallback(view, (machine, index), &answer)
+        artifacts: view.artifacts.map(|_| {
+            let answers = look_up(view, machine, index).into_iter();
+            answers
+                .map(|regional| JsonArtifact {
+                    fallback_flavor: fallback(view, (machine, index), &regional)
                         .map(|fallback| fallback.used),
-                    ..artifact(answer)
+                    ..artifact(regional)
                 })
-                .collect(),
-            Some(_) => Vec::new(),
+                .collect()
         }),
     }
 }
 
-pub(super) fn artifact<'v>(answer: InRegions<'v, 'v>) -> JsonArtifact<'v> {
-    let InRegions { regions, found } = answer;
-    match found {
-        Ok(found) => JsonArtifact {
-            regions,
-            artifact: Some(found.names().collect()),
-            flavor: found.flavor,
-            fallback_flavor: None,
-            reason: None,
-            message: None,
-        },
-        Err(why) => JsonArtifact {
-            regions,
-            artifact: None,
-            flavor: None,
-            fallback_flavor: None,
-            reason: Some(why.code()),
-            message: Some(artifacts::describe_lookup_failure(&why)),
-        },
+pub(super) fn artifact<'v>(regional: InRegions<'v, 'v>) -> JsonArtifact<'v> {
+    let (artifact, failure) = (regional.found.as_ref().ok(), regional.found.as_ref().err());
+    JsonArtifact {
+        regions: regional.regions,
+        artifact: artifact.map(|artifact| artifact.names().collect()),
+        flavor: artifact.and_then(|artifact| artifact.flavor),
+        fallback_flavor: None,
+        reason: failure.map(NoArtifact::code),
+        message: failure.map(artifacts::describe_lookup_failure),
     }
 }
 
@@ -456,20 +446,14 @@ fn sides<'t>(
 }
 
 fn flavors<'t>(compared: &CapabilityComparison<'t>) -> Vec<JsonFlavor<'t>> {
-    let flavor =
-        |(index, flavor): (usize, &crate::gardener::matching::FlavorSide<'t>)| JsonFlavor {
-            index,
-            compatible: flavor.fits(),
-            capabilities: sides(compared, &flavor.values),
-            clashes: flavor
-                .clashes
-                .iter()
-                .zip(&compared.capabilities)
-                .filter(|(clash, _)| **clash)
-                .map(|(_, name)| *name)
-                .collect(),
-        };
-    compared.flavors.iter().enumerate().map(flavor).collect()
+    let flavors = compared.flavors.iter().enumerate();
+    let flavors = flavors.map(|(index, flavor)| JsonFlavor {
+        index,
+        compatible: flavor.fits(),
+        capabilities: sides(compared, &flavor.values),
+        clashes: messages::clashing_capabilities(compared, flavor),
+    });
+    flavors.collect()
 }
 
 fn selection<'v>(
@@ -477,7 +461,7 @@ fn selection<'v>(
     version: usize,
     selection: &FlavorSelection<'v>,
 ) -> JsonSelection<'v> {
-    let step = |step: &crate::gardener::capability::EliminationStep<'v>| JsonStep {
+    let step = |step: &EliminationStep<'v>| JsonStep {
         capability: step.bit.capability,
         value: step.bit.value,
         rule: view.matcher.tie_break(version, step),
@@ -495,10 +479,10 @@ fn selection<'v>(
 
 fn rows<'v>(view: &'v MatchView<'_, '_, '_>, machine: usize, version: usize) -> JsonRows<'v> {
     let layout = view.matcher.layout();
-    let row = |row: &crate::gardener::capability::CapabilityRow<'_>| {
+    let row = |row: &CapabilityRow<'_>| {
         layout
             .bits()
-            .map(|(at, _)| if row.has(at) { '1' } else { '0' })
+            .map(|(index, _)| if row.has(index) { '1' } else { '0' })
             .collect::<String>()
     };
     JsonRows {
@@ -525,33 +509,29 @@ fn default<'v>(
     default: &'v Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> JsonDefault<'v> {
     let mut gets = None;
-    let mut rejected = None;
-    match default {
-        Ok(DefaultImageVersion::Kept) => {}
-        Ok(DefaultImageVersion::Chosen {
-            version,
-            only_deprecated,
-            ..
-        }) => {
-            let state = version
-                .version
-                .expirable
-                .classification_at(view.answers.now);
-            gets = Some(Gets {
-                image: *version.image.name,
-                version: *version.version.version(),
-                classification: state.as_str(),
-                only_deprecated: *only_deprecated,
-                admitted: state.is_active(),
-            });
-        }
-        Err(fault) => rejected = Some(fault),
+    if let Ok(DefaultImageVersion::Chosen {
+        version,
+        only_deprecated,
+        ..
+    }) = default
+    {
+        let state = version
+            .version
+            .expirable
+            .classification_at(view.answers.now);
+        gets = Some(Gets {
+            image: *version.image.name,
+            version: *version.version.version(),
+            classification: state.as_str(),
+            only_deprecated: *only_deprecated,
+            admitted: state.is_active(),
+        });
     }
     JsonDefault {
         machine_types: messages::machines(view, group),
         image,
         version: view.version,
         gets,
-        refused: rejected,
+        refused: default.as_ref().err(),
     }
 }
