@@ -4,18 +4,22 @@ mod resolution;
 
 use std::collections::BTreeMap;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use clap::Args;
 use owo_colors::{OwoColorize, Style};
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::model::time::Time;
-use crate::base::sanitize::{escape_line as on_one_line, escape_text as escaped};
+use crate::base::sanitize::{escape_line, escape_text};
 use crate::base::source::{FileId, Source, Sources};
 use crate::cli::disk::{replace_input, with_signals_deferred};
-use crate::cli::flags::{DisplayArgs, EditArgs};
+use crate::cli::flags::{
+    ApplyModeArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProviderArgs,
+};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::settings::args::GateArgs;
 use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io};
 use crate::edit::{FileTexts, unified_diff};
@@ -66,6 +70,13 @@ pub(super) fn focus_inputs(
     }
 }
 
+#[derive(PartialEq)]
+enum WarningLine {
+    Message(String),
+    /// Indented below the previous message.
+    Detail(String),
+}
+
 /// The planned edits of a command in one landscape. Each edit builds on the previous ones.
 pub(super) struct PendingEdits {
     pub sources: Sources,
@@ -73,7 +84,7 @@ pub(super) struct PendingEdits {
     /// The output without `--write` and `--diff`.
     pub reports: Vec<String>,
     /// The messages to print with `--write` and `--diff`, even under `--quiet`.
-    pub warnings: Vec<String>,
+    warnings: Vec<WarningLine>,
     /// Whether an edit failed verification, so that none may be written.
     pub is_blocked: bool,
 }
@@ -99,14 +110,21 @@ impl PendingEdits {
         }
     }
 
+    pub(crate) fn warn(&mut self, message: String) {
+        self.warnings.push(WarningLine::Message(message));
+    }
+
+    /// Adds a line below the previous warning.
+    pub(crate) fn add_detail(&mut self, detail: &str) {
+        self.warnings.push(WarningLine::Detail(detail.to_owned()));
+    }
+
     /// Blocks all edits because one of them introduces `errors` in `object`.
     pub(crate) fn reject(&mut self, object: &str, errors: &[String]) {
         if !errors.is_empty() {
             self.is_blocked = true;
-            self.warnings
-                .push(format!("the edit to {object} fails validation:"));
-            self.warnings
-                .extend(errors.iter().map(|error| format!("  {error}")));
+            self.warn(format!("the edit to {object} fails validation:"));
+            errors.iter().for_each(|error| self.add_detail(error));
         }
     }
 
@@ -124,6 +142,33 @@ impl PendingEdits {
     fn files(&self, is_rendered: bool) -> impl Iterator<Item = FileId> {
         let files = self.descriptions.keys().copied();
         files.filter(move |file| self.sources.get(*file).rendered_from().is_some() == is_rendered)
+    }
+}
+
+// The input flags that all editing commands share.
+#[derive(Debug, Args)]
+pub(super) struct EditInputArgs {
+    #[command(flatten)]
+    pub context: ContextArgs,
+    #[command(flatten)]
+    pub input: InputArgs,
+    #[command(flatten)]
+    gates: GateArgs,
+    #[command(flatten)]
+    apply: ApplyModeArgs,
+    #[command(flatten)]
+    provider: ProviderArgs,
+}
+
+impl EditInputArgs {
+    pub(crate) fn request<'a>(&'a self, paths: &'a [PathBuf]) -> InputRequest<'a> {
+        InputRequest {
+            with: &self.context.with,
+            gates: Some(&self.gates),
+            apply: self.apply,
+            provider: Some(&self.provider),
+            ..InputRequest::new(&self.input, paths)
+        }
     }
 }
 
@@ -181,10 +226,8 @@ impl EditCommand {
             io.complain("no files were changed");
             return Ok(true);
         }
-        let (loaded, color) = (
-            plans[0].0,
-            Io::color(io, io.stdout_terminal, self.display.color),
-        );
+        let loaded = plans[0].0;
+        let color = Io::color(io, io.stdout_terminal, self.display.color);
         let resolved = match FileEdits::resolve(plans, self.edit_all, io) {
             Ok(resolved) => resolved,
             // The edit of the rendered output shows what to do by hand.
@@ -193,11 +236,8 @@ impl EditCommand {
                 let text = |file: &FileId| (*file, edits.sources.get(*file).text().to_owned());
                 let texts = edits.descriptions.keys().map(text).collect();
                 print_diffs(&loaded.sources, &texts, color, io)?;
-                print_warnings(
-                    plans,
-                    &[format!("warning: this diff shows rendered output: {error}")],
-                    io,
-                );
+                let warning = format!("warning: this diff shows rendered output: {error}");
+                print_warnings(plans, &[warning], io);
                 return Ok(true);
             }
             Err(error) => {
@@ -276,21 +316,21 @@ fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'
             None => String::new(),
         };
         for warning in &edits.warnings {
-            match warning.strip_prefix("  ") {
-                Some(detail) => io.print_detail(detail),
-                None => io.complain(&format!("{prefix}{warning}")),
+            match warning {
+                WarningLine::Message(message) => io.complain(&format!("{prefix}{message}")),
+                WarningLine::Detail(detail) => io.print_detail(detail),
             }
         }
     }
-    let is_new = |warning: &&String| {
-        plans
+    for message in others {
+        let line = WarningLine::Message(message.clone());
+        if plans
             .iter()
-            .all(|(_, edits)| !edits.warnings.contains(warning))
-    };
-    others
-        .iter()
-        .filter(is_new)
-        .for_each(|warning| io.complain(warning));
+            .all(|(_, edits)| !edits.warnings.contains(&line))
+        {
+            io.complain(message);
+        }
+    }
 }
 
 fn print_diffs(
@@ -366,7 +406,7 @@ pub(super) fn print_diff(
 ) -> io::Result<bool> {
     // `patch` ends a file name at the first space unless a tab terminates it.
     let end = if name.contains(' ') { "\t" } else { "" };
-    let name = format!("{}{end}", on_one_line(name));
+    let name = format!("{}{end}", escape_line(name));
     if old == new {
         return Ok(false);
     }
@@ -382,7 +422,7 @@ pub(super) fn print_diff(
         let (bare, end) = line.split_at(line.trim_end_matches(['\r', '\n']).len());
         // Escape control characters for display only, so that a piped diff still applies.
         let shown = if io.stdout_terminal || color {
-            escaped(bare)
+            escape_text(bare)
         } else {
             bare.into()
         };

@@ -154,12 +154,10 @@ impl ArtifactMatcher<'_> {
             .filter(|(name, _)| self.is_capability(name));
         let requested: CapabilityValues<'_> = cells
             .map(|(name, values)| {
+                let values = values.split([',', ';', ' ']);
                 (
                     name.as_str(),
-                    values
-                        .split([',', ';', ' '])
-                        .filter(|value| !value.is_empty())
-                        .collect(),
+                    values.filter(|value| !value.is_empty()).collect(),
                 )
             })
             .collect();
@@ -308,13 +306,9 @@ pub(super) fn match_artifacts(
     }
     for target in &matcher.targets {
         if target.line.is_none() && target.slots.iter().any(|slot| !slot.value.is_empty()) {
-            matched.errors.push(table.error(
-                None,
-                format!(
-                    "missing row for {}",
-                    describe(target.slots[0].region, &target.capabilities)
-                ),
-            ));
+            let key = describe(target.slots[0].region, &target.capabilities);
+            let message = format!("missing row for {key}");
+            matched.errors.push(table.error(None, message));
         }
     }
     matched.values = matcher.values;

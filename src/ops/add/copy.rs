@@ -10,7 +10,7 @@ use super::{AddRequest, LifecycleChange};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::image_locations::{ProviderVersionNode, find_version_lists};
-use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
+use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
@@ -18,7 +18,7 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, block_list};
-use crate::ops::editing::expiration_date;
+use crate::ops::editing::{expiration_date, find_node, find_version, locate_entry};
 use crate::ops::retire::deprecate_version;
 
 const CLASSIFICATION: &str = "classification";
@@ -46,8 +46,7 @@ impl<'a> VersionCopier<'a> {
         request: AddRequest<'a>,
         now: Time,
     ) -> Self {
-        let like =
-            sibling_versions(spec, request.entry).find(|known| *known.version == request.like);
+        let like = find_version(spec, request.template());
         let copied = like.map(|like| like.classification_at(now));
         let classification = request.classification.unwrap_or(match copied {
             Some(CurrentClassification::Known(Classification::Preview)) => Classification::Preview,
@@ -72,9 +71,8 @@ impl<'a> VersionCopier<'a> {
         if enabled {
             let entry = self.request.entry;
             for name in superseded_versions(self.spec, entry, self.now) {
-                let current = sibling_versions(self.spec, entry)
-                    .find(|version| *version.version == name)
-                    .and_then(expiration_date);
+                let version = find_version(self.spec, EntryKey { name, ..entry });
+                let current = version.and_then(expiration_date);
                 let date = expiration.filter(|date| current.is_none_or(|current| *date <= current));
                 self.deprecated.push((name, date));
             }
@@ -84,10 +82,7 @@ impl<'a> VersionCopier<'a> {
 
     /// Whether `providerConfig` may need an entry, but the provider is unsupported.
     pub(crate) fn is_part_unknown(&self) -> bool {
-        let tree = &self.item.document.tree;
-        let has_part = tree
-            .get(self.item.object.node, "spec")
-            .is_some_and(|spec| tree.get(spec.value, "providerConfig").is_some());
+        let has_part = find_node(self.item, &"spec.providerConfig".into()).is_some();
         self.request.entry.what == EntryKind::ImageVersion && has_part && self.extension.is_none()
     }
 
@@ -154,48 +149,11 @@ impl<'a> VersionCopier<'a> {
     }
 
     fn add_to_spec(&self, editor: &mut ObjectEditor<'_>) -> Option<()> {
-        let tree = &self.item.document.tree;
-        let like = self.request.like;
-        let spec = tree.get(self.item.object.node, "spec")?.value;
-        let (path, map, known): (FieldPath, NodeId, Vec<&ExpirableVersion<'_>>) =
-            if self.request.entry.what == EntryKind::KubernetesVersion {
-                let map = tree.get(spec, "kubernetes")?.value;
-                let known = self.spec.kubernetes_versions.iter().collect();
-                ("spec.kubernetes.versions".into(), map, known)
-            } else {
-                let has_like = |image: &crate::base::model::cloudprofile::MachineImage<'_>| {
-                    *image.name == self.request.entry.image
-                        && image
-                            .versions
-                            .iter()
-                            .any(|version| *version.version() == like)
-                };
-                let at = self.spec.machine_images.iter().position(has_like)?;
-                let image = self.spec.machine_images.get(at)?;
-                let images = tree.get(spec, "machineImages")?.value;
-                (
-                    FieldPath::from("spec.machineImages")
-                        .index(at)
-                        .field("versions"),
-                    *tree.items(images).get(at)?,
-                    image
-                        .versions
-                        .iter()
-                        .map(|version| &version.expirable)
-                        .collect(),
-                )
-            };
-        let list = tree.get(map, "versions")?.value;
-        let at = known.iter().position(|entry| *entry.version == like)?;
-        let names: Vec<&str> = known.iter().map(|entry| *entry.version).collect();
-        let item = *tree.items(list).get(at)?;
-        let copy = self.copy_spec_entry(&path.clone().index(at), item)?;
-        editor.insert_copies(
-            &path,
-            list,
-            insertion_index(&names, self.request.entry.name),
-            vec![copy],
-        )
+        let template = locate_entry(self.spec, self.request.template())?;
+        let (list, path) = (find_node(self.item, &template.list)?, template.path());
+        let copy = self.copy_spec_entry(&path, find_node(self.item, &path)?)?;
+        let index = insertion_index(&template.names, self.request.entry.name);
+        editor.insert_copies(&template.list, list, index, vec![copy])
     }
 
     fn copy_spec_entry(&self, at: &FieldPath, item: NodeId) -> Option<ItemCopy> {
@@ -258,11 +216,8 @@ impl<'a> VersionCopier<'a> {
             let mut copies = Vec::new();
             for (at, listed) in list.versions.iter().enumerate() {
                 if listed.version == self.request.like {
-                    copies.push(self.copy_provider_entry(
-                        &list.path.clone().index(at),
-                        listed,
-                        references,
-                    )?);
+                    let path = list.path.clone().index(at);
+                    copies.push(self.copy_provider_entry(&path, listed, references)?);
                 }
             }
             if copies.is_empty() {

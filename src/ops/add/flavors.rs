@@ -36,8 +36,7 @@ pub(super) fn group_by_selected_flavor(
     }) else {
         return Vec::new();
     };
-    let mut found: Vec<FlavorGroup> = Vec::new();
-    for machine in matcher.machines() {
+    let selections = matcher.machines().iter().map(|machine| {
         let compatible = matcher.verdict(machine, version) == PairVerdict::Fits;
         let flavors = match &matcher.answer(machine, version).selected {
             SelectionOutcome::One(one) if compatible => vec![*one],
@@ -48,8 +47,8 @@ pub(super) fn group_by_selected_flavor(
         let labels: Vec<String> = if flavors.is_empty() && compatible {
             machine
                 .architecture
-                .into_iter()
                 .map(str::to_owned)
+                .into_iter()
                 .collect()
         } else {
             let all = &version.version.capability_flavors;
@@ -58,18 +57,17 @@ pub(super) fn group_by_selected_flavor(
                 .map(|flavor| messages::format_capabilities(&flavor.capabilities))
                 .collect()
         };
-        match found.iter_mut().find(|known| {
-            (&known.flavors, &known.of, known.fits) == (&flavors, &labels, compatible)
-        }) {
-            Some(known) => known.machine_types.push(name),
-            None => found.push(FlavorGroup {
-                flavors,
-                of: labels,
-                fits: compatible,
-                machine_types: vec![name],
-            }),
-        }
-    }
-    found.sort_by(|a, b| (!a.fits, &a.flavors).cmp(&(!b.fits, &b.flavors)));
-    found
+        ((flavors, labels, compatible), name)
+    });
+    let groups = messages::group_by_key(selections).into_iter();
+    let mut groups: Vec<_> = groups
+        .map(|((flavors, labels, fits), machine_types)| FlavorGroup {
+            flavors,
+            of: labels,
+            fits,
+            machine_types,
+        })
+        .collect();
+    groups.sort_by(|a, b| (!a.fits, &a.flavors).cmp(&(!b.fits, &b.flavors)));
+    groups
 }

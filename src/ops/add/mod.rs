@@ -7,7 +7,6 @@ mod copy;
 mod flavors;
 mod selection;
 
-use std::collections::HashMap;
 use std::fmt;
 
 pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
@@ -16,21 +15,21 @@ pub use flavors::FlavorGroup;
 
 use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::analysis::uses::{EntryKey, sibling_versions};
+use crate::analysis::uses::EntryKey;
 use crate::analysis::{Manifests, Snapshot, messages};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
 use crate::check::lint::introduced_errors;
 use crate::ops::assessment::{Assessment, LandscapePolicy};
 use crate::ops::diff::Diff;
-use crate::ops::editing::EditedFiles;
-pub use crate::ops::retire::{EditErrorMessage, EditInputs};
+pub use crate::ops::editing::EditInputs;
+use crate::ops::editing::{EditError, EditedFiles, find_version};
+pub use crate::ops::retire::EditErrorMessage;
 
-use artifact_matching::match_artifacts;
+use artifact_matching::{MatchedArtifacts, match_artifacts};
 use artifacts::{blank_references, reference_slots};
 use copy::VersionCopier;
 use selection::{check_profile, select_template};
@@ -45,6 +44,16 @@ pub struct AddRequest<'r> {
     pub classification: Option<Classification>,
     /// The profile's name. Required if several list the copied version.
     pub profile: Option<&'r str>,
+}
+
+impl<'r> AddRequest<'r> {
+    /// The entry to copy.
+    fn template(self) -> EntryKey<'r> {
+        EntryKey {
+            name: self.like,
+            ..self.entry
+        }
+    }
 }
 
 /// A lifecycle field that is not copied verbatim.
@@ -136,11 +145,7 @@ pub(crate) struct RelatedChanges {
 
 #[derive(Debug)]
 pub(crate) enum AddError {
-    /// The profile is missing, ambiguous, unreadable or already lists the version.
-    Profile(EditErrorMessage),
-    Uneditable {
-        profile: String,
-    },
+    Edit(EditError),
     Artifacts {
         profile: String,
         errors: Vec<ArtifactError>,
@@ -151,12 +156,7 @@ pub(crate) enum AddError {
 impl fmt::Display for AddError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Profile(message) => f.write_str(message),
-            Self::Uneditable { profile } => write!(
-                f,
-                "cannot edit {profile} without changing other values, probably because of a YAML \
-                 anchor; add the version manually"
-            ),
+            Self::Edit(error) => error.fmt(f),
             Self::Artifacts { profile, .. } => write!(
                 f,
                 "--artifacts does not match {profile}; no files were changed"
@@ -166,6 +166,12 @@ impl fmt::Display for AddError {
 }
 
 impl std::error::Error for AddError {}
+
+impl From<EditError> for AddError {
+    fn from(error: EditError) -> Self {
+        Self::Edit(error)
+    }
+}
 
 /// Like [`add`], with options.
 pub(crate) fn add_version<T>(
@@ -179,13 +185,13 @@ pub(crate) fn add_version<T>(
     let files = parse_files(sources, texts.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let (item, like) = select_template(&snapshot, texts, request).map_err(AddError::Profile)?;
-    let (spec, extension) = check_profile(item, &snapshot, entry).map_err(AddError::Profile)?;
+    let (item, like) = select_template(&snapshot, texts, request)?;
+    let (spec, extension) = check_profile(item, &snapshot, entry)?;
     let fields = extension
         .as_ref()
         .map(|extension| &extension.provider.fields);
     let slots = reference_slots(item, fields, entry.image, like);
-    let (references, artifact_notes) = new_references(options.artifacts, item, &slots, &snapshot)?;
+    let matched = new_references(options.artifacts, item, &slots, &snapshot)?;
     let copier_for = |classification, deprecate: bool| {
         let request = AddRequest {
             like,
@@ -195,19 +201,15 @@ pub(crate) fn add_version<T>(
         VersionCopier::new(item, spec, extension.as_ref(), request, now)
             .deprecating(deprecate, options.expiration)
     };
-    let supported = options
-        .deprecate_previous
-        .then_some(Classification::Supported);
-    let copier = copier_for(
-        request.classification.or(supported),
-        options.deprecate_previous,
-    );
-    let uneditable = || AddError::Uneditable {
+    let deprecate = options.deprecate_previous;
+    let supported = deprecate.then_some(Classification::Supported);
+    let copier = copier_for(request.classification.or(supported), deprecate);
+    let uneditable = || EditError::Uneditable {
         profile: messages::describe_object(item),
     };
-    let text = copier.text(&references).ok_or_else(uneditable)?;
+    let text = copier.text(&matched.values).ok_or_else(uneditable)?;
     // For validation, the copied references stand in for those that are left blank.
-    let mut known_references = references;
+    let mut known_references = matched.values;
     known_references.retain(|_, value| !value.is_empty());
     let apply = |copier: &VersionCopier<'_>| {
         let text = copier.text(&known_references)?;
@@ -238,7 +240,7 @@ pub(crate) fn add_version<T>(
     };
     let related = RelatedChanges {
         filled_references: known_references.len(),
-        artifact_notes,
+        artifact_notes: matched.notes,
         deprecated: copier
             .deprecated
             .iter()
@@ -268,11 +270,8 @@ pub(crate) fn add_version<T>(
                     entry,
                     &edited.sources,
                 ),
-                errors: &edited.describe(&errors),
-                preview_helps: resolves_errors(
-                    Some(Classification::Preview),
-                    options.deprecate_previous,
-                ),
+                errors: &edited.describe_errors(&errors),
+                preview_helps: resolves_errors(Some(Classification::Preview), deprecate),
                 diff: &assessment.comparison.diff,
             };
             report(&addition, related, assessment)
@@ -286,20 +285,19 @@ fn new_references<'a>(
     item: &'a DecodedObject<'a>,
     slots: &[ImageReferenceField<'_>],
     snapshot: &Snapshot<'a>,
-) -> Result<(HashMap<FieldPath, String>, Vec<String>), AddError> {
+) -> Result<MatchedArtifacts, AddError> {
     let Some(table) = table else {
         let blanks = slots.iter().map(|slot| (slot.path.clone(), String::new()));
-        return Ok((blanks.collect(), Vec::new()));
+        return Ok(MatchedArtifacts {
+            values: blanks.collect(),
+            ..MatchedArtifacts::default()
+        });
     };
     let effective = snapshot.profile_for(item).ok();
-    let matched = match_artifacts(
-        table,
-        item,
-        slots,
-        effective.map(|effective| &effective.profile),
-    );
+    let profile = effective.map(|effective| &effective.profile);
+    let matched = match_artifacts(table, item, slots, profile);
     if matched.errors.is_empty() {
-        return Ok((matched.values, matched.notes));
+        return Ok(matched);
     }
     Err(AddError::Artifacts {
         profile: messages::describe_object(item),
@@ -318,9 +316,7 @@ fn find_added<'a>(
         (item.document.index, &item.object.prefix)
             == (original.document.index, &original.object.prefix)
     })?;
-    let version = sibling_versions(item.body.profile()?, entry)
-        .find(|listed| *listed.version == entry.name)?;
-    Some((item, version))
+    Some((item, find_version(item.body.profile()?, entry)?))
 }
 
 // Names from earlier releases.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{AddRequest, EditErrorMessage, EditInputs};
+use super::{AddRequest, EditInputs};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::image_locations::find_version_lists;
@@ -12,9 +12,9 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::source::FileId;
 use crate::check::lint::describe_uncertainty;
 use crate::gardener::provider::part::Webhook;
+use crate::ops::editing::{EditError, find_version, require_editable};
 
 /// Returns the profile and the version to copy. A CloudProfile takes precedence over the
 /// NamespacedCloudProfiles that override its versions.
@@ -22,32 +22,21 @@ pub(super) fn select_template<'a>(
     snapshot: &Snapshot<'a>,
     texts: EditInputs<'_>,
     request: AddRequest<'_>,
-) -> Result<(&'a DecodedObject<'a>, &'a str), EditErrorMessage> {
-    let primary: BTreeSet<FileId> = texts
-        .inputs
-        .iter()
-        .take(texts.asked)
-        .map(|input| input.file)
-        .collect();
+) -> Result<(&'a DecodedObject<'a>, &'a str), EditError> {
     let profiles: Vec<&DecodedObject<'_>> = snapshot
         .input
         .items
         .iter()
-        .filter(|item| primary.contains(&item.file) && item.body.profile().is_some())
+        .filter(|item| item.body.profile().is_some() && texts.is_primary(item.file))
         .filter(|item| request.profile.is_none_or(|name| item.is_called(name)))
         .collect();
+    let kind = "profile";
     if profiles.is_empty() {
-        let name = request
-            .profile
-            .map(|name| format!(" `{name}`"))
-            .unwrap_or_default();
-        return Err(format!("no profile{name} found in the input"));
+        let name = request.profile.map(str::to_owned);
+        return Err(EditError::NoProfile { kind, name });
     }
-    let like = EntryKey {
-        name: request.like,
-        ..request.entry
-    };
-    let wanted = match request.like {
+    let like = request.template();
+    let entry = match request.like {
         "" => format!("a version lower than {}", entry_title(request.entry)),
         _ => entry_title(like),
     };
@@ -64,9 +53,7 @@ pub(super) fn select_template<'a>(
         ([one], _) | (_, [one]) => Ok(*one),
         ([], _) => {
             if let Some(unreadable) = profiles.iter().find(|item| may_list(item, like)) {
-                return Err(messages::describe_undecodable(&messages::describe_object(
-                    unreadable,
-                )));
+                return Err(EditError::undecodable(unreadable));
             }
             let known: BTreeSet<&str> = profiles
                 .iter()
@@ -78,15 +65,12 @@ pub(super) fn select_template<'a>(
                 "" if !known.is_empty() => "; use --like to select the version to copy".to_owned(),
                 name => messages::suggest_alternatives(name, "versions", &known),
             };
-            Err(format!("no profile in the input lists {wanted}{hint}"))
+            Err(EditError::Unlisted { kind, entry, hint })
         }
         _ => {
             let items: Vec<_> = found.iter().map(|(item, _)| *item).collect();
-            Err(messages::ask_to_select_profile(
-                &wanted,
-                &items,
-                texts.sources,
-            ))
+            let reason = messages::ask_to_select_profile(&entry, &items, texts.sources);
+            Err(EditError::Unresolved { reason })
         }
     }
 }
@@ -149,42 +133,38 @@ pub(super) fn check_profile<'a>(
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
     entry: EntryKey<'_>,
-) -> Result<(&'a CloudProfile<'a>, Option<ProfileExtension<'a>>), EditErrorMessage> {
-    let name = messages::describe_object(item);
+) -> Result<(&'a CloudProfile<'a>, Option<ProfileExtension<'a>>), EditError> {
+    require_editable(item, snapshot)?;
     let spec = item
         .body
         .profile()
-        .filter(|_| item.is_decoded())
-        .ok_or_else(|| messages::describe_undecodable(&name))?;
-    if let Some(copies) = snapshot.input.unclear_with(item) {
-        return Err(messages::describe_duplicates(&copies, snapshot.sources));
+        .ok_or_else(|| EditError::undecodable(item))?;
+    let (profile, title) = (messages::describe_object(item), entry_title(entry));
+    if find_version(spec, entry).is_some() {
+        return Err(EditError::AlreadyListed {
+            profile,
+            entry: title,
+        });
     }
-    if sibling_versions(spec, entry).any(|known| *known.version == entry.name) {
-        return Err(format!("{name} already lists {}", entry_title(entry)));
-    }
-    if matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
-        snapshot
-            .parent_of(item)
-            .map_err(|reason| describe_uncertainty(&reason, snapshot.sources))?;
+    if matches!(item.body, ObjectSpec::NamespacedCloudProfile(_))
+        && let Err(uncertainty) = snapshot.parent_of(item)
+    {
+        let reason = describe_uncertainty(&uncertainty, snapshot.sources);
+        return Err(EditError::Unresolved { reason });
     }
     let extension = snapshot.parents().provided(item, snapshot.sources);
     if let Some(extension) = &extension {
         if extension.undecodable(Webhook::Validator).is_some() {
-            return Err(messages::describe_undecodable(&format!(
-                "`providerConfig` of {name}"
-            )));
+            let object = format!("`providerConfig` of {profile}");
+            return Err(EditError::Undecodable { object });
         }
         let lists = find_version_lists(item, &extension.provider.fields, entry.image);
-        if lists
-            .iter()
-            .flat_map(|list| &list.versions)
-            .any(|listed| listed.version == entry.name)
-        {
-            return Err(format!(
-                "`providerConfig` of {name} already lists {}, but `spec.machineImages` does not; \
-                 remove it from `providerConfig`, or add the version manually",
-                entry_title(entry)
-            ));
+        let mut versions = lists.iter().flat_map(|list| &list.versions);
+        if versions.any(|listed| listed.version == entry.name) {
+            return Err(EditError::PartlyListed {
+                profile,
+                entry: title,
+            });
         }
     }
     Ok((spec, extension))

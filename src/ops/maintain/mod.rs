@@ -17,6 +17,7 @@ use serde::Serialize;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::codes::codes;
 use crate::analysis::resolution::effective_profile::ProfileName;
+use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::{
@@ -396,6 +397,11 @@ impl ShootForecast<'_> {
                     .iter()
                     .any(|version| version.moves_to_nothing)
         })
+    }
+
+    /// `NAMESPACE/NAME`
+    pub(crate) fn qualified_name(&self) -> String {
+        qualified_name(self.namespace.unwrap_or_default(), self.name)
     }
 
     /// The most severe result in any window.

@@ -11,49 +11,88 @@ use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::ops::assessment::{Assessment, Category, ItemContent};
-use crate::ops::retire::Retirement;
+use crate::ops::retire::{Retirement, RetirementDetails};
 
 impl<'a> Retirement<'a> {
     /// The maintenance failures that the next edit causes for other versions.
     pub fn fails(&self) -> impl Iterator<Item = &'a Impact<'a>> {
         let objects = self.diff.into_iter().flat_map(|diff| &diff.objects);
-        let counts = |impact: &&Impact<'_>| !impact.pools.is_empty() || !self.knows_shoots;
         objects
             .flat_map(|object| &object.impacts)
-            .filter(|impact| {
-                !impact.entry.as_ref().is_some_and(|entry| {
-                    (entry.of, &*entry.name) == (self.entry.image, self.entry.name)
-                })
-            })
-            .filter(|impact| match impact.kind() {
-                ImpactKind::Stuck => impact.before.is_none() && impact.after.is_some(),
-                ImpactKind::Maintenance => Change::from((*impact).clone()).fails(),
-                _ => false,
-            })
-            .filter(counts)
+            .filter(|impact| self.is_new_failure(&Change::from((*impact).clone())))
+    }
+
+    /// Whether the next edit affects more than the entry itself.
+    pub(crate) fn has_side_effects(&self) -> bool {
+        let objects = self.diff.into_iter().flat_map(|diff| &diff.objects);
+        objects.flat_map(|object| &object.impacts).any(|impact| {
+            !matches!(
+                impact.kind(),
+                ImpactKind::Removed | ImpactKind::Classification
+            ) || !self.is_own_impact(impact)
+        })
+    }
+
+    /// Whether an impact is about the retired entry.
+    fn is_own_impact(&self, impact: &Impact<'_>) -> bool {
+        let entry = impact.entry.as_ref();
+        entry.is_some_and(|entry| (entry.of, &*entry.name) == (self.entry.image, self.entry.name))
+    }
+
+    fn is_new_failure(&self, change: &Change<'_>) -> bool {
+        let fails = match change.kind() {
+            ImpactKind::Stuck => change.before.is_none() && change.after.is_some(),
+            ImpactKind::Maintenance => change.fails(),
+            _ => false,
+        };
+        fails && !self.is_own_impact(change) && (!change.pools.is_empty() || !self.knows_shoots)
     }
 }
 
-/// Returns the Shoots on other versions whose maintenance fails after the next edit.
-pub(crate) fn failing_shoots(
-    plan: &Retirement<'_>,
-    assessment: Option<&Assessment<'_>>,
-) -> Vec<String> {
-    let name = |pool: &AffectedPool<'_>| qualified_name(pool.namespace, pool.shoot);
-    let mut names = BTreeSet::new();
-    for item in assessment.iter().flat_map(|assessment| &assessment.items) {
-        if let (Category::Risk, ItemContent::Risk(risk)) = (item.category, &item.content)
-            && risk.kind == RiskKind::MaintenanceFails
-        {
-            names.extend(risk.pools.iter().map(name));
+impl RetirementDetails {
+    /// Rebuilds the details from the plan that a caller of the library passes in.
+    pub(crate) fn from_released(plan: &Retirement<'_>) -> Self {
+        let mut details = Self::default();
+        details.record_failures(BTreeSet::new(), plan.fails());
+        details
+    }
+
+    /// Records the maintenance failures that the next edit causes for other versions.
+    pub(super) fn assess_failures(&mut self, plan: &Retirement<'_>, assessment: &Assessment<'_>) {
+        let mut names = BTreeSet::new();
+        for item in &assessment.items {
+            if let (Category::Risk, ItemContent::Risk(risk)) = (item.category, &item.content)
+                && risk.kind == RiskKind::MaintenanceFails
+            {
+                names.extend(risk.pools.iter().map(format_shoot_name));
+            }
         }
+        for user in &plan.shoots {
+            let (_, namespace, name) = user.item.key();
+            names.remove(&qualified_name(namespace, name));
+        }
+        let objects = assessment.comparison.details.iter();
+        let changes = objects.flat_map(|object| &object.changes);
+        let failures = changes.filter(|change| plan.is_new_failure(change));
+        self.record_failures(names, failures.map(|change| &**change));
     }
-    for user in &plan.shoots {
-        let (_, namespace, name) = user.item.key();
-        names.remove(&qualified_name(namespace, name));
+
+    fn record_failures<'i, 'a: 'i>(
+        &mut self,
+        mut names: BTreeSet<String>,
+        failures: impl Iterator<Item = &'i Impact<'a>>,
+    ) {
+        self.breaks_other_versions = !names.is_empty();
+        for failure in failures {
+            self.breaks_other_versions = true;
+            names.extend(failure.pools.iter().map(format_shoot_name));
+        }
+        self.failing_shoots = names.into_iter().collect();
     }
-    names.extend(plan.fails().flat_map(|impact| &impact.pools).map(name));
-    names.into_iter().collect()
+}
+
+fn format_shoot_name(pool: &AffectedPool<'_>) -> String {
+    qualified_name(pool.namespace, pool.shoot)
 }
 
 /// Returns the Shoots on lower versions that can no longer be upgraded once `entry` is removed.

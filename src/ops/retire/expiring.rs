@@ -1,13 +1,13 @@
 //! Sets an expiration date without computing a full retirement plan.
 
-use super::{deprecation, expiration_date, spec_of, version_of};
+use super::{deprecation, spec_of};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::uses::EntryKey;
 use crate::base::config::Settings;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::source::Sources;
-use crate::ops::editing::EditedFiles;
+use crate::ops::editing::{EditedFiles, expiration_date, find_version};
 
 /// The default notice period of 90 days, in seconds.
 pub const DEFAULT_NOTICE_SECONDS: i64 = 90 * SECONDS_PER_DAY;
@@ -31,7 +31,7 @@ pub fn with_expiration_date(
     settings: &Settings,
 ) -> Option<String> {
     let spec = spec_of(item).filter(|_| item.is_decoded())?;
-    let (version, now) = (version_of(spec, entry)?, settings.now);
+    let (version, now) = (find_version(spec, entry)?, settings.now);
     if expiration_date(version).is_some()
         || version.classification_at(now) == Classification::Expired
     {

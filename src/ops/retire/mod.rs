@@ -4,6 +4,7 @@
 mod deprecation;
 mod effects;
 mod expiring;
+mod forecast;
 mod next_edit;
 mod plan;
 mod removal;
@@ -11,36 +12,26 @@ mod selection;
 mod usage;
 
 pub(super) use deprecation::deprecate_version;
-pub(crate) use effects::failing_shoots;
+
 pub use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
+pub(crate) use forecast::{RetirementForecast, ShootOutlook};
 pub(crate) use plan::plan_retirement;
 pub use removal::EntryRemoval;
 
-use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::analysis::uses::{EntryKey, sibling_versions};
+use crate::analysis::uses::EntryKey;
 use crate::base::config::Settings;
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::base::source::{Place, Sources};
+use crate::base::source::{FileId, Place, Sources};
 use crate::ops::diff::Diff;
-use crate::ops::editing::expiration_date;
+pub use crate::ops::editing::EditInputs;
 use crate::ops::maintain::MissingUpgradePath;
-
-/// The input files.
-#[derive(Clone, Copy, Debug)]
-pub struct EditInputs<'s> {
-    /// The file contents.
-    pub sources: &'s Sources,
-    /// The files that may contain the profile, followed by the context files.
-    pub inputs: &'s [InputFile],
-    /// The number of leading `inputs` that may contain the profile.
-    pub asked: usize,
-}
 
 /// The entry to retire and its notice period.
 #[derive(Clone, Copy, Debug)]
@@ -138,8 +129,45 @@ pub struct Retirement<'a> {
     pub diff: Option<&'a Diff<'a>>,
 }
 
+impl Retirement<'_> {
+    /// The files that the next edit changes, with their new text.
+    pub(crate) fn edited_texts(&self) -> impl Iterator<Item = (FileId, &str)> {
+        next_edit::list_texts(
+            self.profile.file,
+            self.text.as_deref(),
+            self.removal.as_ref(),
+        )
+    }
+
+    /// The errors that the next edit introduces.
+    pub(crate) fn new_errors(&self) -> &[String] {
+        self.removal
+            .as_ref()
+            .map_or(&self.refused, |removal| &removal.refused)
+    }
+
+    /// The number of Shoots that certainly use the entry.
+    pub(crate) fn user_count(&self) -> usize {
+        self.shoots.len() + self.unjudged.len()
+    }
+
+    /// Whether the notice period has not ended, or not even begun.
+    pub(crate) fn is_before_expiration(&self) -> bool {
+        matches!(
+            self.state,
+            RetirementState::Announce | RetirementState::Wait(_)
+        )
+    }
+
+    /// The end of the notice period, unless it has passed.
+    pub(crate) fn notice_end(&self) -> Option<Time> {
+        self.until
+            .or(self.date.filter(|_| self.is_before_expiration()))
+    }
+}
+
 /// The parts of a plan that [`Retirement`] does not hold.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct RetirementDetails {
     /// The Shoots on lower versions that lose their upgrade path.
     pub lost_upgrade_paths: Vec<String>,
@@ -149,6 +177,8 @@ pub(crate) struct RetirementDetails {
     pub is_unannounced_removal: bool,
     /// The Shoots on other versions whose maintenance fails after the next edit.
     pub failing_shoots: Vec<String>,
+    /// Whether the next edit breaks the maintenance of other versions, even without known Shoots.
+    pub breaks_other_versions: bool,
     pub projects: Projects,
 }
 
@@ -222,6 +252,7 @@ pub fn retire<T>(
         settings,
         |retirement, _, _| report(retirement),
     )
+    .map_err(|error| error.to_string())
 }
 
 /// The spec of a CloudProfile.
@@ -230,14 +261,6 @@ fn spec_of<'i, 't>(item: &'i DecodedObject<'t>) -> Option<&'i CloudProfile<'t>> 
         ObjectSpec::CloudProfile(profile) => Some(profile),
         ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,
     }
-}
-
-/// Looks up the version that `entry` refers to.
-fn version_of<'p, 't>(
-    spec: &'p CloudProfile<'t>,
-    entry: EntryKey<'_>,
-) -> Option<&'p ExpirableVersion<'t>> {
-    sibling_versions(spec, entry).find(|version| *version.version == entry.name)
 }
 
 // Names from earlier releases.

@@ -1,9 +1,7 @@
 //! Decides which edit a retirement needs next, and validates it.
 
 use super::usage::EntryUsage;
-use super::{
-    EntryRemoval, RetireRequest, RetirementState, deprecation, expiration_date, removal, version_of,
-};
+use super::{EntryRemoval, RetireRequest, RetirementState, deprecation, removal};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::Settings;
@@ -13,7 +11,7 @@ use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::{introduced_errors, lint_as_update};
 use crate::edit::lost_comments;
-use crate::ops::editing::EditedFiles;
+use crate::ops::editing::{EditedFiles, expiration_date, find_version};
 
 /// See the fields of [`super::Retirement`].
 pub(super) struct NextEdit {
@@ -40,7 +38,7 @@ impl NextEdit {
         settings: &Settings,
     ) -> Self {
         let (entry, now) = (request.entry, settings.now);
-        let version = version_of(spec, entry);
+        let version = find_version(spec, entry);
         let expires = version.and_then(expiration_date);
         let has_ended = match version {
             Some(version) => version.classification_at(now) == Classification::Expired,
@@ -66,7 +64,7 @@ impl NextEdit {
         let extensions = usage
             .children
             .iter()
-            .filter_map(|child| expiration_date(version_of(child.body.profile()?, entry)?));
+            .filter_map(|child| expiration_date(find_version(child.body.profile()?, entry)?));
         let until = extensions.chain(date).max().filter(|until| *until > now);
         // The API server rejects the removal while a child lists the version, so children go first.
         let remove_from = match state {
@@ -80,12 +78,9 @@ impl NextEdit {
         let removal = remove_from.as_ref().map(|items| {
             let extension =
                 ProfileExtension::new(item, *spec.provider_type, &settings.provider_rules);
+            let provider = extension.map(|extension| extension.provider);
             EntryRemoval {
-                texts: removal::remove_entry(
-                    items,
-                    entry,
-                    extension.map(|extension| extension.provider),
-                ),
+                texts: removal::remove_entry(items, entry, provider),
                 refused: Vec::new(),
                 remaining: 0,
             }
@@ -125,17 +120,8 @@ impl NextEdit {
         files: &[ParsedFile<'_>],
         settings: &Settings,
     ) -> EditedFiles {
-        let removed = self
-            .removal
-            .iter()
-            .flat_map(|removal| removal.texts.iter().flatten());
-        let texts: Vec<(FileId, &str)> = self
-            .text
-            .iter()
-            .map(|text| (&profile.file, text))
-            .chain(removed)
-            .map(|(file, text)| (*file, text.as_str()))
-            .collect();
+        let texts = list_texts(profile.file, self.text.as_deref(), self.removal.as_ref());
+        let texts: Vec<_> = texts.collect();
         self.lost_comments = texts
             .iter()
             .flat_map(|(file, new)| lost_comments(sources.get(*file).text(), new))
@@ -168,7 +154,7 @@ impl NextEdit {
                     - introduced_errors(&before.errors_of(*file, *document), errors).len();
             }
         }
-        let rejections = edited.describe(&edited.new_errors(files, settings));
+        let rejections = edited.describe_errors(&edited.new_errors(files, settings));
         match &mut self.removal {
             Some(removal) => {
                 (removal.refused, removal.remaining) = (rejections, self.remaining_errors);
@@ -177,4 +163,18 @@ impl NextEdit {
         }
         edited
     }
+}
+
+/// Lists the edited files: that of the `profile` after deprecation, or those of a removal.
+pub(super) fn list_texts<'t>(
+    profile: FileId,
+    deprecated: Option<&'t str>,
+    removal: Option<&'t EntryRemoval>,
+) -> impl Iterator<Item = (FileId, &'t str)> {
+    let removed = removal
+        .and_then(|removal| removal.texts.as_ref())
+        .into_iter()
+        .flatten();
+    let deprecated = deprecated.map(|text| (profile, text)).into_iter();
+    deprecated.chain(removed.map(|(file, text)| (*file, text.as_str())))
 }

@@ -1,15 +1,16 @@
 //! Assembles a retirement plan: the next edit, and its effect on maintenance.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use super::effects::{failing_shoots, lost_upgrade_paths};
+use super::effects::lost_upgrade_paths;
 use super::next_edit::NextEdit;
 use super::selection::{require_unambiguous, select_profile};
 use super::usage::EntryUsage;
 use super::{
-    EditErrorMessage, EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementShoot,
-    RetirementState, deprecation, expiration_date, spec_of, version_of,
+    EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementShoot, RetirementState,
+    deprecation, spec_of,
 };
+use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
@@ -17,16 +18,16 @@ use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::resolution::references::shoots_near;
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
-use crate::analysis::{Manifests, messages};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::source::{FileId, Place};
+use crate::base::source::Place;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::ops::assessment::{Assessment, LandscapePolicy};
+use crate::ops::editing::{EditError, expiration_date, find_version};
 use crate::ops::maintain::{self, MissingUpgradePath};
 
 /// Like [`super::retire`]. Without `allow_removal`, an unused entry is deprecated instead.
@@ -36,30 +37,23 @@ pub(crate) fn plan_retirement<T>(
     (allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>, &RetirementDetails, Option<&Assessment<'_>>) -> T,
-) -> Result<T, EditErrorMessage> {
+) -> Result<T, EditError> {
     let (sources, entry, now) = (texts.sources, request.entry, settings.now);
     let files = parse_files(sources, texts.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let uses = snapshot.uses(now);
-    let primary: BTreeSet<FileId> = files
-        .iter()
-        .take(texts.asked)
-        .map(|file| file.file)
-        .collect();
-    let profile = select_profile(&uses.profiles, request, &primary, sources)?;
-    require_unambiguous(profile, &snapshot, &primary)?;
+    let profile = select_profile(&uses.profiles, request, texts)?;
+    require_unambiguous(profile, &snapshot, texts)?;
     let item = profile.item;
-    let spec = spec_of(item)
-        .ok_or_else(|| messages::describe_undecodable(&messages::describe_object(item)))?;
+    let spec = spec_of(item).ok_or_else(|| EditError::undecodable(item))?;
     let usage = EntryUsage::new(&snapshot, profile, entry);
     let mut edit = NextEdit::new(item, spec, &usage, request, allow_removal, settings);
     let edited = edit.validate(item, sources, &files, settings);
-    let version = version_of(spec, entry);
+    let version = find_version(spec, entry);
     let classification = version.map(|version| version.classification_at(now));
     let is_removable = edit.state == RetirementState::Removable;
     let mut details = RetirementDetails {
-        failing_shoots: Vec::new(),
         lost_upgrade_paths: match is_removable {
             true => lost_upgrade_paths(profile, spec, entry, now),
             false => Vec::new(),
@@ -71,6 +65,7 @@ pub(crate) fn plan_retirement<T>(
                 current.is_active() && current != Classification::Deprecated
             }),
         projects: Projects::new(&files),
+        ..RetirementDetails::default()
     };
 
     let deprecated = edit.text.as_ref().and_then(|_| edited.parse().pop());
@@ -137,7 +132,7 @@ pub(crate) fn plan_retirement<T>(
     Ok(edited.assess(texts.inputs, policy, settings, |assessment| {
         let diff = Some(&assessment.comparison.diff);
         let retirement = Retirement { diff, ..retirement };
-        details.failing_shoots = failing_shoots(&retirement, Some(assessment));
+        details.assess_failures(&retirement, assessment);
         report(&retirement, &details, Some(assessment))
     }))
 }

@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::deprecation::{EntryLocation, locate_entry};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::image_locations::find_version_lists;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
-use crate::base::yaml::NodeId;
 use crate::edit::{ObjectEditor, finish_all};
 use crate::gardener::provider::Provider;
+use crate::ops::editing::{EntryLocation, find_node, locate_entry};
 
 /// The removal of an entry from objects.
 #[derive(Debug)]
@@ -46,9 +45,9 @@ fn prepare_removal<'i>(
     entry: EntryKey<'_>,
     provider: Option<&Provider>,
 ) -> Option<ObjectEditor<'i>> {
-    let EntryLocation { path, .. } = locate_entry(item, item.body.profile()?, entry)?;
+    let EntryLocation { list, index, .. } = locate_entry(item.body.profile()?, entry)?;
     let mut editor = ObjectEditor::new(item)?;
-    remove_items(&mut editor, item, &path.parent()?, &[position(&path)?])?;
+    remove_items(&mut editor, item, &list, &[index])?;
     let in_part = provider.filter(|_| entry.what == EntryKind::ImageVersion);
     let lists = in_part.map_or_else(Vec::new, |provider| {
         find_version_lists(item, &provider.fields, entry.image)
@@ -73,7 +72,7 @@ fn remove_items(
     indices: &[usize],
 ) -> Option<()> {
     let tree = &item.document.tree;
-    let node = node_at(item, list)?;
+    let node = find_node(item, list)?;
     let items = tree.items(node);
     if indices.is_empty() || items.len() > indices.len() {
         for at in indices.iter().rev() {
@@ -84,25 +83,14 @@ fn remove_items(
         return Some(());
     }
     let map = list.parent()?;
-    if let Some(at) = position(&map) {
+    if let Some(at) = map.steps().last()?.position() {
         return remove_items(editor, item, &map.parent()?, &[at]);
     }
-    let is_alone = tree.entries(node_at(item, &map)?).len() == 1;
+    let is_alone = tree.entries(find_node(item, &map)?).len() == 1;
     let (map, name) = if is_alone && map.last_name() == "kubernetes" {
         (map.parent()?, map.last_name())
     } else {
         (map.clone(), list.last_name())
     };
-    editor.remove(&map, node_at(item, &map)?, name)
-}
-
-/// The position of an element in its list.
-fn position(path: &FieldPath) -> Option<usize> {
-    path.steps().last()?.position()
-}
-
-/// The node that a path of the object leads to.
-fn node_at(item: &DecodedObject<'_>, path: &FieldPath) -> Option<NodeId> {
-    let (tree, mut steps) = (&item.document.tree, path.steps().iter());
-    steps.try_fold(item.object.node, |node, step| step.node(tree, node))
+    editor.remove(&map, find_node(item, &map)?, name)
 }

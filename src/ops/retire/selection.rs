@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{EditErrorMessage, RetireRequest, spec_of};
+use super::{EditInputs, RetireRequest, spec_of};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::uses::{EntryKind, EntryPresence, ProfileUses, entry_title, may_list};
-use crate::base::source::{FileId, Sources};
+use crate::ops::editing::{EditError, require_editable};
 
 const MAX_LISTED: usize = 8;
 
@@ -15,26 +15,21 @@ const MAX_LISTED: usize = 8;
 pub(super) fn require_unambiguous<'a>(
     profile: &ProfileUses<'a>,
     snapshot: &Snapshot<'a>,
-    files: &BTreeSet<FileId>,
-) -> Result<(), EditErrorMessage> {
+    texts: EditInputs<'_>,
+) -> Result<(), EditError> {
     let item = profile.item;
-    if !item.is_decoded() {
-        return Err(messages::describe_undecodable(&messages::describe_object(
-            item,
-        )));
-    }
-    if let Some(copies) = snapshot.input.unclear_with(item) {
-        return Err(messages::describe_duplicates(&copies, snapshot.sources));
-    }
+    require_editable(item, snapshot)?;
     let ties = snapshot.ties();
     // A profile in the primary files takes precedence over one of the same name in the context.
     let own = ties.of(item).filter(|tie| {
         tie.profiles
             .iter()
-            .any(|other| files.contains(&other.file) && other.object_id() != item.object_id())
+            .any(|other| texts.is_primary(other.file) && other.object_id() != item.object_id())
     });
     match own.or_else(|| profile.children.iter().find_map(|child| ties.of(child))) {
-        Some(tie) => Err(messages::describe_ambiguous_profile(tie, snapshot.sources)),
+        Some(tie) => Err(EditError::Unresolved {
+            reason: messages::describe_ambiguous_profile(tie, snapshot.sources),
+        }),
         None => Ok(()),
     }
 }
@@ -43,33 +38,30 @@ pub(super) fn require_unambiguous<'a>(
 pub(super) fn select_profile<'u, 'a>(
     profiles: &'u [ProfileUses<'a>],
     RetireRequest { entry, profile, .. }: RetireRequest<'_>,
-    files: &BTreeSet<FileId>,
-    sources: &Sources,
-) -> Result<&'u ProfileUses<'a>, EditErrorMessage> {
+    texts: EditInputs<'_>,
+) -> Result<&'u ProfileUses<'a>, EditError> {
     let candidates = || {
         profiles
             .iter()
             .filter(|candidate| {
-                files.contains(&candidate.item.file) && spec_of(candidate.item).is_some()
+                spec_of(candidate.item).is_some() && texts.is_primary(candidate.item.file)
             })
             .filter(|candidate| profile.is_none_or(|name| candidate.item.is_called(name)))
     };
-    let title = entry_title(entry);
+    let (kind, title) = ("CloudProfile", entry_title(entry));
     let found: Vec<&ProfileUses<'_>> = candidates()
         .filter(|profile| profile.listed(entry).is_some())
         .collect();
     match found[..] {
         [one] => Ok(one),
         [] if candidates().next().is_none() => {
-            let name = profile.map_or_else(String::new, |name| format!(" `{name}`"));
-            Err(format!("no CloudProfile{name} found in the input"))
+            let name = profile.map(str::to_owned);
+            Err(EditError::NoProfile { kind, name })
         }
         [] => {
             if let Some(unreadable) = candidates().find(|candidate| may_list(candidate.item, entry))
             {
-                return Err(messages::describe_undecodable(&messages::describe_object(
-                    unreadable.item,
-                )));
+                return Err(EditError::undecodable(unreadable.item));
             }
             let known: BTreeSet<&str> = candidates()
                 .flat_map(|profile| &profile.entries)
@@ -88,7 +80,7 @@ pub(super) fn select_profile<'u, 'a>(
                 EntryKind::MachineType => "machine types",
                 _ => "versions",
             };
-            let instead = match children.len() {
+            let hint = match children.len() {
                 0 => messages::suggest_alternatives(entry.name, what, &known),
                 number => format!(
                     "; {} {} it, but `cpcap retire` only supports CloudProfiles",
@@ -96,13 +88,16 @@ pub(super) fn select_profile<'u, 'a>(
                     if number == 1 { "lists" } else { "list" }
                 ),
             };
-            Err(format!(
-                "no CloudProfile in the input lists {title}{instead}"
-            ))
+            Err(EditError::Unlisted {
+                kind,
+                entry: title,
+                hint,
+            })
         }
         _ => {
             let items: Vec<&DecodedObject<'_>> = found.iter().map(|profile| profile.item).collect();
-            Err(messages::ask_to_select_profile(&title, &items, sources))
+            let reason = messages::ask_to_select_profile(&title, &items, texts.sources);
+            Err(EditError::Unresolved { reason })
         }
     }
 }

@@ -3,22 +3,23 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::join_truncated;
-use crate::analysis::messages::{self, pluralize};
+use crate::analysis::messages::{self, join_truncated, pluralize};
 use crate::analysis::uses::{self, EntryKind};
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
-use crate::ops::add::{Addition, FlavorGroup, RelatedChanges};
+use crate::ops::add::{Addition, BlankReference, FlavorGroup, RelatedChanges};
 use crate::ops::assessment::{Assessment, Verdict};
 use crate::ops::diff::ChangeVerdict;
 use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent, ReportStatus};
-use crate::output::views::retire::{EditedObjectJson, capitalize};
+use crate::output::views::retire::{
+    EditedObjectJson, MAX_IMPACTS, describe_unquoted, find_line, format_entry_heading,
+    format_entry_kind,
+};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
 
-const MOST_IMPACTS: usize = 50;
 /// The maximum number of machine types listed per flavor.
 const NAMED: usize = 20;
 
@@ -132,7 +133,7 @@ impl<'a> AddReport<'a> {
     #[must_use]
     pub fn new(addition: &'a Addition<'a>, changes: &'a EditEffects<'a>) -> Self {
         let sources = addition.sources;
-        let artifact = |artifact: &'a crate::ops::add::BlankReference| {
+        let artifact = |artifact: &'a BlankReference| {
             let at = sources
                 .get(artifact.place.file)
                 .position(artifact.place.span.start);
@@ -159,18 +160,12 @@ impl<'a> AddReport<'a> {
         });
         Self {
             schema_version: SCHEMA_VERSION,
-            what: match addition.entry.what {
-                EntryKind::KubernetesVersion => "kubernetes",
-                _ => "image",
-            },
+            what: format_entry_kind(addition.entry.what),
             image: addition.entry.image,
             name: addition.entry.name,
             like: addition.like,
             profile: EditedObjectJson::new(addition.profile, sources),
-            line: sources
-                .get(addition.place.file)
-                .position(addition.place.span.start)
-                .line,
+            line: find_line(addition.place, sources),
             classification: addition.classification,
             left_out: left_out.collect(),
             artifacts: addition.artifacts.iter().map(artifact).collect(),
@@ -221,10 +216,8 @@ impl<'a> AddReport<'a> {
             self.like
         )];
         if self.filled_artifacts > 0 {
-            lines.push(format!(
-                "set {}",
-                pluralize(self.filled_artifacts, "image reference")
-            ));
+            let references = pluralize(self.filled_artifacts, "image reference");
+            lines.push(format!("set {references}"));
         }
         lines.extend(describe_deprecations(related).map(|version| format!("deprecated {version}")));
         lines
@@ -271,16 +264,15 @@ impl<'a> AddReport<'a> {
         changes: &'a EditEffects<'a>,
     ) -> Document {
         let mut out = Document::default();
-        let title = plain(&uses::entry_title(addition.entry));
-        let profile = plain(&messages::describe_object(addition.profile));
         out.heading(format!(
-            "{} in {profile}, copied from {} ({}:{})",
-            capitalize(&title),
+            "{} in {}, copied from {} ({}:{})",
+            format_entry_heading(addition.entry),
+            describe_unquoted(addition.profile),
             self.like,
             self.profile.place.file,
             self.line
         ));
-        out.wrapped(0, self.summary(related));
+        out.wrapped(0, self.summary(addition.entry.what, related));
         let rejected: Vec<String> = addition
             .diff
             .refused
@@ -329,13 +321,13 @@ impl<'a> AddReport<'a> {
                 .clone_into(&mut report.headline);
         }
         out.append(report.document(ReportExtent {
-            max_impacts: MOST_IMPACTS,
+            max_impacts: MAX_IMPACTS,
             only_impacts: false,
         }));
         out
     }
 
-    fn summary(&self, related: &RelatedChanges) -> String {
+    fn summary(&self, kind: EntryKind, related: &RelatedChanges) -> String {
         let mut text = format!(
             "The new version is classified as `{}`.",
             self.classification
@@ -351,21 +343,19 @@ impl<'a> AddReport<'a> {
             });
         }
         if !parts.is_empty() {
-            text.push_str(&format!(
-                " Unlike {}, it {}.",
-                self.like,
-                messages::join_with_and(&parts)
-            ));
+            let differences = messages::join_with_and(&parts);
+            text.push_str(&format!(" Unlike {}, it {differences}.", self.like));
         }
         for version in describe_deprecations(related) {
             text.push_str(&format!(" The edit also deprecates {version}."));
         }
         if self.filled_artifacts > 0 {
-            text.push_str(&format!(
-                " It has {} from --artifacts.",
-                pluralize(self.filled_artifacts, "image reference")
-            ));
-        } else if self.what == "image" && self.artifacts.is_empty() && !self.provider_unknown {
+            let references = pluralize(self.filled_artifacts, "image reference");
+            text.push_str(&format!(" It has {references} from --artifacts."));
+        } else if kind == EntryKind::ImageVersion
+            && self.artifacts.is_empty()
+            && !self.provider_unknown
+        {
             text.push_str(&format!(
                 " {} has no image references in `providerConfig`, so there are none to fill \
                  in.",
@@ -416,11 +406,6 @@ fn describe_deprecations(related: &RelatedChanges) -> impl Iterator<Item = Strin
 fn describe_reference(artifact: &BlankReferenceJson<'_>) -> String {
     let parts: Vec<&str> = artifact.region.into_iter().chain(artifact.of).collect();
     parts.join(", ")
-}
-
-/// Removes code formatting, for headings.
-fn plain(quoted: &str) -> String {
-    quoted.replace('`', "")
 }
 
 // Names from earlier releases.

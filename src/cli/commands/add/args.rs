@@ -4,11 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{
-    ApplyModeArgs, ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs,
-    ProviderArgs,
-};
-use crate::cli::settings::args::GateArgs;
+use crate::cli::edits::EditInputArgs;
+use crate::cli::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use crate::cli::values::{self, TimeArg};
 
 /// Add a Kubernetes or image version to a profile.
@@ -72,15 +69,7 @@ pub(in crate::cli) struct AddArgs {
     #[arg(long, conflicts_with = "profile_name", help_heading = "Input")]
     pub all_profiles: bool,
     #[command(flatten)]
-    pub context: ContextArgs,
-    #[command(flatten)]
-    pub input: InputArgs,
-    #[command(flatten)]
-    pub gates: GateArgs,
-    #[command(flatten)]
-    pub apply: ApplyModeArgs,
-    #[command(flatten)]
-    pub provider: ProviderArgs,
+    pub inputs: EditInputArgs,
 
     #[command(flatten)]
     pub clock: ClockArgs,

@@ -13,9 +13,7 @@ use crate::cli::edits::{
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{InputRequest, LoadedInputs};
-use crate::cli::values;
-use crate::cli::{CliError, CliResult, Io};
-use crate::cli::{inputs, shoots};
+use crate::cli::{CliError, CliResult, Io, inputs, shoots, values};
 use crate::ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, RelatedChanges,
     add_version,
@@ -31,14 +29,10 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
     let (entry, paths) = entry(args, &io.cwd)?;
     let request = InputRequest {
         profiles: &args.profile.profiles,
-        with: &args.context.with,
-        gates: Some(&args.gates),
-        apply: args.apply,
-        provider: Some(&args.provider),
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
         per_landscape: args.format == AddFormat::Table,
-        ..InputRequest::new(&args.input, &paths)
+        ..args.inputs.request(&paths)
     };
     let command = EditCommand {
         mode: args.edit,
@@ -188,7 +182,7 @@ fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<Artifac
         ));
     }
     let name = inputs::name(path);
-    let bytes = inputs::read_path(&io.cwd.join(path), args.input.max_file_size)
+    let bytes = inputs::read_path(&io.cwd.join(path), args.inputs.input.max_file_size)
         .map_err(|error| CliError::input(format!("cannot read {name}: {error}")))?;
     let mut sources = Sources::default();
     let input = inputs::add(name.clone(), bytes, false, &mut sources);
@@ -227,25 +221,29 @@ fn record_edit(
         report.describe_edit(addition, related),
     );
     edits.reject(&profile, addition.errors);
-    let warnings = &mut edits.warnings;
-    warnings.extend(report.remedies().map(|remedy| format!("  {remedy}")));
+    report
+        .remedies()
+        .for_each(|remedy| edits.add_detail(remedy));
     if report.refused && addition.errors.is_empty() {
-        warnings.push(format!(
+        edits.warn(format!(
             "the API server would reject {profile} because of existing errors; run `cpcap lint`"
         ));
     }
     if args.deprecate_previous && report.deprecated.is_empty() {
-        warnings.push(format!(
+        edits.warn(format!(
             "warning: {profile} has no previous version to deprecate"
         ));
     }
     if report.provider_unknown {
-        warnings.push(format!(
+        edits.warn(format!(
             "warning: unsupported provider; update `providerConfig` of {profile} manually"
         ));
     }
     if args.edit.diff || addition.errors.is_empty() {
         // Positions in rendered output would not match the source file.
-        warnings.extend(report.describe_blanks(addition.profile.source.rendered_from().is_none()));
+        let with_positions = addition.profile.source.rendered_from().is_none();
+        for blank in report.describe_blanks(with_positions) {
+            edits.warn(blank);
+        }
     }
 }

@@ -4,11 +4,8 @@ use std::path::PathBuf;
 
 use clap::{ArgAction, Args, ValueEnum};
 
-use crate::cli::flags::{
-    ApplyModeArgs, ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs,
-    ProviderArgs,
-};
-use crate::cli::settings::args::GateArgs;
+use crate::cli::edits::EditInputArgs;
+use crate::cli::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 
 /// Migrate profiles to machine capabilities, or add a capability.
@@ -81,15 +78,7 @@ pub(in crate::cli) struct MigrateArgs {
     #[arg(long, help_heading = "Migration")]
     pub force: bool,
     #[command(flatten)]
-    pub context: ContextArgs,
-    #[command(flatten)]
-    pub input: InputArgs,
-    #[command(flatten)]
-    pub gates: GateArgs,
-    #[command(flatten)]
-    pub apply: ApplyModeArgs,
-    #[command(flatten)]
-    pub provider: ProviderArgs,
+    pub inputs: EditInputArgs,
     #[command(flatten)]
     pub clock: ClockArgs,
 

@@ -8,7 +8,7 @@ use crate::cli::edits::{EditCommand, PendingEdits, landscape_policy};
 use crate::cli::io::ColorChoice;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Exit, Io};
+use crate::cli::{CliError, CliResult, Exit, Io, shoots};
 use crate::ops::editing::EditedFiles;
 use crate::ops::migrate::{
     MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
@@ -21,13 +21,9 @@ use args::{MigrateArgs, MigrateFormat};
 pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
     let request = InputRequest {
         profiles: &args.profile.profiles,
-        with: &args.context.with,
-        gates: Some(&args.gates),
-        apply: args.apply,
-        provider: Some(&args.provider),
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
-        ..InputRequest::new(&args.input, &args.paths)
+        ..args.inputs.request(&args.paths)
     };
     let command = EditCommand {
         mode: args.edit,
@@ -138,11 +134,10 @@ fn execute(
     } else {
         emit_migration(args, &plan, loaded, edits)?;
     }
-    Ok(match (failed || plan.profiles.is_empty(), holds) {
-        (true, _) => Exit::Failure,
-        (false, false) => Exit::Findings,
-        (false, true) => Exit::Success,
-    })
+    Ok(shoots::exit_code(
+        !failed && !plan.profiles.is_empty(),
+        !holds,
+    ))
 }
 
 /// Prints what `check` would report, if the migration puts a Shoot at risk.

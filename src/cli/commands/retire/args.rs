@@ -2,11 +2,8 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{
-    ApplyModeArgs, ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs,
-    ProviderArgs,
-};
-use crate::cli::settings::args::GateArgs;
+use crate::cli::edits::EditInputArgs;
+use crate::cli::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use crate::cli::values::{self, TimeArg};
 
 /// Deprecate and remove a version or machine type.
@@ -44,15 +41,7 @@ pub(in crate::cli) struct RetireArgs {
     #[arg(long, conflicts_with = "profile_name", help_heading = "Input")]
     pub all_profiles: bool,
     #[command(flatten)]
-    pub context: ContextArgs,
-    #[command(flatten)]
-    pub input: InputArgs,
-    #[command(flatten)]
-    pub gates: GateArgs,
-    #[command(flatten)]
-    pub apply: ApplyModeArgs,
-    #[command(flatten)]
-    pub provider: ProviderArgs,
+    pub inputs: EditInputArgs,
 
     /// Expiration date for the version.
     ///

@@ -19,7 +19,7 @@ use crate::ops::assessment::Assessment;
 use crate::ops::editing::{EditTarget, edit_targets};
 use crate::ops::retire::{
     DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementDetails,
-    RetirementState, plan_retirement,
+    plan_retirement,
 };
 use crate::output::views::diff::EditEffects;
 use crate::output::views::retire::{
@@ -43,14 +43,10 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
     )?;
     let request = InputRequest {
         profiles: &args.profile.profiles,
-        with: &args.context.with,
-        gates: Some(&args.gates),
-        apply: args.apply,
-        provider: Some(&args.provider),
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
         per_landscape: args.format == RetireFormat::Table,
-        ..InputRequest::new(&args.input, &paths)
+        ..args.inputs.request(&paths)
     };
     let command = EditCommand {
         mode: args.edit,
@@ -151,16 +147,11 @@ impl RetireRun<'_, '_> {
         };
         // While one patch version is in its notice period, the others remain as upgrade targets.
         let needs_notice = |request: &RetireRequest<'_>| {
-            matches!(
-                plan_retirement(
-                    original,
-                    *request,
-                    (true, None),
-                    &loaded.settings,
-                    |plan, _, _| plan.state
-                ),
-                Ok(RetirementState::Announce | RetirementState::Wait(_))
-            )
+            let (options, settings) = ((true, None), &loaded.settings);
+            plan_retirement(original, *request, options, settings, |plan, _, _| {
+                plan.is_before_expiration()
+            })
+            .unwrap_or(false)
         };
         let allow_removal =
             !request.replaces && (requests.len() == 1 || !requests.iter().any(needs_notice));
@@ -176,7 +167,7 @@ impl RetireRun<'_, '_> {
                 &loaded.settings,
                 |plan, details, assessment| {
                     self.add_plan(plan, details, assessment, io)?;
-                    CliResult::Ok(new_errors(plan).is_empty())
+                    CliResult::Ok(plan.new_errors().is_empty())
                 },
             )
             .map_err(CliError::operation)??;
@@ -197,8 +188,8 @@ impl RetireRun<'_, '_> {
     ) -> CliResult<()> {
         let (args, edits) = (self.args, &mut *self.edits);
         let changes = assessment.map(|assessment| EditEffects::assessed(assessment, plan.sources));
-        let report = RetireReport::new(plan, changes.as_ref(), self.loaded.settings.now)
-            .with_details(plan, details);
+        let forecast = plan.forecast(details, self.loaded.settings.now);
+        let report = RetireReport::from_forecast(plan, details, forecast, changes.as_ref());
         self.notifications.add(plan, &report, &details.projects);
         match args.format {
             RetireFormat::Json => edits.reports.push(json::text(&report)?),
@@ -265,22 +256,17 @@ fn select_targets(
         return Ok(vec![None]);
     }
     if targets.len() > 1 && !args.all_profiles {
+        let format_flags = |target: &EditTarget| {
+            let file = loaded.sources.get(target.file).name();
+            format!("--profile {file} --profile-name {}", target.name)
+        };
         return Err(CliError::Ambiguous {
             message: format!(
                 "{} profiles list {}; use --all-profiles, or select one:",
                 targets.len(),
                 entry_title(entry)
             ),
-            candidates: targets
-                .iter()
-                .map(|target| {
-                    format!(
-                        "--profile {} --profile-name {}",
-                        loaded.sources.get(target.file).name(),
-                        target.name
-                    )
-                })
-                .collect(),
+            candidates: targets.iter().map(format_flags).collect(),
         });
     }
     Ok(targets.into_iter().map(Some).collect())
@@ -305,7 +291,7 @@ fn guard_removal(
     edits: &mut PendingEdits,
 ) -> CliResult<()> {
     let is_rendered = plan.profile.source.rendered_from().is_some()
-        || args.input.landscapes.render
+        || args.inputs.input.landscapes.render
         || !loaded.reader.landscapes().is_empty() && paths.is_empty();
     if !args.edit.write || plan.removal.is_none() || is_rendered {
         return Ok(());
@@ -318,29 +304,21 @@ fn guard_removal(
             .all(|profile| !cwd.join(profile).exists());
     let searched = paths
         .iter()
-        .chain(&args.context.with)
+        .chain(&args.inputs.context.with)
         .map(|path| cwd.join(path))
         .chain(uses_cwd.then(|| cwd.to_owned()));
     for directory in searched.filter(|path| path.is_dir()) {
         for file in find_unevaluated_mentions(plan.entry.name, &directory, &loaded.reader)? {
             edits.is_blocked = true;
-            edits.warnings.push(format!(
+            edits.warn(format!(
                 "{} may still be in use: it appears in {}, which is hidden or was not rendered",
                 plan.entry.name,
                 file.strip_prefix(cwd).unwrap_or(&file).display()
             ));
-            edits.warnings.push(
-                "  help: use --no-ignore or --render, or add the file to `exclude`".to_owned(),
-            );
+            edits.add_detail("help: use --no-ignore or --render, or add the file to `exclude`");
         }
     }
     Ok(())
-}
-
-fn new_errors<'a>(plan: &'a Retirement<'_>) -> &'a [String] {
-    plan.removal
-        .as_ref()
-        .map_or(&plan.refused, |removal| &removal.refused)
 }
 
 fn record_edit(
@@ -352,77 +330,55 @@ fn record_edit(
     let (name, profile) = (plan.entry.name, messages::describe_object(plan.profile));
     if !plan.is_editable {
         edits.is_blocked = true;
-        return edits.warnings.push(format!(
+        return edits.warn(format!(
             "cannot edit {profile} without changing other values, probably because of a YAML \
              anchor; edit it manually"
         ));
     }
     if plan.text.is_none() && plan.removal.is_none() {
-        edits.warnings.push(format!(
+        edits.warn(format!(
             "{name} in {profile} is unchanged: {}",
-            report.explain_no_edit()
+            report.explain_no_edit(plan)
         ));
-        if args.notice.is_some()
-            && matches!(
-                plan.state,
-                RetirementState::Removable | RetirementState::InUse
-            )
-        {
-            edits
-                .warnings
-                .push("  help: omit --notice to remove an unused entry".to_owned());
+        if args.notice.is_some() && !plan.is_before_expiration() {
+            edits.add_detail("help: omit --notice to remove an unused entry");
         }
         return;
     }
-    let removed = plan
-        .removal
-        .iter()
-        .flat_map(|removal| removal.texts.iter().flatten());
-    for (file, text) in plan
-        .text
-        .iter()
-        .map(|text| (&plan.profile.file, text))
-        .chain(removed)
-    {
-        if *file == plan.profile.file || !plan.sources.get(*file).is_stored() {
-            edits.record(*file, text, vec![report.describe_edit(plan, *file)]);
+    for (file, text) in plan.edited_texts() {
+        if file == plan.profile.file || !plan.sources.get(file).is_stored() {
+            edits.record(file, text, vec![report.describe_edit(plan, file)]);
         }
     }
-    if report.children_removal.is_some() {
-        let stored = plan
-            .children
-            .iter()
-            .filter(|child| child.source.is_stored());
-        edits.warnings.extend(stored.map(|child| {
+    let edits_children = report.children_removal.is_some();
+    for child in &plan.children {
+        if edits_children && child.source.is_stored() {
             let child = messages::describe_object(child);
-            format!("warning: {child} has no manifest; remove {name} from it in the cluster")
-        }));
+            edits.warn(format!(
+                "warning: {child} has no manifest; remove {name} from it in the cluster"
+            ));
+        }
     }
-    let errors = new_errors(plan);
+    let errors = plan.new_errors();
     edits.reject(&profile, errors);
-    let warnings = &mut edits.warnings;
-    warnings.extend(describe_existing_errors(
-        plan.remaining,
-        report.children_removal.is_some(),
-    ));
-    warnings.extend(
-        plan.lost
-            .iter()
-            .map(|comment| format!("the edit deletes the comment `{comment}`")),
-    );
-    warnings.extend(report.unannounced_removal_warning());
-    warnings.extend(report.upgrade_path_warning());
+    let comments = plan.lost.iter();
+    describe_existing_errors(plan.remaining, edits_children)
+        .into_iter()
+        .chain(comments.map(|comment| format!("the edit deletes the comment `{comment}`")))
+        .chain(report.unannounced_removal_warning())
+        .chain(report.upgrade_path_warning())
+        .for_each(|warning| edits.warn(warning));
     if let Some(reason) = report.removal_blocker() {
         edits.is_blocked = true;
-        warnings.push(format!("{name} is still needed in {profile}: {reason}"));
-        warnings.push(format!(
-            "  help: first {ADD_VERSION}, or apply the output of --diff"
+        edits.warn(format!("{name} is still needed in {profile}: {reason}"));
+        edits.add_detail(&format!(
+            "help: first {ADD_VERSION}, or apply the output of --diff"
         ));
     } else if report.fails && errors.is_empty() {
-        warnings.push(format!(
+        edits.warn(format!(
             "warning: retiring {name} from {profile} makes maintenance fail for {}",
             report.failing_shoots()
         ));
-        warnings.push(format!("  help: {ADD_VERSION}"));
+        edits.add_detail(&format!("help: {ADD_VERSION}"));
     }
 }

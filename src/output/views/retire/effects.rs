@@ -1,32 +1,21 @@
 //! Describes the next edit and its effect on other Shoots.
 
-use std::collections::BTreeSet;
-
-use super::{NAMED, RetireReport, ShootOutlook};
-use crate::analysis::impact::{Impact, ImpactKind};
+use super::{NAMED, RetireReport, list_names};
 use crate::analysis::messages;
 use crate::analysis::uses::entry_title;
-use crate::base::model::object::qualified_name;
+use crate::base::model::time::Time;
 use crate::base::source::FileId;
 use crate::ops::retire::{Retirement, RetirementState};
 
 impl RetireReport<'_> {
     /// Describes the next edit in the past tense, for `--write`.
     pub(crate) fn describe_edit(&self, retirement: &Retirement<'_>, file: FileId) -> String {
-        let (title, profile) = (
-            entry_title(retirement.entry),
-            messages::describe_object(retirement.profile),
-        );
+        let title = entry_title(retirement.entry);
+        let profile = messages::describe_object(retirement.profile);
         match (self.state, self.date) {
             (RetirementState::Announce, Some(date)) => {
-                let previous = self
-                    .expires
-                    .map(|date| format!(" instead of {}", messages::format_date(date)))
-                    .unwrap_or_default();
-                format!(
-                    "deprecated {title} in {profile} (expires {}{previous})",
-                    messages::format_date(date)
-                )
+                let expiration = self.describe_new_expiration(date);
+                format!("deprecated {title} in {profile} (expires {expiration})")
             }
             (RetirementState::Announce, None) => {
                 format!("set `usable: false` for {title} in {profile}")
@@ -47,25 +36,25 @@ impl RetireReport<'_> {
         }
     }
 
+    /// Formats the new expiration date, together with the one that it replaces.
+    pub(super) fn describe_new_expiration(&self, date: Time) -> String {
+        let date = messages::format_date(date);
+        match self.expires {
+            Some(current) => format!("{date} instead of {}", messages::format_date(current)),
+            None => date,
+        }
+    }
+
     /// Names the Shoots whose maintenance fails at some point of the plan.
     pub(crate) fn failing_shoots(&self) -> String {
-        let failing = self
-            .shoots
-            .iter()
-            .filter(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)));
-        let names: BTreeSet<String> = failing
-            .map(|user| {
-                qualified_name(
-                    user.maintenance.namespace.unwrap_or_default(),
-                    user.maintenance.name,
-                )
-            })
-            .chain(self.lost.iter().cloned())
-            .collect();
+        let mut names = self.failing_users();
+        names.extend_from_slice(&self.lost);
+        names.sort();
+        names.dedup();
         if names.is_empty() {
             return "any Shoot that is left without an upgrade path".to_owned();
         }
-        messages::quoted_short_list(names.iter().map(String::as_str), NAMED)
+        list_names(&names)
     }
 
     /// States the evidence for removing a version that Shoot owners may still rely on.
@@ -98,10 +87,7 @@ impl RetireReport<'_> {
                 "warning: removing {} leaves {} without an upgrade path: {}",
                 self.name,
                 messages::pluralize(self.lost_upgrade_paths.len(), "Shoot"),
-                messages::quoted_short_list(
-                    self.lost_upgrade_paths.iter().map(String::as_str),
-                    NAMED
-                )
+                list_names(&self.lost_upgrade_paths)
             )
         })
     }
@@ -129,42 +115,8 @@ impl RetireReport<'_> {
         (is_due && !self.lost.is_empty()).then(|| {
             format!(
                 "removing it would make maintenance fail for {}",
-                messages::quoted_short_list(self.lost.iter().map(String::as_str), NAMED)
+                list_names(&self.lost)
             )
         })
-    }
-
-    /// Whether the next edit affects more than the entry itself.
-    pub(super) fn changes_others(&self, plan: &Retirement<'_>) -> bool {
-        let objects = plan.diff.into_iter().flat_map(|diff| &diff.objects);
-        let is_own = |impact: &Impact<'_>| {
-            let entry = impact.entry.as_ref();
-            matches!(
-                impact.kind(),
-                ImpactKind::Removed | ImpactKind::Classification
-            ) && entry.is_some_and(|entry| (entry.of, &*entry.name) == (self.image, self.name))
-        };
-        objects
-            .flat_map(|object| &object.impacts)
-            .any(|impact| !is_own(impact))
-    }
-
-    /// Whether maintenance fails at any point of the plan.
-    pub(super) fn fails(&self, plan: &Retirement<'_>) -> bool {
-        self.shoots
-            .iter()
-            .any(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)))
-            || self.strands_all()
-            || !self.lost.is_empty()
-            || plan.fails().next().is_some()
-    }
-
-    /// Whether the version has no upgrade path and no known Shoots.
-    pub(super) fn strands_all(&self) -> bool {
-        matches!(
-            self.state,
-            RetirementState::Announce | RetirementState::Wait(_)
-        ) && self.users().is_empty()
-            && !self.stuck.is_empty()
     }
 }

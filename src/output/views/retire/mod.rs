@@ -10,25 +10,20 @@ use serde::Serialize;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::codes::codes;
-use crate::analysis::messages::join_truncated;
-use crate::analysis::messages::{self, pluralize};
-use crate::analysis::uses::{self, EntryKind, required_fields};
-use crate::base::model::lifecycle::CurrentClassification;
+use crate::analysis::messages::{self, join_truncated, pluralize};
+use crate::analysis::uses::{self, EntryKey, EntryKind, required_fields};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::gardener::maintenance::just_after;
-use crate::ops::maintain::{
-    DocumentLocation, FleetSimulator, ForecastOptions, MissingUpgradePath, ShootForecast,
-};
+use crate::base::source::{Place, Sources};
+use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ShootForecast};
 use crate::ops::retire::{
-    Retirement, RetirementDetails, RetirementShoot, RetirementState, failing_shoots,
+    Retirement, RetirementDetails, RetirementForecast, RetirementShoot, RetirementState,
 };
 use crate::output::views::diff::{DiffReport, EditEffects, ReportExtent};
 use crate::output::{Document, DocumentBlock, ListMarker, Paragraph};
 
 pub(crate) use notifications::Notifications;
-use shoots::ShootOutlook;
 
 /// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -38,7 +33,8 @@ const NAMED: usize = 8;
 const MAX_UNREADABLE_FIELDS: usize = 3;
 /// The remedy for a missing upgrade path.
 pub(crate) const ADD_VERSION: &str = "add a version to upgrade to (`cpcap add`)";
-const MOST_IMPACTS: usize = 50;
+/// The maximum number of impacts shown for an edit.
+pub(super) const MAX_IMPACTS: usize = 50;
 
 codes!(RetirementState {
     Self::Announce => "announce",
@@ -267,92 +263,70 @@ impl<'a> RetireReport<'a> {
     /// Builds the report as of `now`.
     #[must_use]
     pub fn new(plan: &'a Retirement<'a>, changes: Option<&'a EditEffects<'a>>, now: Time) -> Self {
-        let sources = plan.sources;
-        let object = |item: &'a DecodedObject<'a>| EditedObjectJson::new(item, sources);
-        let options = ForecastOptions {
-            start: now,
-            until: plan.until.map(just_after),
-            settle: true,
-            explain: true,
-        };
-        let mut simulator = FleetSimulator::new(options, sources);
-        let user = |shoot: &'a RetirementShoot<'a>| RetirementShootJson {
+        let details = RetirementDetails::from_released(plan);
+        Self::from_forecast(plan, &details, plan.forecast(&details, now), changes)
+    }
+
+    pub(crate) fn from_forecast(
+        plan: &'a Retirement<'a>,
+        details: &RetirementDetails,
+        forecast: RetirementForecast<'a>,
+        changes: Option<&'a EditEffects<'a>>,
+    ) -> Self {
+        let object = |item: &'a DecodedObject<'a>| EditedObjectJson::new(item, plan.sources);
+        let user = |(shoot, maintenance): (&'a RetirementShoot<'a>, _)| RetirementShootJson {
             control_plane: shoot.whole,
             pools: &shoot.pools,
-            maintenance: simulator.forecast(shoot.item, &shoot.stored, shoot.profile),
+            maintenance,
         };
-        let place = plan.place;
-        let report = Self {
+        let edit = |state| {
+            let is_next = state == RetirementState::Announce || plan.removal.is_some();
+            (plan.state == state && is_next).then(|| RetirementEditJson {
+                possible: plan.is_editable,
+                accepted: plan.is_editable && plan.new_errors().is_empty() && plan.remaining == 0,
+                errors: plan.new_errors(),
+                remaining: plan.remaining,
+            })
+        };
+        let mut report = Self {
             schema_version: SCHEMA_VERSION,
-            what: match plan.entry.what {
-                EntryKind::KubernetesVersion => "kubernetes",
-                EntryKind::MachineType => "machine-type",
-                _ => "image",
-            },
+            what: format_entry_kind(plan.entry.what),
             list: plan.entry.what,
             image: plan.entry.image,
             name: plan.entry.name,
             profile: object(plan.profile),
-            line: sources.get(place.file).position(place.span.start).line,
+            line: find_line(plan.place, plan.sources),
             classification: plan.classification.map(CurrentClassification::as_str),
             expires: plan.expires,
             state: plan.state,
             date: plan.date,
             until: plan.until,
-            edit: (plan.state == RetirementState::Announce).then_some(RetirementEditJson {
-                possible: plan.is_editable,
-                accepted: plan.is_editable && plan.refused.is_empty() && plan.remaining == 0,
-                errors: &plan.refused,
-                remaining: plan.remaining,
-            }),
+            edit: edit(RetirementState::Announce),
             namespaced_cloud_profiles: plan.children.iter().copied().map(object).collect(),
-            shoots: plan.shoots.iter().map(user).collect(),
+            shoots: plan.shoots.iter().zip(forecast.shoots).map(user).collect(),
             unjudged: plan.unjudged.iter().copied().map(object).collect(),
             dangling: plan.dangling.iter().copied().map(object).collect(),
             hides_users: plan.hides_users,
             knows_shoots: plan.knows_shoots,
             may_be_used: plan.may_be_used,
             others: &plan.others,
-            children_removal: removal(plan, RetirementState::InUse),
-            removal: removal(plan, RetirementState::Removable),
+            children_removal: edit(RetirementState::InUse),
+            removal: edit(RetirementState::Removable),
             steps: Vec::new(),
             stuck: &plan.stuck,
-            fails: false,
-            lost_upgrade_paths: Vec::new(),
-            lost: failing_shoots(plan, None),
-            profile_shoots: 0,
-            is_unannounced_removal: false,
-            diff: changes.map(EditEffects::json),
-        };
-        report.with_steps(plan)
-    }
-
-    pub(crate) fn with_details(self, plan: &Retirement<'_>, details: &RetirementDetails) -> Self {
-        Self {
+            fails: forecast.fails,
             lost_upgrade_paths: details.lost_upgrade_paths.clone(),
+            lost: details.failing_shoots.clone(),
             profile_shoots: details.profile_shoots,
             is_unannounced_removal: details.is_unannounced_removal,
-            lost: details.failing_shoots.clone(),
-            ..self
-        }
-        .with_steps(plan)
-    }
-
-    fn with_steps(mut self, plan: &Retirement<'_>) -> Self {
-        self.steps = self.steps(plan);
-        self.fails = self.fails(plan);
-        self
+            diff: changes.map(EditEffects::json),
+        };
+        report.steps = report.steps(plan);
+        report
     }
 
     fn is_version(&self) -> bool {
         self.list != EntryKind::MachineType
-    }
-
-    fn users(&self) -> String {
-        match self.shoots.len() + self.unjudged.len() {
-            0 => String::new(),
-            shoots => pluralize(shoots, "Shoot"),
-        }
     }
 
     /// Renders the report as a document. Without `list_shoots`, the table of Shoots is omitted.
@@ -363,13 +337,10 @@ impl<'a> RetireReport<'a> {
         list_shoots: bool,
     ) -> Document {
         let mut out = Document::default();
-        let (title, profile) = (
-            plain(&uses::entry_title(plan.entry)),
-            plain(&messages::describe_object(plan.profile)),
-        );
         out.heading(format!(
-            "{} of {profile} ({}:{})",
-            capitalize(&title),
+            "{} of {} ({}:{})",
+            format_entry_heading(plan.entry),
+            describe_unquoted(plan.profile),
             self.profile.place.file,
             self.line
         ));
@@ -401,10 +372,10 @@ impl<'a> RetireReport<'a> {
         if list_shoots && !self.shoots.is_empty() {
             out.push(DocumentBlock::Table(self.shoot_table()));
         }
-        if let Some(changes) = changes.filter(|_| self.changes_others(plan)) {
+        if let Some(changes) = changes.filter(|_| plan.has_side_effects()) {
             out.wrapped(0, "Impact of this edit:");
             out.append(changes.report().document(ReportExtent {
-                max_impacts: MOST_IMPACTS,
+                max_impacts: MAX_IMPACTS,
                 only_impacts: true,
             }));
         }
@@ -422,26 +393,22 @@ impl<'a> RetireReport<'a> {
     pub(crate) fn caveats(&self, plan: &Retirement<'_>) -> Vec<String> {
         let mut lines = Vec::new();
         for shoot in &plan.unjudged {
-            let shoot = plain(&messages::describe_object(shoot));
+            let shoot = describe_unquoted(shoot);
             lines.push(format!(
                 "{shoot} also uses it, but its maintenance cannot be simulated."
             ));
         }
         for object in &plan.dangling {
-            let object = plain(&messages::describe_object(object));
+            let object = describe_unquoted(object);
             lines.push(format!(
                 "{object} may use it through a NamespacedCloudProfile that is not in the \
                      input. Pass that profile with --with."
             ));
         }
         if !plan.untold.is_empty() {
-            let values: Vec<String> = plan
-                .untold
-                .iter()
-                .map(|value| describe_unreadable_field(value, plan))
-                .collect();
-            let values =
-                messages::join_truncated(&values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
+            let fields = plan.untold.iter();
+            let values = fields.map(|field| describe_unreadable_field(field, plan));
+            let values = join_truncated(values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
             lines.push(format!(
                 "Cannot determine {values}, so the entry may be in use. Fix or exclude \
                      the file."
@@ -459,7 +426,7 @@ impl<'a> RetireReport<'a> {
             ));
         }
         if plan.are_elsewhere {
-            lines.push(plain(&messages::describe_shadowed_profile(plan.profile)));
+            lines.push(messages::describe_shadowed_profile(plan.profile).replace('`', ""));
         } else if !self.knows_shoots {
             lines.push(
                 "The input contains no Shoots from this profile's landscape, so usage is \
@@ -478,35 +445,25 @@ impl<'a> RetireReport<'a> {
     }
 
     fn summary(&self, plan: &Retirement<'_>) -> String {
-        let now = match (self.classification, self.expires) {
-            (Some(now), Some(date)) if now != "expired" => {
-                format!(
-                    "Currently {now}; expires on {}. ",
-                    messages::format_date(date)
-                )
-            }
-            (Some(now), _) if now != "expired" => {
-                format!("Currently {now}, with no expiration date. ")
-            }
-            (Some(_), Some(date)) => format!("It expired on {}. ", messages::format_date(date)),
-            (Some(_), None) => "It is expired. ".to_owned(),
+        let is_expired = plan
+            .classification
+            .is_some_and(|current| current == Classification::Expired);
+        let now = match (self.classification, self.expires.map(messages::format_date)) {
             (None, _) => String::new(),
+            (_, Some(date)) if is_expired => format!("It expired on {date}. "),
+            (_, None) if is_expired => "It is expired. ".to_owned(),
+            (Some(now), Some(date)) => format!("Currently {now}; expires on {date}. "),
+            (Some(now), None) => format!("Currently {now}, with no expiration date. "),
         };
-        let users = match (self.users(), self.namespaced_cloud_profiles.len()) {
-            (shoots, 0) if shoots.is_empty() && self.state == RetirementState::Removable => {
-                self.describe_unused(plan)
-            }
-            (shoots, 0) if shoots.is_empty() && plan.is_open => "It may be in use.".to_owned(),
-            (shoots, 0) if shoots.is_empty() => "No Shoot in the input uses it.".to_owned(),
-            (shoots, 0) => format!("Used by {shoots}."),
-            (shoots, children) => {
-                let children = pluralize(children, "NamespacedCloudProfile");
-                if shoots.is_empty() {
-                    format!("Listed by {children}.")
-                } else {
-                    format!("Used by {shoots}, listed by {children}.")
-                }
-            }
+        let shoots = pluralize(plan.user_count(), "Shoot");
+        let children = pluralize(plan.children.len(), "NamespacedCloudProfile");
+        let users = match (plan.user_count(), plan.children.len()) {
+            (0, 0) if self.state == RetirementState::Removable => self.describe_unused(plan),
+            (0, 0) if plan.is_open => "It may be in use.".to_owned(),
+            (0, 0) => "No Shoot in the input uses it.".to_owned(),
+            (_, 0) => format!("Used by {shoots}."),
+            (0, _) => format!("Listed by {children}."),
+            _ => format!("Used by {shoots}, listed by {children}."),
         };
         format!("{now}{users}")
     }
@@ -520,18 +477,6 @@ impl<'a> RetireReport<'a> {
             RetirementAction::Wait | RetirementAction::Move => None,
         }
     }
-}
-
-/// Returns the removal if the retirement is in `state`.
-fn removal<'a>(plan: &'a Retirement<'a>, state: RetirementState) -> Option<RetirementEditJson<'a>> {
-    let removal = plan.removal.as_ref().filter(|_| plan.state == state)?;
-    let possible = removal.texts.is_some();
-    Some(RetirementEditJson {
-        possible,
-        accepted: possible && removal.refused.is_empty() && removal.remaining == 0,
-        errors: &removal.refused,
-        remaining: removal.remaining,
-    })
 }
 
 /// Explains that existing errors get the edit rejected.
@@ -551,15 +496,37 @@ pub(crate) fn describe_existing_errors(remaining: usize, is_of_children: bool) -
 }
 
 /// Capitalises the first letter.
-pub(super) fn capitalize(text: &str) -> String {
+fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(letters).collect()
 }
 
-/// Removes code formatting, for headings.
-fn plain(quoted: &str) -> String {
-    quoted.replace('`', "")
+/// `Kubernetes version 1.32.4`
+pub(super) fn format_entry_heading(entry: EntryKey<'_>) -> String {
+    capitalize(&uses::entry_title(entry).replace('`', ""))
+}
+
+/// `CloudProfile aws`
+pub(super) fn describe_unquoted(item: &DecodedObject<'_>) -> String {
+    messages::describe_object(item).replace('`', "")
+}
+
+/// The name of a kind of entry in JSON.
+pub(super) fn format_entry_kind(kind: EntryKind) -> &'static str {
+    match kind {
+        EntryKind::KubernetesVersion => "kubernetes",
+        EntryKind::MachineType => "machine-type",
+        _ => "image",
+    }
+}
+
+pub(super) fn find_line(place: Place, sources: &Sources) -> u32 {
+    sources.get(place.file).position(place.span.start).line
+}
+
+fn list_names(names: &[String]) -> String {
+    messages::quoted_short_list(names.iter().map(String::as_str), NAMED)
 }
 
 /// Describes an unreadable field that may refer to the entry.
@@ -568,9 +535,8 @@ fn describe_unreadable_field(
     plan: &Retirement<'_>,
 ) -> String {
     let place = required_fields::field_location(item, path);
-    let source = plan.sources.get(place.file);
-    let line = source.position(place.span.start).line;
-    let object = plain(&messages::describe_object(item));
+    let (source, line) = (plan.sources.get(place.file), find_line(place, plan.sources));
+    let object = describe_unquoted(item);
     let value = required_fields::field_label(item, path);
     format!("{value} of {object} ({}:{line})", source.name())
 }

@@ -2,20 +2,10 @@
 
 use super::{RetireReport, RetirementShootJson};
 use crate::analysis::messages;
-use crate::analysis::uses::{CONTROL_PLANE, EntryKind};
-use crate::base::model::object::qualified_name;
+use crate::analysis::uses::{CONTROL_PLANE, EntryKey, EntryKind};
 use crate::base::model::time::Time;
-use crate::ops::maintain::{VersionComponent, VersionForecast, WindowForecast};
+use crate::ops::retire::ShootOutlook;
 use crate::output::{ColumnWidths, DocumentTable};
-
-/// The maintenance forecast for a Shoot.
-pub(super) enum ShootOutlook<'u> {
-    /// The window, the versions that consecutive windows update to, and the kind of update.
-    Moves(&'u WindowForecast<'u>, Vec<&'u str>, &'u str),
-    /// The failing window and the reason.
-    Fails(&'u WindowForecast<'u>, &'u str),
-    Stays,
-}
 
 /// When maintenance updates a Shoot, or fails to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,11 +54,28 @@ impl RetireReport<'_> {
             ColumnWidths::Within,
         );
         for user in &self.shoots {
-            let shoot = &user.maintenance;
-            let name = qualified_name(shoot.namespace.unwrap_or_default(), shoot.name);
+            let name = user.maintenance.qualified_name();
             table.row([name].into_iter().chain(self.shoot_row(user).cells()));
         }
         table
+    }
+
+    pub(super) fn outlook<'u>(&self, user: &'u RetirementShootJson<'_>) -> ShootOutlook<'u> {
+        let entry = EntryKey {
+            what: self.list,
+            image: self.image,
+            name: self.name,
+        };
+        ShootOutlook::new(entry, user.pools, &user.maintenance)
+    }
+
+    /// Names the Shoots that use the entry and whose maintenance fails.
+    pub(super) fn failing_users(&self) -> Vec<String> {
+        let users = self.shoots.iter();
+        let failing = users.filter(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)));
+        failing
+            .map(|user| user.maintenance.qualified_name())
+            .collect()
     }
 
     pub(super) fn shoot_row(&self, user: &RetirementShootJson<'_>) -> ShootRow {
@@ -79,12 +86,14 @@ impl RetireReport<'_> {
             .chain(user.pools.iter().copied())
             .collect();
         let (window, target, update) = match self.outlook(user) {
-            ShootOutlook::Moves(window, target, update) => {
-                (Some(window), Some(target.join(" → ")), update.to_owned())
-            }
+            ShootOutlook::Updated(window, targets, outcome) => (
+                Some(window),
+                Some(targets.join(" → ")),
+                outcome.code().to_owned(),
+            ),
             ShootOutlook::Fails(window, reason) => (Some(window), None, format!("fails: {reason}")),
-            ShootOutlook::Stays if self.is_version() => (None, None, "unchanged".to_owned()),
-            ShootOutlook::Stays => (None, None, "manual".to_owned()),
+            ShootOutlook::Unchanged if self.is_version() => (None, None, "unchanged".to_owned()),
+            ShootOutlook::Unchanged => (None, None, "manual".to_owned()),
         };
         ShootRow {
             pools: pools.join(", "),
@@ -94,48 +103,5 @@ impl RetireReport<'_> {
             target,
             update,
         }
-    }
-
-    /// Finds the first maintenance window that updates a Shoot or fails.
-    pub(super) fn outlook<'u>(&self, user: &'u RetirementShootJson<'_>) -> ShootOutlook<'u> {
-        let is_retired = |version: &VersionForecast<'_>| {
-            version.before.version == self.name
-                && version.image.unwrap_or_default() == self.image
-                && (version.what == VersionComponent::Kubernetes)
-                    == (self.list == EntryKind::KubernetesVersion)
-                && version
-                    .pool
-                    .is_none_or(|pool| user.pools.is_empty() || user.pools.contains(&pool))
-        };
-        let shoot = &user.maintenance;
-        for (index, window) in shoot
-            .windows
-            .iter()
-            .enumerate()
-            .filter(|_| self.is_version())
-        {
-            let mut versions = window.versions.iter().filter(|version| is_retired(version));
-            let Some(first) = versions.find(|version| version.after.is_some() || version.fails())
-            else {
-                continue;
-            };
-            // If the target has expired too, the following windows update the Shoot again.
-            let consecutive = shoot.windows[index..]
-                .iter()
-                .take_while(|next| next.date == window.date);
-            let updates = consecutive
-                .flat_map(|next| &next.versions)
-                .filter(|version| (version.what, version.pool) == (first.what, first.pool));
-            let mut targets = Vec::new();
-            for version in updates {
-                match &version.after {
-                    Some(after) => targets.push(after.version),
-                    None if version.fails() => return ShootOutlook::Fails(window, &version.reason),
-                    None => {}
-                }
-            }
-            return ShootOutlook::Moves(window, targets, first.outcome.code());
-        }
-        ShootOutlook::Stays
     }
 }

@@ -1,139 +1,104 @@
 //! Describes the remaining steps of a retirement.
 
-use super::{ADD_VERSION, NAMED, RetireReport, RetirementAction, RetirementStep, ShootOutlook};
-use crate::analysis::messages;
+use super::{ADD_VERSION, RetireReport, RetirementAction, RetirementStep, list_names};
+use crate::analysis::messages::{self, pluralize};
 use crate::analysis::uses::{self, EntryKind};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
-use crate::ops::retire::{Retirement, RetirementState};
-
-const WRITES: &str = " `--write` makes this edit.";
+use crate::ops::retire::{Retirement, RetirementState, ShootOutlook};
 
 impl RetireReport<'_> {
     /// Returns the remaining steps.
     pub(super) fn steps(&self, plan: &Retirement<'_>) -> Vec<RetirementStep> {
-        let title = uses::entry_title(plan.entry);
-        let profile = messages::describe_object(plan.profile);
-        let day = self.date.map(messages::format_date).unwrap_or_default();
         let mut steps = Vec::new();
-        match (self.state, self.is_version()) {
-            (RetirementState::Announce, true) => {
-                let before = match self.expires {
-                    Some(date) => format!(" instead of {}", messages::format_date(date)),
-                    None => String::new(),
-                };
-                let what = match plan.classification {
-                    Some(CurrentClassification::Known(Classification::Deprecated)) => {
-                        format!("set {title} in {profile} to")
-                    }
-                    _ => format!("deprecate {title} in {profile} and set it to"),
-                };
-                step(
-                    &mut steps,
-                    RetirementAction::Announce,
-                    None,
-                    format!(
-                        "Now: {what} expire on {day}{before}.{}",
-                        self.write(RetirementAction::Announce)
-                    ),
-                );
-            }
-            (RetirementState::Announce, false) => step(
-                &mut steps,
+        let mut add = |code, date, text| steps.push(RetirementStep { code, date, text });
+        if self.state == RetirementState::Announce {
+            add(
                 RetirementAction::Announce,
                 None,
-                format!(
-                    "Now: set `usable: false` for {title} in {profile}, so that new worker \
-                     pools cannot use it.{}",
-                    self.write(RetirementAction::Announce)
-                ),
-            ),
-            _ => {}
+                self.describe_deprecation(plan),
+            );
         }
-        let has_users = !self.shoots.is_empty() || !self.unjudged.is_empty();
-        match (self.state, self.is_version()) {
-            (RetirementState::Announce | RetirementState::Wait(_), true) => {
-                let own = match self.until.filter(|until| Some(*until) > self.date) {
-                    Some(until) => format!(" {}", own_dates(until)),
-                    None => String::new(),
-                };
-                step(
-                    &mut steps,
-                    RetirementAction::Wait,
-                    self.date,
-                    format!("{}{own}", self.forced(&day)),
-                );
+        let has_users = plan.user_count() > 0;
+        if self.is_version() && plan.is_before_expiration() {
+            let mut text = self.describe_notice_period(plan);
+            if let Some(until) = self.until.filter(|until| Some(*until) > self.date) {
+                text = format!("{text} {}", describe_extension(until));
             }
-            (RetirementState::InUse, true) if has_users => {
-                let (date, text) = self.moves();
-                step(&mut steps, RetirementAction::Move, date, text);
-            }
-            (
-                RetirementState::Announce | RetirementState::InUse | RetirementState::Wait(_),
-                false,
-            ) if has_users => step(
-                &mut steps,
-                RetirementAction::Move,
-                None,
-                "Then: Shoot owners switch their worker pools to a different machine type. \
-                 Maintenance does not change machine types."
-                    .to_owned(),
-            ),
-            _ => {}
+            add(RetirementAction::Wait, self.date, text);
+        } else if has_users && self.state != RetirementState::Removable {
+            let (date, text) = self.describe_remaining_updates();
+            add(RetirementAction::Move, date, text);
         }
-        self.with_removal_steps(plan, steps)
-    }
-
-    fn with_removal_steps(
-        &self,
-        plan: &Retirement<'_>,
-        mut steps: Vec<RetirementStep>,
-    ) -> Vec<RetirementStep> {
-        let (title, profile) = (
-            uses::entry_title(plan.entry),
-            messages::describe_object(plan.profile),
-        );
+        let end = plan.notice_end();
+        let after = end.map_or_else(String::new, |end| {
+            format!("after {}, ", messages::format_date(end))
+        });
         let now = match self.removal_blocker() {
             Some(_) => format!("First {ADD_VERSION}. Then"),
             None => "Now".to_owned(),
         };
-        let end = self.end();
-        let after = end.map_or_else(String::new, |end| {
-            format!("after {}, ", messages::format_date(end))
-        });
-        if !self.namespaced_cloud_profiles.is_empty() && self.is_version() {
-            let names: Vec<String> = plan
-                .children
-                .iter()
-                .map(|item| messages::describe_object(item))
-                .collect();
+        if !plan.children.is_empty() && self.is_version() {
             let when = match &self.children_removal {
                 Some(_) => now.clone(),
                 None => format!("Then, {after}when none of their Shoots uses it"),
             };
-            let write = match plan.children.iter().any(|child| child.source.is_stored()) {
-                true => " Those without a manifest must be edited in the cluster.",
-                false => self.write(RetirementAction::Children),
-            };
-            step(
-                &mut steps,
+            add(
                 RetirementAction::Children,
                 end,
-                format!(
-                    "{when}: remove it from {}. Otherwise the API server rejects the next \
-                     step.{write}",
-                    messages::join_with_and(&names)
-                ),
+                self.describe_children_removal(plan, &when),
             );
         }
-        let is_only = steps.is_empty();
-        let last = match self.state {
+        let when = match self.state {
             RetirementState::Removable => now,
-            _ if is_only => format!("Once it is unused{}", after.trim_end_matches(", ")),
+            _ if steps.is_empty() => format!("Once it is unused{}", after.trim_end_matches(", ")),
             _ => format!("Finally, {after}once it is unused"),
         };
-        let write = self.write(RetirementAction::Remove);
+        steps.push(RetirementStep {
+            code: RetirementAction::Remove,
+            date: end,
+            text: self.describe_removal(plan, &when),
+        });
+        steps
+    }
+
+    fn describe_deprecation(&self, plan: &Retirement<'_>) -> String {
+        let title = uses::entry_title(plan.entry);
+        let profile = messages::describe_object(plan.profile);
+        let write = self.mention_write(RetirementAction::Announce);
+        let Some(date) = self.date else {
+            return format!(
+                "Now: set `usable: false` for {title} in {profile}, so that new worker pools \
+                 cannot use it.{write}"
+            );
+        };
+        let action = match plan.classification {
+            Some(CurrentClassification::Known(Classification::Deprecated)) => {
+                format!("set {title} in {profile} to")
+            }
+            _ => format!("deprecate {title} in {profile} and set it to"),
+        };
+        let expiration = self.describe_new_expiration(date);
+        format!("Now: {action} expire on {expiration}.{write}")
+    }
+
+    fn describe_children_removal(&self, plan: &Retirement<'_>, when: &str) -> String {
+        let children = plan.children.iter().copied();
+        let names: Vec<String> = children.map(messages::describe_object).collect();
+        let write = match plan.children.iter().any(|child| child.source.is_stored()) {
+            true => " Those without a manifest must be edited in the cluster.",
+            false => self.mention_write(RetirementAction::Children),
+        };
+        format!(
+            "{when}: remove it from {}. Otherwise the API server rejects the next step.{write}",
+            messages::join_with_and(&names)
+        )
+    }
+
+    fn describe_removal(&self, plan: &Retirement<'_>, when: &str) -> String {
+        let title = uses::entry_title(plan.entry);
+        let profile = messages::describe_object(plan.profile);
+        let write = self.mention_write(RetirementAction::Remove);
         let part = match plan.entry.what {
             EntryKind::ImageVersion => ", including any `providerConfig` entry",
             _ => "",
@@ -145,41 +110,23 @@ impl RetireReport<'_> {
             }
             _ => "The API server rejects this while a Shoot uses it.",
         };
-        step(
-            &mut steps,
-            RetirementAction::Remove,
-            end,
-            format!("{last}: remove {title} from {profile}{part}. {rejection}{write}"),
-        );
-        steps
+        format!("{when}: remove {title} from {profile}{part}. {rejection}{write}")
     }
 
     /// Mentions `--write` if it would apply this step.
-    fn write(&self, step: RetirementAction) -> &'static str {
+    fn mention_write(&self, step: RetirementAction) -> &'static str {
         match self.edit_of(step) {
             Some(_) if self.removal_blocker().is_some() => "",
-            Some(edit) if edit.possible && edit.errors.is_empty() => WRITES,
+            Some(edit) if edit.possible && edit.errors.is_empty() => " `--write` makes this edit.",
             _ => "",
         }
     }
 
     /// Describes what happens before and after the expiration date.
-    fn forced(&self, day: &str) -> String {
+    fn describe_notice_period(&self, plan: &Retirement<'_>) -> String {
+        let day = self.date.map(messages::format_date).unwrap_or_default();
         let manual = "Shoots are upgraded manually";
-        let (mut dead_end, mut others) = (Vec::new(), !self.unjudged.is_empty());
-        for user in &self.shoots {
-            let shoot = &user.maintenance;
-            match self.outlook(user) {
-                ShootOutlook::Fails(..) => {
-                    dead_end.push(qualified_name(
-                        shoot.namespace.unwrap_or_default(),
-                        shoot.name,
-                    ));
-                }
-                ShootOutlook::Moves(..) | ShootOutlook::Stays => others = true,
-            }
-        }
-        if self.strands_all() {
+        if plan.fails_for_unknown_shoots() {
             let all: Vec<String> = self
                 .stuck
                 .iter()
@@ -196,52 +143,47 @@ impl RetireReport<'_> {
                 all.join("; ")
             );
         }
-        if dead_end.is_empty() {
+        let failing = self.failing_users();
+        if failing.is_empty() {
             return format!(
                 "Until {day}: {manual} or by automatic updates. After {day}, maintenance \
                  force-updates the remaining Shoots."
             );
         }
-        let names = messages::quoted_short_list(dead_end.iter().map(String::as_str), NAMED);
-        let rest = if others {
-            " or by automatic updates"
-        } else {
-            ""
+        let names = list_names(&failing);
+        let automatic = match plan.user_count() > failing.len() {
+            true => " or by automatic updates",
+            false => "",
         };
         format!(
-            "Until {day}: {manual}{rest}. After {day}, maintenance fails for {names}: first \
+            "Until {day}: {manual}{automatic}. After {day}, maintenance fails for {names}: first \
              {ADD_VERSION}."
         )
     }
 
-    /// Returns the end of the notice period, unless it has passed.
-    fn end(&self) -> Option<Time> {
-        let announced = matches!(
-            self.state,
-            RetirementState::Announce | RetirementState::Wait(_)
-        );
-        self.until.or(self.date.filter(|_| announced))
-    }
-
-    /// Describes how Shoots leave an expired version, with a date if that happens later.
-    fn moves(&self) -> (Option<Time>, String) {
+    /// Describes how Shoots leave an expired version or an unusable machine type, with a date if
+    /// that happens later.
+    fn describe_remaining_updates(&self) -> (Option<Time>, String) {
+        if !self.is_version() {
+            let text = "Then: Shoot owners switch their worker pools to a different machine \
+                        type. Maintenance does not change machine types.";
+            return (None, text.to_owned());
+        }
         let (mut next, mut later, mut manual) = (Vec::new(), false, Vec::new());
         for user in &self.shoots {
-            let shoot = &user.maintenance;
-            let name = qualified_name(shoot.namespace.unwrap_or_default(), shoot.name);
+            let name = user.maintenance.qualified_name();
             match self.outlook(user) {
-                ShootOutlook::Moves(window, ..) if window.date.is_none() => next.push(name),
-                ShootOutlook::Moves(..) => later = true,
-                ShootOutlook::Fails(..) | ShootOutlook::Stays => manual.push(name),
+                ShootOutlook::Updated(window, ..) if window.date.is_none() => next.push(name),
+                ShootOutlook::Updated(..) => later = true,
+                ShootOutlook::Fails(..) | ShootOutlook::Unchanged => manual.push(name),
             }
         }
-        let names =
-            |names: &[String]| messages::quoted_short_list(names.iter().map(String::as_str), NAMED);
+
         let mut parts = Vec::new();
         if !next.is_empty() {
             parts.push(format!(
                 "Now: the next maintenance window upgrades {}.",
-                names(&next)
+                list_names(&next)
             ));
         }
         if !manual.is_empty() {
@@ -252,15 +194,15 @@ impl RetireReport<'_> {
                 } else {
                     "Upgrade"
                 },
-                names(&manual),
+                list_names(&manual),
                 if manual.len() == 1 { "it" } else { "them" },
             ));
         }
         let date = self.until.filter(|_| later && parts.is_empty());
         if let Some(until) = self.until.filter(|_| later) {
             parts.push(match date {
-                Some(_) => format!("Then: {}", own_dates(until)),
-                None => own_dates(until),
+                Some(_) => format!("Then: {}", describe_extension(until)),
+                None => describe_extension(until),
             });
         }
         if parts.is_empty() {
@@ -270,12 +212,15 @@ impl RetireReport<'_> {
     }
 
     /// Explains why there is nothing to edit.
-    pub(crate) fn explain_no_edit(&self) -> String {
-        match (self.state, self.end()) {
-            (RetirementState::InUse, _) if !self.users().is_empty() => {
-                let users = self.shoots.len() + self.unjudged.len();
-                let verb = if users == 1 { "uses" } else { "use" };
-                format!("{} still {verb} it", self.users())
+    pub(crate) fn explain_no_edit(&self, plan: &Retirement<'_>) -> String {
+        match (self.state, plan.notice_end()) {
+            (RetirementState::InUse, _) if plan.user_count() > 0 => {
+                let verb = if plan.user_count() == 1 {
+                    "uses"
+                } else {
+                    "use"
+                };
+                format!("{} still {verb} it", pluralize(plan.user_count(), "Shoot"))
             }
             (RetirementState::Removable, _) => "it is already unavailable to new Shoots".to_owned(),
             (_, Some(end)) => format!(
@@ -290,11 +235,7 @@ impl RetireReport<'_> {
     }
 }
 
-fn step(steps: &mut Vec<RetirementStep>, code: RetirementAction, date: Option<Time>, text: String) {
-    steps.push(RetirementStep { code, date, text });
-}
-
-fn own_dates(until: Time) -> String {
+fn describe_extension(until: Time) -> String {
     format!(
         "Shoots whose NamespacedCloudProfile extends the version are upgraded by {}.",
         messages::format_date(until)

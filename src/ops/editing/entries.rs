@@ -1,0 +1,79 @@
+//! Locates the entries of a profile.
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
+use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::path::FieldPath;
+use crate::base::model::time::Time;
+use crate::base::yaml::NodeId;
+
+/// The position of an entry in its list.
+pub(in crate::ops) struct EntryLocation<'t> {
+    pub list: FieldPath,
+    /// The names of all entries in the list.
+    pub names: Vec<&'t str>,
+    pub index: usize,
+}
+
+impl EntryLocation<'_> {
+    pub(in crate::ops) fn path(&self) -> FieldPath {
+        self.list.clone().index(self.index)
+    }
+}
+
+/// Finds the first occurrence of a version or a machine type.
+pub(in crate::ops) fn locate_entry<'t>(
+    spec: &CloudProfile<'t>,
+    entry: EntryKey<'_>,
+) -> Option<EntryLocation<'t>> {
+    let locate = |list: FieldPath, names: Vec<&'t str>| {
+        let index = names.iter().position(|name| *name == entry.name)?;
+        Some(EntryLocation { list, names, index })
+    };
+    match entry.what {
+        EntryKind::KubernetesVersion => {
+            let names = spec
+                .kubernetes_versions
+                .iter()
+                .map(|listed| *listed.version);
+            locate("spec.kubernetes.versions".into(), names.collect())
+        }
+        EntryKind::MachineType => {
+            let names = spec.machine_types.iter().map(|machine| *machine.name);
+            locate("spec.machineTypes".into(), names.collect())
+        }
+        EntryKind::ImageVersion => {
+            let images = spec.machine_images.iter().enumerate();
+            let mut images = images.filter(|(_, image)| *image.name == entry.image);
+            images.find_map(|(index, image)| {
+                let path = FieldPath::from("spec.machineImages").index(index);
+                let names = image.versions.iter().map(|listed| *listed.version());
+                locate(path.field("versions"), names.collect())
+            })
+        }
+        EntryKind::MachineImage | EntryKind::VolumeType => None,
+    }
+}
+
+/// Returns the node at a path of the object.
+pub(in crate::ops) fn find_node(item: &DecodedObject<'_>, path: &FieldPath) -> Option<NodeId> {
+    let (tree, mut steps) = (&item.document.tree, path.steps().iter());
+    steps.try_fold(item.object.node, |node, step| step.node(tree, node))
+}
+
+/// Looks up the version that `entry` refers to.
+pub(in crate::ops) fn find_version<'p, 't>(
+    spec: &'p CloudProfile<'t>,
+    entry: EntryKey<'_>,
+) -> Option<&'p ExpirableVersion<'t>> {
+    sibling_versions(spec, entry).find(|version| *version.version == entry.name)
+}
+
+/// The date at which a version expires.
+pub(in crate::ops) fn expiration_date(version: &ExpirableVersion<'_>) -> Option<Time> {
+    let mut transitions = version.transitions().into_iter();
+    transitions
+        .find(|(_, to)| *to == Classification::Expired)
+        .map(|(date, _)| date)
+}

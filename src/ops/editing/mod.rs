@@ -1,0 +1,98 @@
+//! Shared by the editing commands: selects the profiles to edit, and validates an edit.
+
+mod entries;
+mod selection;
+
+use std::collections::BTreeMap;
+
+pub(super) use entries::{EntryLocation, expiration_date, find_node, find_version, locate_entry};
+pub use selection::EditInputs;
+pub(super) use selection::require_editable;
+pub(crate) use selection::{EditError, EditTarget, edit_targets};
+
+use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+use crate::base::source::{FileId, Sources};
+use crate::check::apply::rejections_caused_by;
+use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
+use crate::ops::diff::{Revisions, compare};
+
+/// The original files, together with edited copies of some of them.
+pub(crate) struct EditedFiles {
+    pub sources: Sources,
+    /// The edited copies, by the ID of their original.
+    pub copies: BTreeMap<FileId, InputFile>,
+}
+
+impl EditedFiles {
+    pub(crate) fn new<'t>(
+        original: &Sources,
+        texts: impl IntoIterator<Item = (FileId, &'t str)>,
+    ) -> Self {
+        let (mut sources, mut copies) = (original.clone(), BTreeMap::new());
+        for (id, text) in texts {
+            let file = sources.add(original.get(id).with_text(text));
+            copies.insert(id, InputFile { file, fault: None });
+        }
+        Self { sources, copies }
+    }
+
+    /// Parses the edited copies.
+    pub(crate) fn parse(&self) -> Vec<ParsedFile<'_>> {
+        parse_files(
+            &self.sources,
+            &self.copies.values().copied().collect::<Vec<_>>(),
+        )
+    }
+
+    /// Returns the errors that applying the edit to the deployed `files` causes, in any object.
+    pub(crate) fn new_errors(&self, files: &[ParsedFile<'_>], settings: &Settings) -> Vec<Finding> {
+        let edited = self.parse();
+        rejections_caused_by(
+            &self.sources,
+            files,
+            &edited.iter().collect::<Vec<_>>(),
+            |file| self.copies.contains_key(&file),
+            settings,
+        )
+    }
+
+    /// Formats errors, with the location of those outside the edited files.
+    pub(crate) fn describe_errors(&self, errors: &[Finding]) -> Vec<String> {
+        let is_edited = |file| self.copies.values().any(|copy| copy.file == file);
+        let describe = |error: &Finding| match error.field_and_message() {
+            text if is_edited(error.place.file) => text,
+            text => format!("{}: {text}", self.sources.place_of(error.place)),
+        };
+        errors.iter().map(describe).collect()
+    }
+
+    /// Assesses the edit of `inputs`. Without a `policy`, the default one applies.
+    pub(crate) fn assess<T>(
+        &self,
+        inputs: &[InputFile],
+        policy: Option<LandscapePolicy<'_>>,
+        settings: &Settings,
+        consume: impl FnOnce(&Assessment<'_>) -> T,
+    ) -> T {
+        let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
+        compare(self.revisions(inputs), settings, |comparison| {
+            consume(&Assessment::new(comparison, policy, ExitPolicy::Edit))
+        })
+    }
+
+    fn revisions(&self, inputs: &[InputFile]) -> Revisions<'_> {
+        let (old, context): (Vec<InputFile>, Vec<InputFile>) = inputs
+            .iter()
+            .partition(|input| self.copies.contains_key(&input.file));
+        Revisions {
+            sources: &self.sources,
+            old: parse_files(&self.sources, &old),
+            new: self.parse(),
+            context: parse_files(&self.sources, &context),
+            are_files: false,
+            asked: None,
+        }
+    }
+}

@@ -1,0 +1,187 @@
+//! Selects the profiles to edit.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use super::expiration_date;
+use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
+use crate::analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
+use crate::analysis::{Manifests, Snapshot, messages};
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::base::source::{FileId, Sources};
+
+/// The input files.
+#[derive(Clone, Copy, Debug)]
+pub struct EditInputs<'s> {
+    /// The file contents.
+    pub sources: &'s Sources,
+    /// The files that may contain the profile, followed by the context files.
+    pub inputs: &'s [InputFile],
+    /// The number of leading `inputs` that may contain the profile.
+    pub asked: usize,
+}
+
+impl EditInputs<'_> {
+    /// Whether a file may contain the profile.
+    pub(crate) fn is_primary(&self, file: FileId) -> bool {
+        let mut primary = self.inputs.iter().take(self.asked);
+        primary.any(|input| input.file == file)
+    }
+}
+
+/// Why a profile cannot be edited. Objects and entries are formatted for messages.
+#[derive(Debug)]
+pub(crate) enum EditError {
+    NoProfile {
+        kind: &'static str,
+        name: Option<String>,
+    },
+    /// No profile lists the entry. `hint` starts with its own punctuation.
+    Unlisted {
+        kind: &'static str,
+        entry: String,
+        hint: String,
+    },
+    AlreadyListed {
+        profile: String,
+        entry: String,
+    },
+    /// Only `providerConfig` lists the version to add.
+    PartlyListed {
+        profile: String,
+        entry: String,
+    },
+    Undecodable {
+        object: String,
+    },
+    /// The profile, its parent or one of its children is not uniquely determined.
+    Unresolved {
+        reason: String,
+    },
+    /// The insertion would also change other values.
+    Uneditable {
+        profile: String,
+    },
+}
+
+impl EditError {
+    pub(crate) fn undecodable(item: &DecodedObject<'_>) -> Self {
+        let object = messages::describe_object(item);
+        Self::Undecodable { object }
+    }
+}
+
+impl fmt::Display for EditError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoProfile { kind, name } => match name {
+                Some(name) => write!(f, "no {kind} `{name}` found in the input"),
+                None => write!(f, "no {kind} found in the input"),
+            },
+            Self::Unlisted { kind, entry, hint } => {
+                write!(f, "no {kind} in the input lists {entry}{hint}")
+            }
+            Self::AlreadyListed { profile, entry } => write!(f, "{profile} already lists {entry}"),
+            Self::PartlyListed { profile, entry } => write!(
+                f,
+                "`providerConfig` of {profile} already lists {entry}, but `spec.machineImages` \
+                 does not; remove it from `providerConfig`, or add the version manually"
+            ),
+            Self::Undecodable { object } => f.write_str(&messages::describe_undecodable(object)),
+            Self::Unresolved { reason } => f.write_str(reason),
+            Self::Uneditable { profile } => write!(
+                f,
+                "cannot edit {profile} without changing other values, probably because of a YAML \
+                 anchor; add the version manually"
+            ),
+        }
+    }
+}
+
+impl std::error::Error for EditError {}
+
+/// Fails if a profile is unreadable, or if its file defines it several times.
+pub(in crate::ops) fn require_editable<'a>(
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+) -> Result<(), EditError> {
+    if !item.is_decoded() {
+        return Err(EditError::undecodable(item));
+    }
+    match snapshot.input.unclear_with(item) {
+        Some(copies) => Err(EditError::Unresolved {
+            reason: messages::describe_duplicates(&copies, snapshot.sources),
+        }),
+        None => Ok(()),
+    }
+}
+
+/// A CloudProfile that an edit may apply to.
+pub(crate) struct EditTarget {
+    pub file: FileId,
+    pub name: String,
+    /// The names in the edited list, highest version first.
+    pub entries: Vec<String>,
+    /// The expiration dates of those entries that have one.
+    pub expiration_dates: BTreeMap<String, Time>,
+    /// Whether part of that list is unreadable.
+    pub is_incomplete: bool,
+}
+
+impl EditTarget {
+    /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of.
+    pub(crate) fn matching(&self, entry: EntryKey<'_>) -> Vec<&str> {
+        let names = self.entries.iter().map(String::as_str);
+        if let Some(exact) = names.clone().find(|name| *name == entry.name) {
+            return vec![exact];
+        }
+        // A Kubernetes major version would match everything.
+        let is_prefix = entry.what == EntryKind::ImageVersion
+            || (entry.what == EntryKind::KubernetesVersion && entry.name.contains('.'));
+        let prefix = format!("{}.", entry.name);
+        names
+            .filter(|name| is_prefix && name.starts_with(&prefix))
+            .collect()
+    }
+}
+
+/// Lists the selected CloudProfiles in `inputs`, with their entries of the same kind as `entry`.
+pub(crate) fn edit_targets(
+    sources: &Sources,
+    inputs: &[InputFile],
+    entry: EntryKey<'_>,
+    is_selected: &dyn Fn(&DecodedObject<'_>) -> bool,
+) -> Vec<EditTarget> {
+    let files = parse_files(sources, inputs);
+    let manifests = Manifests::new(&files, &[]);
+    let mut targets = Vec::new();
+    for item in &manifests.input.items {
+        let (ObjectSpec::CloudProfile(spec), true) = (&item.body, is_selected(item)) else {
+            continue;
+        };
+        let mut names: Vec<&str> = match entry.what {
+            EntryKind::MachineType => spec
+                .machine_types
+                .iter()
+                .map(|machine| *machine.name)
+                .collect(),
+            _ => sibling_versions(spec, entry)
+                .map(|version| *version.version)
+                .collect(),
+        };
+        names.sort_unstable_by(|left, right| Version::parse(right).cmp(&Version::parse(left)));
+        targets.push(EditTarget {
+            file: item.file,
+            name: (*item.object.meta.name).to_owned(),
+            entries: names.into_iter().map(str::to_owned).collect(),
+            expiration_dates: sibling_versions(spec, entry)
+                .filter_map(|version| {
+                    Some(((*version.version).to_owned(), expiration_date(version)?))
+                })
+                .collect(),
+            is_incomplete: may_list(item, entry),
+        });
+    }
+    targets
+}
