@@ -156,8 +156,8 @@ Exit codes:
   1  The verdict is Rejected, or a --deny-* option applies
   2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
-The API server lets you remove a region, zone, volume type or machine type that is in use. Existing \
-worker pools keep running, but you cannot create a new pool with the same settings. \
+The API server lets you remove a region, zone, volume type or machine type that is in use. \
+Existing worker pools keep running, but you cannot create a new pool with the same settings. \
 `--deny-impact impossible` fails the run in this case. In a profile with capabilities, removing a \
 machine type that is in use gives the verdict Rejected, because Shoots \
 with that machine type can no longer be updated.
