@@ -1,37 +1,48 @@
-//! Looks up the image references of a Shoot's worker pools.
+//! Looks up the flavors and image references of worker pools.
 
 use crate::analysis::messages::artifacts;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::provider::lookup::MissingArtifact;
+use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::provider::lookup::{Artifact, MissingArtifact};
 
-/// Returns the image reference for a pool index and an index into `Matcher::versions`.
-pub(crate) type PoolArtifactLookup<'v> =
-    Box<dyn Fn(usize, usize) -> Result<String, MissingArtifact> + 'v>;
+/// Looks up an image name and version for a pool of a defaulted Shoot, if the provider is supported.
+pub(in crate::ops) fn find_pool_artifact<'v>(
+    profile: &PreparedProfile<'v>,
+    shoot: &Shoot<'v>,
+    worker: &Worker<'v>,
+    version: (&str, &str),
+) -> Option<Result<Artifact<'v>, MissingArtifact>> {
+    Some(profile.catalog.as_ref()?.find_for(
+        version,
+        *shoot.region,
+        *worker.machine_type,
+        worker.architecture.unwrap_or_default(),
+        WorkerRequirements::of(worker, *shoot.provider.provider_type),
+    ))
+}
 
-/// Creates the lookup for a defaulted Shoot, if the provider is supported.
-#[must_use]
-pub(crate) fn pool_artifact_lookup<'v>(
-    profile: &'v PreparedProfile<'v>,
-    stored: &Shoot<'v>,
-) -> Option<PoolArtifactLookup<'v>> {
-    let catalog = profile.catalog.as_ref()?;
-    let region = *stored.region;
-    let provider_type = *stored.provider.provider_type;
-    let pool = |worker: &Worker<'v>| {
-        (
-            *worker.machine_type,
-            worker.architecture.unwrap_or_default(),
-            WorkerRequirements::of(worker, provider_type),
-        )
-    };
-    let pools: Vec<(&str, &str, WorkerRequirements)> = stored.workers.iter().map(pool).collect();
-    Some(Box::new(move |pool, version| {
-        let (machine_type, architecture, demand) = pools.get(pool).copied().unwrap_or_default();
-        let version = profile.offer.version_at(version);
-        let version = (*version.image.name, *version.version.version());
-        let found = catalog.find_for(version, region, machine_type, architecture, demand);
-        found.map(|artifact| artifacts::format_reference(&artifact))
-    }))
+/// Formats the result of [`find_pool_artifact`]. `version` is an index into `Matcher::versions`.
+pub(in crate::ops) fn find_pool_reference<'v>(
+    profile: &PreparedProfile<'v>,
+    shoot: &Shoot<'v>,
+    worker: &Worker<'v>,
+    version: usize,
+) -> Option<Result<String, MissingArtifact>> {
+    let version = profile.offer.version_at(version);
+    let names = (*version.image.name, *version.version.version());
+    let artifact = find_pool_artifact(profile, shoot, worker, names)?;
+    Some(artifact.map(|artifact| artifacts::format_reference(&artifact)))
+}
+
+/// Returns the flavor that a pool prefers, if the version has flavors.
+pub(in crate::ops) fn select_pool_flavor<'m>(
+    matcher: &'m Matcher<'_, '_>,
+    machine: &IndexedMachineType<'_, '_>,
+    version: &IndexedImageVersion<'_, '_>,
+    requirements: WorkerRequirements,
+) -> Option<&'m SelectionOutcome> {
+    let has_flavors = !matcher.vocabulary().is_empty() && !version.flavors.is_empty();
+    has_flavors.then(|| &matcher.answer_for(machine, version, requirements).selected)
 }

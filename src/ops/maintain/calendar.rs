@@ -9,9 +9,11 @@ use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::{Maintenance, UpgradePath};
-use crate::gardener::matching::Matcher;
+use crate::gardener::matching::{Matcher, nth};
 use crate::ops::maintain::ProfileForecast;
-use crate::ops::maintain::profile::forecast_profile;
+use crate::ops::maintain::profile::{
+    count_usable_machine_types, forecast_profile, list_machine_types,
+};
 
 /// The lifecycles of a profile's versions.
 #[derive(Debug)]
@@ -118,15 +120,8 @@ pub(crate) fn compare_calendars<'v>(
     mut old: VersionCalendar<'v>,
     mut new: VersionCalendar<'v>,
 ) -> Option<[VersionCalendar<'v>; 2]> {
-    let (mut before, mut after) = (BTreeMap::new(), BTreeMap::new());
-    for (key, timeline) in old.numbered() {
-        before.insert(key, (timeline.first, timeline.changes.clone()));
-    }
-    for (key, timeline) in new.numbered() {
-        after.insert(key, (timeline.first, timeline.changes.clone()));
-    }
-    old.mark(&after, TimelineChange::Removed);
-    new.mark(&before, TimelineChange::Added);
+    old.mark(&new, TimelineChange::Removed);
+    new.mark(&old, TimelineChange::Added);
     let differ = |timeline: &&VersionTimeline<'v>| timeline.fate.is_some();
     let timelines = old.lives.iter().chain(&new.lives);
     let lists: BTreeSet<Option<&str>> = timelines
@@ -140,42 +135,35 @@ pub(crate) fn compare_calendars<'v>(
 
 /// Identifies a version by image, name and, for duplicates, occurrence.
 pub(crate) type TimelineKey<'v> = (Option<&'v str>, &'v str, usize);
-type TimelineStages<'v> = (
-    CurrentClassification<'v>,
-    Vec<(Time, CurrentClassification<'v>)>,
-);
 
 impl<'v> VersionCalendar<'v> {
     /// Returns the versions with their unique keys.
     pub(crate) fn numbered(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
-        let mut known: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
-        let number = |timeline: &'_ VersionTimeline<'v>| {
-            let before = known.entry((timeline.image, timeline.version)).or_default();
-            *before += 1;
-            (timeline.image, timeline.version, *before - 1)
-        };
-        let keys: Vec<TimelineKey<'v>> = self.lives.iter().map(number).collect();
-        keys.into_iter().zip(&self.lives).collect()
+        let mut counts = BTreeMap::new();
+        let timelines = self.lives.iter().map(|timeline| {
+            let (image, version) = (timeline.image, timeline.version);
+            (
+                (image, version, nth(&mut counts, (image, version))),
+                timeline,
+            )
+        });
+        timelines.collect()
     }
 
-    /// Marks the versions that differ from `other`. Those missing there are marked with `alone`.
-    fn mark(
-        &mut self,
-        other: &BTreeMap<TimelineKey<'v>, TimelineStages<'v>>,
-        alone: TimelineChange,
-    ) {
-        let change = |(key, timeline): (TimelineKey<'v>, &VersionTimeline<'v>)| match other
-            .get(&key)
-        {
-            None => Some(alone),
-            Some((first, changes)) if (*first, changes) == (timeline.first, &timeline.changes) => {
-                None
-            }
-            Some(_) => Some(TimelineChange::Changed),
-        };
-        let fates: Vec<Option<TimelineChange>> = self.numbered().into_iter().map(change).collect();
-        for (timeline, change) in self.lives.iter_mut().zip(fates) {
-            timeline.fate = change;
+    /// Marks the versions that differ from `other`. Those missing there are marked with `missing`.
+    fn mark(&mut self, other: &Self, missing: TimelineChange) {
+        let others: BTreeMap<_, _> = other.numbered().into_iter().collect();
+        let keys: Vec<_> = self.numbered().into_iter().map(|(key, _)| key).collect();
+        for (timeline, key) in self.lives.iter_mut().zip(keys) {
+            timeline.fate = match others.get(&key) {
+                None => Some(missing),
+                Some(other)
+                    if other.first == timeline.first && other.changes == timeline.changes =>
+                {
+                    None
+                }
+                Some(_) => Some(TimelineChange::Changed),
+            };
         }
     }
 
@@ -193,19 +181,13 @@ impl<'v> VersionCalendar<'v> {
 }
 
 fn target<'v>(matcher: &Matcher<'_, 'v>, way: &UpgradePath<'v>) -> ForcedUpdateTarget<'v> {
-    let usable = matcher
-        .machines()
-        .iter()
-        .filter(|machine| machine.machine_type.usable.value != Some(false))
-        .count();
-    let all = way.machines.len() == usable;
-    let named = way.machines.iter().filter(|_| !all);
+    let is_for_all = way.machines.len() == count_usable_machine_types(matcher);
     ForcedUpdateTarget {
         version: way.to,
-        machine_types: named
-            .filter_map(|at| matcher.machines().get(*at))
-            .map(|machine| *machine.machine_type.name)
-            .collect(),
+        machine_types: match is_for_all {
+            true => Vec::new(),
+            false => list_machine_types(matcher, &way.machines),
+        },
         kubernetes: way.kubernetes.clone(),
     }
 }

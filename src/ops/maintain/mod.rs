@@ -26,10 +26,11 @@ use crate::gardener::maintenance::{
 };
 
 pub(crate) use admission::UPDATE_REJECTED;
-pub(crate) use artifact::{PoolArtifactLookup, pool_artifact_lookup};
+pub(super) use artifact::{find_pool_artifact, find_pool_reference, select_pool_flavor};
 pub(crate) use calendar::{
     TimelineChange, VersionCalendar, VersionTimeline, build_calendar, compare_calendars,
 };
+pub(crate) use node_totals::NodesOnDate;
 pub(crate) use profile::find_missing_upgrade_paths;
 pub use shoot::ForecastOptions;
 pub use simulation::{MaintenanceForecast, forecast_profiles, forecast_shoot, forecast_shoots};

@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use schemars::JsonSchema;
+use serde::Serialize;
+
 use super::nodes::{actions, running_pools};
 use super::{MaintenanceForecast, ShootForecast, SimulationMode, VersionForecast, WindowForecast};
 use crate::base::model::shoot::Shoot;
@@ -20,11 +23,19 @@ pub(crate) struct PoolUpdate<'v> {
 }
 
 /// The nodes that are drained on one date. They count once for each window that updates them.
-#[derive(Debug, Default)]
-pub(crate) struct DateTotals {
+#[derive(Debug, Default, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct NodesOnDate {
+    /// The lifecycle date that triggers the updates. Null for the first windows.
+    #[schemars(with = "Option<String>")]
+    pub date: Option<Time>,
+    /// The nodes that are replaced.
     pub replaced: NodeRange,
+    /// The nodes that are updated in place.
     pub updated_in_place: NodeRange,
-    pub pools: usize,
+    /// The number of worker pools.
+    pub worker_pools: usize,
+    /// The number of Shoots.
     pub shoots: usize,
 }
 
@@ -65,34 +76,28 @@ impl<'v> MaintenanceForecast<'v> {
         updates
     }
 
-    /// Sums the drained nodes by date. `None` stands for the first windows.
-    pub(crate) fn nodes_by_date(&'v self) -> BTreeMap<Option<Time>, DateTotals> {
-        let mut dates: BTreeMap<_, DateTotals> = BTreeMap::new();
+    /// Sums the drained nodes by date, starting with the first windows.
+    pub(crate) fn nodes_by_date(&'v self) -> Vec<NodesOnDate> {
+        let mut dates: BTreeMap<_, NodesOnDate> = BTreeMap::new();
         let mut counted = HashSet::new();
-        let mut updates = self.pool_updates();
-        updates.retain(|update| update.action != NodeAction::None);
-        for PoolUpdate {
-            shoot,
-            window,
-            pool,
-            action,
-            nodes,
-        } in updates
-        {
-            let totals = dates.entry(window.date).or_default();
-            match action {
-                NodeAction::InPlace => totals.updated_in_place += nodes,
-                _ => totals.replaced += nodes,
+        let updates = self.pool_updates().into_iter();
+        for update in updates.filter(|update| update.action != NodeAction::None) {
+            let (shoot, date) = (update.shoot, update.window.date);
+            let totals = dates.entry(date).or_default();
+            totals.date = date;
+            match update.action {
+                NodeAction::InPlace => totals.updated_in_place += update.nodes,
+                _ => totals.replaced += update.nodes,
             }
             let id = (
-                window.date.map(Time::unix),
+                date.map(Time::unix),
                 shoot.place.file,
                 shoot.namespace,
                 shoot.name,
             );
             totals.shoots += usize::from(counted.insert((id, None)));
-            totals.pools += usize::from(counted.insert((id, Some(pool))));
+            totals.worker_pools += usize::from(counted.insert((id, Some(update.pool))));
         }
-        dates
+        dates.into_values().collect()
     }
 }

@@ -8,6 +8,7 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::{DeadEndVersion, Maintenance, StuckOn};
+use crate::gardener::matching::Matcher;
 use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ProfileForecast};
 
 /// Reports on a profile for the inclusive `range`.
@@ -59,19 +60,10 @@ fn report_missing_path<'v>(
     dead_end: DeadEndVersion<'v>,
 ) -> MissingUpgradePath<'v> {
     let matcher = maintenance.matcher();
-    let name = |machine: usize| {
-        matcher
-            .machines()
-            .get(machine)
-            .map(|machine| *machine.machine_type.name)
-    };
     let (image, version, machine_types, kubernetes, in_place) = match dead_end.on {
         StuckOn::Kubernetes(index) => {
-            let version = matcher
-                .profile()
-                .kubernetes_versions
-                .get(index)
-                .map_or("", |version| *version.version);
+            let listed = matcher.profile().kubernetes_versions.get(index);
+            let version = listed.map_or("", |listed| *listed.version);
             (None, version, Vec::new(), Vec::new(), false)
         }
         StuckOn::Image {
@@ -82,30 +74,36 @@ fn report_missing_path<'v>(
             ..
         } => {
             let listed = matcher.versions().get(version);
-            let version = listed.map_or("", |version| *version.version.version());
-            (
-                listed.map(|version| *version.image.name),
-                version,
-                machines.into_iter().filter_map(name).collect(),
-                kubernetes,
-                in_place,
-            )
+            let image = listed.map(|listed| *listed.image.name);
+            let version = listed.map_or("", |listed| *listed.version.version());
+            let machine_types = list_machine_types(matcher, &machines);
+            (image, version, machine_types, kubernetes, in_place)
         }
     };
-    let usable = matcher
-        .machines()
-        .iter()
-        .filter(|machine| machine.machine_type.usable.value != Some(false))
-        .count();
     MissingUpgradePath {
         date: dead_end.date,
         image,
         version,
-        of_every_machine_type: machine_types.len() == usable,
+        of_every_machine_type: machine_types.len() == count_usable_machine_types(matcher),
         machine_types,
         kubernetes,
         in_place,
         fault: dead_end.fault,
         reason: describe_missing_upgrade_path(dead_end.fault, QuoteStyle::Plain),
     }
+}
+
+/// Returns the names for indices into `Matcher::machines`.
+pub(super) fn list_machine_types<'v>(matcher: &Matcher<'_, 'v>, indices: &[usize]) -> Vec<&'v str> {
+    let machines = indices
+        .iter()
+        .filter_map(|index| matcher.machines().get(*index));
+    machines.map(|machine| *machine.machine_type.name).collect()
+}
+
+pub(super) fn count_usable_machine_types(matcher: &Matcher<'_, '_>) -> usize {
+    let machines = matcher.machines().iter();
+    machines
+        .filter(|machine| machine.machine_type.usable.value != Some(false))
+        .count()
 }

@@ -9,6 +9,7 @@ use crate::analysis::messages::{QuoteStyle, artifacts, format_date};
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::capability::SelectionOutcome;
@@ -19,9 +20,9 @@ use crate::gardener::maintenance::{
 };
 use crate::gardener::provider::lookup;
 use crate::ops::maintain::{
-    AutoUpdateReport, DocumentLocation, FilterReport, MissingVersionReport, PoolArtifactLookup,
-    ShootForecast, UpdateCandidate, UpdateOutcome, VersionComponent, VersionDetails,
-    VersionForecast, WindowForecast, pool_artifact_lookup,
+    AutoUpdateReport, DocumentLocation, FilterReport, MissingVersionReport, ShootForecast,
+    UpdateCandidate, UpdateOutcome, VersionComponent, VersionDetails, VersionForecast,
+    WindowForecast, find_pool_reference, select_pool_flavor,
 };
 
 /// Selects the maintenance windows to simulate.
@@ -47,7 +48,8 @@ pub(super) fn report_shoot<'v>(
     let (maintenance, cluster) = (&profile.maintenance, Cluster::new(shoot));
     let reporter = WindowReporter {
         maintenance,
-        artifact: pool_artifact_lookup(profile, shoot),
+        profile,
+        shoot,
         explain: options.explain,
     };
     let report_window = |window: &ForecastWindow<'v>| {
@@ -83,10 +85,10 @@ pub(super) fn report_shoot<'v>(
 }
 
 /// Converts simulated windows into report entries.
-struct WindowReporter<'v> {
+struct WindowReporter<'s, 'v> {
     maintenance: &'v Maintenance<'v, 'v, 'v>,
-    /// Looks up image references, if the provider is supported.
-    artifact: Option<PoolArtifactLookup<'v>>,
+    profile: &'v PreparedProfile<'v>,
+    shoot: &'s Shoot<'v>,
     explain: bool,
 }
 
@@ -110,27 +112,14 @@ enum ShootComponent<'t> {
     Image(&'t str, Option<Strategy>),
 }
 
-impl<'v> WindowReporter<'v> {
+impl<'v> WindowReporter<'_, 'v> {
     fn window(&self, window: &SimulatedWindow<'v>) -> WindowForecast<'v> {
-        let pools = &window.cluster.pools;
-        let nth = |row: &VersionRow<'_, 'v>| {
-            row.pool.map_or(1, |(at, pool)| {
-                let before = pools.iter().take(at);
-                1 + before.filter(|other| other.name == pool.name).count()
-            })
-        };
-        let versions = version_rows(window)
-            .iter()
-            .map(|row| VersionForecast {
-                nth: nth(row),
-                ..self.version(row)
-            })
-            .collect();
+        let rows = version_rows(window);
         WindowForecast {
             date: window.date,
             at: window.at,
             fails: window.plan.fails(),
-            versions,
+            versions: rows.iter().map(|row| self.version(row)).collect(),
         }
     }
 
@@ -167,10 +156,9 @@ impl<'v> WindowReporter<'v> {
             outcome,
             stays,
             cause: cause.cloned(),
-            missing: if let Some(UpdateCause::Missing(absence)) = cause {
-                Some(report_missing_version(absence))
-            } else {
-                None
+            missing: match cause {
+                Some(UpdateCause::Missing(absence)) => Some(report_missing_version(absence)),
+                _ => None,
             },
             chosen: to.map(|to| to.how),
             fault,
@@ -182,7 +170,10 @@ impl<'v> WindowReporter<'v> {
             },
             becomes: row.outcome.cloned(),
             moves_to_nothing: nothing.is_some(),
-            nth: 1,
+            nth: row.pool.map_or(1, |(index, pool)| {
+                let earlier = row.window.cluster.pools.iter().take(index);
+                1 + earlier.filter(|other| other.name == pool.name).count()
+            }),
         }
     }
 
@@ -232,8 +223,7 @@ impl<'v> WindowReporter<'v> {
             .pool
             .filter(|_| row.what != ShootComponent::Kubernetes)?;
         let machine = self.maintenance.machine(pool.machine_type)?;
-        let plays = !matcher.vocabulary().is_empty() && !version.flavors.is_empty();
-        plays.then(|| &matcher.answer_for(machine, version, pool.demand).selected)
+        select_pool_flavor(matcher, machine, version, pool.demand)
     }
 
     /// Looks up the image reference for a row's worker pool.
@@ -242,11 +232,11 @@ impl<'v> WindowReporter<'v> {
         row: &VersionRow<'_, '_>,
         index: Option<usize>,
     ) -> Option<Result<String, lookup::MissingArtifact>> {
-        let artifact = self
-            .artifact
-            .as_ref()
+        let (pool, _) = row
+            .pool
             .filter(|_| row.what != ShootComponent::Kubernetes)?;
-        Some(artifact(row.pool?.0, index?))
+        let worker = self.shoot.workers.get(pool)?;
+        find_pool_reference(self.profile, self.shoot, worker, index?)
     }
 
     /// Lists the image's versions, each with the reason that rules out an automatic update.

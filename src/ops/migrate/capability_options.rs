@@ -1,11 +1,12 @@
 //! Parses and validates `--capability` and `--set`.
 
 use std::collections::BTreeSet;
+use std::fmt;
 
-use super::MigrationErrorMessage;
-use crate::analysis::messages;
+use super::{MigrationFailure, MigrationRequest};
+use crate::analysis::messages::{closest_match, did_you_mean, quoted, quoted_list};
 use crate::base::model::cloudprofile::CapabilityDefinition;
-use crate::base::model::name::unprefixed_fault;
+use crate::base::model::name::{NameFault, unprefixed_fault};
 use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX};
 use crate::gardener::matching::NamePattern;
 
@@ -35,35 +36,9 @@ impl CapabilitySpec {
     /// # Errors
     /// Fails on invalid syntax, or if the API server would reject the capability.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let (name, values) = text.split_once('=').ok_or_else(|| {
-            "expected NAME=VALUE,VALUE, with the preferred value first".to_owned()
-        })?;
-        if name == ARCHITECTURE {
-            return Err(format!(
-                "`{ARCHITECTURE}` is reserved: its values are derived from the machine types \
-                 and image versions"
-            ));
-        }
-        if let Some(rest) = name.strip_prefix(RESERVED_PREFIX) {
-            return Err(format!(
-                "the prefix `{RESERVED_PREFIX}` is reserved for Gardener; use a name such as \
-                 `{rest}`"
-            ));
-        }
-        if let Some(fault) = unprefixed_fault(name) {
-            return Err(format!(
-                "{} is not a valid capability name: {fault}",
-                messages::quoted(name)
-            ));
-        }
-        Ok(Self {
-            name: name.to_owned(),
-            values: parse_values(values)?,
-        })
+        parse_capability(text).map_err(|error| error.to_string())
     }
-}
 
-impl CapabilitySpec {
     /// Converts an existing definition.
     pub(super) fn from_definition(definition: &CapabilityDefinition<'_>) -> Self {
         let values = definition.values.iter();
@@ -89,126 +64,200 @@ impl CapabilityAssignment {
     /// # Errors
     /// Fails on invalid syntax.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let form =
-            "expected NAME=VALUE:GLOB, where GLOB matches the machine types that have the value";
-        let (axis, rest) = text.split_once('=').ok_or_else(|| form.to_owned())?;
-        let (values, types) = rest.split_once(':').ok_or_else(|| form.to_owned())?;
-        if axis.is_empty() || types.is_empty() {
-            return Err(form.to_owned());
-        }
-        if axis == ARCHITECTURE {
-            return Err(format!(
-                "`{ARCHITECTURE}` cannot be set: it is taken from each machine type"
-            ));
-        }
-        Ok(Self {
-            axis: axis.to_owned(),
-            values: parse_values(values)?,
-            machine_types: NamePattern::parse(types)?,
-        })
+        parse_assignment(text).map_err(|error| error.to_string())
     }
+}
+
+/// An invalid `--capability` or `--set`.
+#[derive(Debug)]
+enum OptionError {
+    CapabilitySyntax,
+    AssignmentSyntax,
+    DefinesArchitecture,
+    AssignsArchitecture,
+    /// Holds the name without the prefix.
+    ReservedPrefix(String),
+    InvalidName(String, NameFault),
+    InvalidValue(String, NameFault),
+    /// Holds the message of the glob parser.
+    InvalidPattern(String),
+    EmptyValue,
+    DuplicateValue(String),
+}
+
+impl fmt::Display for OptionError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::CapabilitySyntax => {
+                f.write_str("expected NAME=VALUE,VALUE, with the preferred value first")
+            }
+            Self::AssignmentSyntax => f.write_str(
+                "expected NAME=VALUE:GLOB, where GLOB matches the machine types that have the \
+                 value",
+            ),
+            Self::DefinesArchitecture => write!(
+                f,
+                "`{ARCHITECTURE}` is reserved: its values are derived from the machine types \
+                 and image versions"
+            ),
+            Self::AssignsArchitecture => write!(
+                f,
+                "`{ARCHITECTURE}` cannot be set: it is taken from each machine type"
+            ),
+            Self::ReservedPrefix(name) => write!(
+                f,
+                "the prefix `{RESERVED_PREFIX}` is reserved for Gardener; use a name such as \
+                 `{name}`"
+            ),
+            Self::InvalidName(name, fault) => {
+                let name = quoted(name);
+                write!(f, "{name} is not a valid capability name: {fault}")
+            }
+            Self::InvalidValue(value, fault) => {
+                let value = quoted(value);
+                write!(f, "{value} is not a valid capability value: {fault}")
+            }
+            Self::InvalidPattern(message) => f.write_str(message),
+            Self::EmptyValue => f.write_str("a value is empty; expected VALUE,VALUE"),
+            Self::DuplicateValue(value) => write!(f, "duplicate value {}", quoted(value)),
+        }
+    }
+}
+
+impl std::error::Error for OptionError {}
+
+fn parse_capability(text: &str) -> Result<CapabilitySpec, OptionError> {
+    let (name, values) = text.split_once('=').ok_or(OptionError::CapabilitySyntax)?;
+    if name == ARCHITECTURE {
+        return Err(OptionError::DefinesArchitecture);
+    }
+    if let Some(unprefixed) = name.strip_prefix(RESERVED_PREFIX) {
+        return Err(OptionError::ReservedPrefix(unprefixed.to_owned()));
+    }
+    if let Some(fault) = unprefixed_fault(name) {
+        return Err(OptionError::InvalidName(name.to_owned(), fault));
+    }
+    Ok(CapabilitySpec {
+        name: name.to_owned(),
+        values: parse_values(values)?,
+    })
+}
+
+fn parse_assignment(text: &str) -> Result<CapabilityAssignment, OptionError> {
+    let (name, (values, pattern)) = text
+        .split_once('=')
+        .and_then(|(name, assigned)| Some((name, assigned.split_once(':')?)))
+        .filter(|(name, (_, pattern))| !name.is_empty() && !pattern.is_empty())
+        .ok_or(OptionError::AssignmentSyntax)?;
+    if name == ARCHITECTURE {
+        return Err(OptionError::AssignsArchitecture);
+    }
+    Ok(CapabilityAssignment {
+        axis: name.to_owned(),
+        values: parse_values(values)?,
+        machine_types: NamePattern::parse(pattern).map_err(OptionError::InvalidPattern)?,
+    })
 }
 
 /// Parses comma-separated values.
-fn parse_values(text: &str) -> Result<Vec<String>, String> {
-    let values: Vec<String> = text
-        .split(',')
-        .map(|value| value.trim().to_owned())
-        .collect();
-    let mut known = BTreeSet::new();
-    for value in &values {
+fn parse_values(text: &str) -> Result<Vec<String>, OptionError> {
+    let values = text.split(',').map(str::trim);
+    let mut seen = BTreeSet::new();
+    for value in values.clone() {
         if value.is_empty() {
-            return Err("a value is empty; expected VALUE,VALUE".to_owned());
+            return Err(OptionError::EmptyValue);
         }
         if let Some(fault) = unprefixed_fault(value) {
-            return Err(format!(
-                "{} is not a valid capability value: {fault}",
-                messages::quoted(value)
-            ));
+            return Err(OptionError::InvalidValue(value.to_owned(), fault));
         }
-        if !known.insert(value) {
-            return Err(format!("duplicate value {}", messages::quoted(value)));
+        if !seen.insert(value) {
+            return Err(OptionError::DuplicateValue(value.to_owned()));
         }
     }
-    Ok(values)
+    Ok(values.map(str::to_owned).collect())
 }
 
 /// The capabilities to define or assign.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct CapabilityOptions<'r> {
-    pub axes: &'r [CapabilitySpec],
-    pub given: &'r [CapabilityAssignment],
+#[derive(Debug)]
+pub(super) struct CapabilityOptions {
+    pub capabilities: Vec<CapabilitySpec>,
+    pub assignments: Vec<CapabilityAssignment>,
 }
 
-impl<'r> CapabilityOptions<'r> {
+impl CapabilityOptions {
+    pub(crate) fn from_request(request: MigrationRequest<'_>) -> Self {
+        Self {
+            capabilities: request.axes.to_vec(),
+            assignments: request.given.to_vec(),
+        }
+    }
+
+    /// Whether a capability is assigned to any machine type.
+    pub(crate) fn assigns(&self, name: &str) -> bool {
+        self.assignments
+            .iter()
+            .any(|assignment| assignment.axis == name)
+    }
+
     /// Checks that the names are unique, and that assignments refer to `known` capabilities and
     /// existing `machine_types`.
-    pub(crate) fn check(
-        self,
+    pub(crate) fn validate(
+        &self,
         known: &[CapabilitySpec],
         machine_types: &BTreeSet<&str>,
-    ) -> Result<(), MigrationErrorMessage> {
-        for (at, axis) in self.axes.iter().enumerate() {
-            let mut before = self.axes.iter().take(at);
-            let Some(other) = before.find(|other| other.name.eq_ignore_ascii_case(&axis.name))
-            else {
-                continue;
-            };
-            return Err(if other.name == axis.name {
-                format!(
-                    "--capability defines {} twice; list all of its values in one option",
-                    messages::quoted(&axis.name)
-                )
-            } else {
-                format!(
-                    "the capabilities {} and {} differ only in case; rename one of them",
-                    messages::quoted(&other.name),
-                    messages::quoted(&axis.name)
-                )
-            });
+    ) -> Result<(), MigrationFailure> {
+        for (index, capability) in self.capabilities.iter().enumerate() {
+            let mut earlier = self.capabilities[..index].iter().map(|other| &other.name);
+            if let Some(other) = earlier.find(|other| other.eq_ignore_ascii_case(&capability.name))
+            {
+                let (name, other) = (quoted(&capability.name), quoted(other));
+                return Err(MigrationFailure::from(if other == name {
+                    format!(
+                        "--capability defines {name} twice; list all of its values in one option"
+                    )
+                } else {
+                    format!(
+                        "the capabilities {other} and {name} differ only in case; rename one of \
+                         them"
+                    )
+                }));
+            }
         }
-        for given in self.given {
-            let mut values: Vec<&str> = Vec::new();
-            for value in known
-                .iter()
-                .filter(|axis| axis.name == given.axis)
-                .flat_map(|axis| &axis.values)
-            {
-                if !values.contains(&value.as_str()) {
-                    values.push(value);
-                }
-            }
-            let names: BTreeSet<&str> = known.iter().map(|axis| axis.name.as_str()).collect();
-            if !names.contains(given.axis.as_str()) {
+        let names: BTreeSet<&str> = known.iter().map(|known| known.name.as_str()).collect();
+        for assignment in &self.assignments {
+            let name = quoted(&assignment.axis);
+            if !names.contains(assignment.axis.as_str()) {
+                let hint = did_you_mean(closest_match(&assignment.axis, names));
                 return Err(format!(
-                    "--set refers to the undefined capability {}; {}define it with \
-                     --capability",
-                    messages::quoted(&given.axis),
-                    messages::did_you_mean(messages::closest_match(&given.axis, names))
-                ));
+                    "--set refers to the undefined capability {name}; {hint}define it with \
+                     --capability"
+                )
+                .into());
             }
-            if let Some(value) = given
-                .values
-                .iter()
-                .find(|value| !values.contains(&value.as_str()))
-            {
+            let definitions = known.iter().filter(|known| known.name == assignment.axis);
+            let mut defined: Vec<&str> = definitions
+                .flat_map(|known| &known.values)
+                .map(String::as_str)
+                .collect();
+            let mut seen = BTreeSet::new();
+            defined.retain(|value| seen.insert(*value));
+            let mut values = assignment.values.iter();
+            if let Some(value) = values.find(|value| !seen.contains(value.as_str())) {
+                let (value, defined) = (quoted(value), quoted_list(defined));
                 return Err(format!(
-                    "{} is not a value of capability {} (available: {})",
-                    messages::quoted(value),
-                    messages::quoted(&given.axis),
-                    messages::quoted_list(values.iter().copied())
-                ));
+                    "{value} is not a value of capability {name} (available: {defined})"
+                )
+                .into());
             }
-            let pattern = &given.machine_types;
+            let pattern = &assignment.machine_types;
             if !machine_types.iter().any(|name| pattern.matches(name)) {
+                let closest = closest_match(pattern.text(), machine_types.iter().copied());
+                let (pattern, hint) = (quoted(pattern.text()), did_you_mean(closest));
                 return Err(format!(
-                    "no machine type matches the --set pattern {}; {}correct or remove it",
-                    messages::quoted(pattern.text()),
-                    messages::did_you_mean(messages::closest_match(
-                        pattern.text(),
-                        machine_types.iter().copied()
-                    ))
-                ));
+                    "no machine type matches the --set pattern {pattern}; {hint}correct or \
+                     remove it"
+                )
+                .into());
             }
         }
         Ok(())
@@ -216,60 +265,59 @@ impl<'r> CapabilityOptions<'r> {
 
     /// Returns the new capabilities, and the existing ones that have assignments.
     pub(crate) fn merge_with(
-        self,
+        &self,
         definitions: &[CapabilityDefinition<'_>],
-    ) -> Result<Vec<CapabilitySpec>, MigrationErrorMessage> {
-        let mut all: Vec<CapabilitySpec> = Vec::new();
-        for axis in self.axes {
-            for known in definitions {
-                let (name, other) = (messages::quoted(&axis.name), messages::quoted(*known.name));
-                if !known.name.eq_ignore_ascii_case(&axis.name) {
-                    continue;
-                }
-                if *known.name != axis.name {
+    ) -> Result<Vec<CapabilitySpec>, MigrationFailure> {
+        let defined = definitions.iter().map(CapabilitySpec::from_definition);
+        for capability in &self.capabilities {
+            let name = quoted(&capability.name);
+            for known in defined.clone() {
+                if known.name == capability.name && known.values != capability.values {
+                    let values = quoted_list(known.values.iter().map(String::as_str));
                     return Err(format!(
-                        "{name} differs only in case from the existing capability {other}"
-                    ));
+                        "capability {name} is already defined with the values {values}; use the \
+                         same values, or omit it from --capability"
+                    )
+                    .into());
                 }
-                if !known
-                    .values
-                    .iter()
-                    .map(|value| value.value)
-                    .eq(&axis.values)
+                if known.name != capability.name
+                    && known.name.eq_ignore_ascii_case(&capability.name)
                 {
+                    let known = quoted(&known.name);
                     return Err(format!(
-                        "capability {name} is already defined with the values {}; use the \
-                         same values, or omit it from --capability",
-                        messages::quoted_list(known.values.iter().map(|value| value.value))
-                    ));
+                        "{name} differs only in case from the existing capability {known}"
+                    )
+                    .into());
                 }
             }
-            all.push(axis.clone());
         }
-        for definition in definitions {
-            let name = *definition.name;
-            let filled_in = self.given.iter().any(|given| given.axis == name);
-            if filled_in && !all.iter().any(|axis| axis.name == name) {
-                all.push(CapabilitySpec::from_definition(definition));
+        let mut merged = self.capabilities.clone();
+        for known in defined.filter(|known| self.assigns(&known.name)) {
+            if !merged.iter().any(|other| other.name == known.name) {
+                merged.push(known);
             }
         }
-        Ok(all)
+        Ok(merged)
     }
 
     /// Returns a machine type's values in definition order. Without an assignment, it has all
     /// values.
-    pub(crate) fn values(self, axis: &CapabilitySpec, machine_type: &str) -> Vec<String> {
-        let assignments: Vec<&CapabilityAssignment> = self
-            .given
+    pub(crate) fn values(&self, capability: &CapabilitySpec, machine_type: &str) -> Vec<String> {
+        let assigned: Vec<&Vec<String>> = self
+            .assignments
             .iter()
-            .filter(|given| given.axis == axis.name && given.machine_types.matches(machine_type))
+            .filter(|assignment| assignment.axis == capability.name)
+            .filter(|assignment| assignment.machine_types.matches(machine_type))
+            .map(|assignment| &assignment.values)
             .collect();
-        let has = |value: &&String| {
-            assignments.is_empty()
-                || assignments
-                    .iter()
-                    .any(|assignment| assignment.values.contains(value))
+        let is_assigned = |value: &&String| {
+            assigned.is_empty() || assigned.iter().any(|values| values.contains(value))
         };
-        axis.values.iter().filter(has).cloned().collect()
+        capability
+            .values
+            .iter()
+            .filter(is_assigned)
+            .cloned()
+            .collect()
     }
 }

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::images;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::parents::ParentProfile;
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::source::FileId;
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::effective;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -34,10 +34,12 @@ impl ChildRequirements {
 /// Whether a legacy image version enables accelerated networking.
 pub(super) fn accelerates(extension: Option<&ProfileExtension<'_>>) -> bool {
     let part = extension.and_then(|extension| extension.part.as_ref());
-    part.is_some_and(|part| {
-        let mut images = part.config.images.iter();
-        images.any(|image| images::accelerates(&image.versions))
-    })
+    part.iter()
+        .flat_map(|part| part.config.images.iter())
+        .flat_map(|image| image.versions.iter())
+        .any(|version| {
+            version.flavors.is_empty() && version.accelerated_networking.value == Some(true)
+        })
 }
 
 /// A profile's role in a migration.
@@ -52,10 +54,18 @@ pub(super) enum MigrationRole<'a> {
 /// The parent of a NamespacedCloudProfile that is migrated.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct MigratedParent<'a> {
-    /// The migrated parent.
+    /// The parent after its own migration.
     pub parent: &'a ParentProfile<'a>,
-    /// Whether the parent was migrated in this run.
-    pub was_legacy: bool,
+    pub origin: OriginalParent,
+}
+
+/// The parent of a NamespacedCloudProfile before anything is migrated.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct OriginalParent {
+    pub file: FileId,
+    /// The index of its document among the inputs. `None` if it is in the context.
+    pub input: Option<usize>,
+    pub is_legacy: bool,
 }
 
 /// The architectures of machine types and image versions.

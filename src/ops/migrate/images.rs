@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::{Map, Value as Json, json};
+use serde_json::json;
 
-use crate::base::yaml::NodeId;
+use crate::base::model::cloudprofile::Capability;
+use crate::base::yaml::{NodeId, Tree};
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, SourceLayout};
 use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
 use crate::gardener::provider::config::{ArchitectureAt, ProviderVersion, RegionMapping};
@@ -71,7 +73,7 @@ pub(super) fn migrate_image<'t, 'w>(
             }
         }
         let FlavorBuilder {
-            mut flavors,
+            flavors,
             declared,
             left_out,
             ..
@@ -83,44 +85,27 @@ pub(super) fn migrate_image<'t, 'w>(
         if flavors.is_empty() || !legacy_format {
             continue;
         }
-        migrated.left_out.extend(
-            left_out
-                .into_iter()
-                .map(|architecture| (name, architecture)),
-        );
+        let left_out = left_out.into_iter();
+        migrated
+            .left_out
+            .extend(left_out.map(|architecture| (name, architecture)));
         // Merge into the entry that already has flavors, or else into the first.
-        let first = group
-            .iter()
-            .position(|at| !versions[*at].flavors.is_empty())
-            .unwrap_or(0);
-        for (position, at) in group.iter().enumerate() {
-            let is_replaced =
-                |name: &str| LEGACY_FIELDS.contains(&name) || name == "capabilityFlavors";
-            migrated.entries[*at] = if position == first {
-                LegacyEntryAction::Keep
-            } else {
-                LegacyEntryAction::Remove
-            };
-            if position == first {
-                let mut pairs: Vec<FragmentEntry> = pairs(layout, items[*at])
-                    .into_iter()
-                    .filter(|(key, _)| !is_replaced(layout.tree.key(*key)))
-                    .map(|(key, value)| FragmentEntry::Kept(key, value))
-                    .collect();
-                // Keep flow style unless the entry gains further flavors.
-                let in_line =
-                    layout.is_flow(list) || (layout.is_flow(items[*at]) && flavors.len() == 1);
-                pairs.push(FragmentEntry::New(
-                    "capabilityFlavors",
-                    Fragment::List(std::mem::take(&mut flavors)),
-                ));
-                migrated.entries[*at] = LegacyEntryAction::Replace(if in_line {
-                    Fragment::FlowMap(pairs)
-                } else {
-                    Fragment::Map(pairs)
-                });
-            }
+        let with_flavors = group.iter().find(|at| !versions[**at].flavors.is_empty());
+        let target = *with_flavors.unwrap_or(&group[0]);
+        for at in group {
+            migrated.entries[at] = LegacyEntryAction::Remove;
         }
+        let mut entries = keep_entries(layout.tree, items[target], |name| {
+            !LEGACY_FIELDS.contains(&name) && name != "capabilityFlavors"
+        });
+        // Keep flow style unless the entry gains further flavors.
+        let is_flow = layout.is_flow(list) || (layout.is_flow(items[target]) && flavors.len() == 1);
+        entries.push(FragmentEntry::New(
+            "capabilityFlavors",
+            Fragment::List(flavors),
+        ));
+        migrated.entries[target] =
+            LegacyEntryAction::Replace(Fragment::Map(entries).flow_if(is_flow));
     }
     migrated
 }
@@ -140,32 +125,33 @@ const LEGACY_FIELDS: [&str; 9] = [
 /// The legacy fields that become capabilities.
 const CAPABILITY_FIELDS: [&str; 2] = [ARCHITECTURE, "acceleratedNetworking"];
 
-/// Returns a map's entries, with merge keys expanded.
-pub(super) fn pairs(layout: SourceLayout<'_>, node: NodeId) -> Vec<(NodeId, NodeId)> {
-    layout
-        .tree
-        .entries(node)
-        .map(|entry| (entry.key, entry.value))
+/// Keeps those entries of a map whose key passes `is_kept`. Merge keys are expanded.
+pub(super) fn keep_entries(
+    tree: &Tree<'_>,
+    map: NodeId,
+    is_kept: impl Fn(&str) -> bool,
+) -> Vec<FragmentEntry> {
+    tree.entries(map)
+        .filter(|entry| is_kept(tree.key(entry.key)))
+        .map(|entry| FragmentEntry::Kept(entry.key, entry.value))
         .collect()
 }
 
-pub(super) fn capabilities_json(declared: &DeclaredCapabilities) -> Json {
-    Json::Object(
-        declared
-            .iter()
-            .map(|(name, values)| (name.clone(), json!(values)))
-            .collect::<Map<String, Json>>(),
-    )
+/// Whether a legacy field moves into a flavor unchanged.
+fn is_reference_field(name: &str) -> bool {
+    LEGACY_FIELDS.contains(&name) && !CAPABILITY_FIELDS.contains(&name)
 }
 
-/// Builds a block map with one line per capability.
-pub(super) fn capabilities_fragment(declared: &DeclaredCapabilities) -> Fragment {
-    Fragment::Map(
-        declared
-            .iter()
-            .map(|(name, values)| FragmentEntry::Named(name.clone(), Fragment::Flow(json!(values))))
-            .collect(),
-    )
+pub(super) fn declare_architecture(architecture: &str) -> DeclaredCapabilities {
+    vec![(ARCHITECTURE.to_owned(), vec![architecture.to_owned()])]
+}
+
+/// Builds one map entry per capability.
+pub(super) fn capability_entries(declared: &DeclaredCapabilities) -> Vec<FragmentEntry> {
+    let entries = declared.iter();
+    entries
+        .map(|(name, values)| FragmentEntry::Named(name.clone(), Fragment::Flow(json!(values))))
+        .collect()
 }
 
 struct FlavorBuilder<'a, 'w, 't> {
@@ -178,27 +164,18 @@ struct FlavorBuilder<'a, 'w, 't> {
 
 impl FlavorBuilder<'_, '_, '_> {
     fn entry(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
-        let fields = &self.requirements.provider.fields;
+        let (layout, requirements) = (self.layout, self.requirements);
+        let tree = layout.tree;
         if !version.flavors.is_empty() {
-            let list = self
-                .layout
-                .tree
-                .get(node, "capabilityFlavors")
-                .map(|entry| entry.value);
-            let items = list.map_or(&[][..], |list| self.layout.tree.items(list));
+            let list = tree.get(node, "capabilityFlavors");
+            let items = list.map_or(&[][..], |list| tree.items(list.value));
+            let declare = |capability: &Capability<'_>| {
+                let values = capability.values.iter().map(|value| value.value.to_owned());
+                ((*capability.name).to_owned(), values.collect())
+            };
             for (flavor, item) in version.flavors.iter().zip(items) {
-                let values = |list: &[crate::base::model::cursor::Spanned<&str>]| {
-                    list.iter().map(|value| value.value.to_owned()).collect()
-                };
-                self.declared.push(
-                    flavor
-                        .capabilities
-                        .iter()
-                        .map(|capability| {
-                            ((*capability.name).to_owned(), values(&capability.values))
-                        })
-                        .collect(),
-                );
+                self.declared
+                    .push(flavor.capabilities.iter().map(declare).collect());
                 self.flavors.push(FragmentItem {
                     lead: Some(*item),
                     value: Fragment::Node(*item),
@@ -206,146 +183,90 @@ impl FlavorBuilder<'_, '_, '_> {
             }
             return;
         }
-        let moved: Vec<(NodeId, NodeId)> = pairs(self.layout, node)
-            .into_iter()
-            .filter(|(key, _)| {
-                LEGACY_FIELDS.contains(&self.layout.tree.key(*key))
-                    && !CAPABILITY_FIELDS.contains(&self.layout.tree.key(*key))
-            })
-            .collect();
-        let keep = |moved: &[(NodeId, NodeId)]| {
-            moved
-                .iter()
-                .map(|(key, value)| FragmentEntry::Kept(*key, *value))
-                .collect::<Vec<_>>()
-        };
-        match fields.architecture {
+        let references = || keep_entries(tree, node, is_reference_field);
+        match requirements.provider.fields.architecture {
+            ArchitectureAt::Nowhere if references().is_empty() => {}
             ArchitectureAt::Nowhere => {
-                let architectures = if moved.is_empty() {
-                    &[][..]
-                } else {
-                    &self.requirements.architectures
-                };
-                for (at, architecture) in architectures.iter().enumerate() {
+                for (at, architecture) in requirements.architectures.iter().enumerate() {
                     let lead = (at == 0).then_some(node);
-                    self.flavor(
-                        lead,
-                        vec![(ARCHITECTURE.to_owned(), vec![(*architecture).to_owned()])],
-                        keep(&moved),
-                    );
+                    self.flavor(lead, declare_architecture(architecture), references());
                 }
             }
             ArchitectureAt::Version if version.references.is_empty() => {}
             ArchitectureAt::Version => {
                 let architecture = version.architecture();
-                if !self.requirements.architectures.contains(&architecture) {
+                if !requirements.architectures.contains(&architecture) {
                     return self.leave_out(architecture);
                 }
-                let mut declared = vec![(ARCHITECTURE.to_owned(), vec![architecture.to_owned()])];
-                if self.requirements.networking
-                    && version.accelerated_networking.value != Some(true)
-                {
-                    declared.push((NETWORKING.to_owned(), vec![BASIC.to_owned()]));
+                let mut declared = declare_architecture(architecture);
+                if requirements.networking && version.accelerated_networking.value != Some(true) {
+                    declared.push(networking(false));
                 }
-                self.flavor(Some(node), declared, keep(&moved));
+                self.flavor(Some(node), declared, references());
             }
-            ArchitectureAt::Region => self.regional(version, node, &moved),
+            ArchitectureAt::Region => self.regional(version, node),
         }
     }
 
     /// Groups regional references into one flavor per architecture.
-    fn regional(
-        &mut self,
-        version: &ProviderVersion<'_>,
-        node: NodeId,
-        moved: &[(NodeId, NodeId)],
-    ) {
+    fn regional(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
         let (tree, layout) = (self.layout.tree, self.layout);
-        let regions = moved
+        let regions = tree
+            .entries(node)
+            .find(|entry| tree.key(entry.key) == "regions");
+        let items = regions.map_or(&[][..], |regions| tree.items(regions.value));
+        let mappings: Vec<(&str, NodeId)> = version
+            .regions
             .iter()
-            .find(|(key, _)| tree.key(*key) == "regions")
-            .copied();
-        let others: Vec<(NodeId, NodeId)> = moved
-            .iter()
-            .filter(|pair| Some(**pair) != regions)
-            .copied()
+            .map(RegionMapping::architecture)
+            .zip(items.iter().copied())
             .collect();
-        let items = regions.map_or(&[][..], |(_, list)| tree.items(list));
-        let mut known: Vec<&str> = Vec::new();
-        let mappings: Vec<(&RegionMapping<'_>, NodeId)> =
-            version.regions.iter().zip(items.iter().copied()).collect();
-        for (mapping, _) in &mappings {
-            if !known.contains(&mapping.architecture()) {
-                known.push(mapping.architecture());
+        let mut mapped: Vec<&str> = mappings
+            .iter()
+            .map(|(architecture, _)| *architecture)
+            .collect();
+        if mappings.is_empty() && version.has_reference() {
+            mapped.push(DEFAULT_ARCHITECTURE);
+        }
+        let requirements = self.requirements;
+        for architecture in &mapped {
+            if !requirements.architectures.contains(architecture) {
+                self.leave_out(architecture);
             }
         }
-        if mappings.is_empty() && version.has_reference() {
-            known.push(crate::gardener::merge::DEFAULT_ARCHITECTURE);
-        }
-        for architecture in known
-            .iter()
-            .filter(|name| !self.requirements.architectures.contains(name))
-        {
-            self.leave_out(architecture);
-        }
-        let available: Vec<&str> = self
-            .requirements
-            .architectures
-            .iter()
-            .filter(|name| known.contains(name))
-            .copied()
-            .collect();
-        for (at, architecture) in available.into_iter().enumerate() {
-            let mut out: Vec<FragmentEntry> = others
-                .iter()
-                .map(|(key, value)| FragmentEntry::Kept(*key, *value))
-                .collect();
-            let own: Vec<NodeId> = mappings
-                .iter()
-                .filter(|(mapping, _)| mapping.architecture() == architecture)
-                .map(|(_, node)| *node)
-                .collect();
-            let has_architecture = |node: NodeId| tree.get(node, ARCHITECTURE).is_some();
+        let has_architecture = |node: &NodeId| tree.get(*node, ARCHITECTURE).is_some();
+        let without_architecture = |node: NodeId| {
+            let entries = keep_entries(tree, node, |name| name != ARCHITECTURE);
+            let value = match has_architecture(&node) {
+                true => Fragment::Map(entries).flow_if(layout.is_flow(node)),
+                false => Fragment::Node(node),
+            };
+            FragmentItem {
+                lead: Some(node),
+                value,
+            }
+        };
+        let available = requirements.architectures.iter();
+        for (at, architecture) in available.filter(|name| mapped.contains(name)).enumerate() {
+            let mut entries = keep_entries(tree, node, |name| {
+                is_reference_field(name) && name != "regions"
+            });
+            let own = mappings.iter().filter(|(name, _)| name == architecture);
+            let own: Vec<NodeId> = own.map(|(_, node)| *node).collect();
             match regions {
-                Some((key, list))
-                    if own.len() == mappings.len()
-                        && !own.iter().any(|node| has_architecture(*node)) =>
+                Some(regions)
+                    if own.len() == mappings.len() && !own.iter().any(has_architecture) =>
                 {
-                    out.push(FragmentEntry::Kept(key, list));
+                    entries.push(FragmentEntry::Kept(regions.key, regions.value));
                 }
                 Some(_) if !own.is_empty() => {
-                    let element = |node: NodeId| {
-                        let rest = pairs(layout, node)
-                            .into_iter()
-                            .filter(|(key, _)| tree.key(*key) != ARCHITECTURE);
-                        let rest: Vec<FragmentEntry> = rest
-                            .map(|(key, value)| FragmentEntry::Kept(key, value))
-                            .collect();
-                        let value = match (has_architecture(node), layout.is_flow(node)) {
-                            (false, _) => Fragment::Node(node),
-                            (true, true) => Fragment::FlowMap(rest),
-                            (true, false) => Fragment::Map(rest),
-                        };
-                        FragmentItem {
-                            lead: Some(node),
-                            value,
-                        }
-                    };
-                    out.push(FragmentEntry::New(
-                        "regions",
-                        Fragment::List(own.into_iter().map(element).collect()),
-                    ));
+                    let items = own.into_iter().map(without_architecture).collect();
+                    entries.push(FragmentEntry::New("regions", Fragment::List(items)));
                 }
                 _ => {}
             }
-            let lead = (at == 0)
-                .then_some(node)
-                .filter(|_| !self.flavors.is_empty());
-            self.flavor(
-                lead,
-                vec![(ARCHITECTURE.to_owned(), vec![architecture.to_owned()])],
-                out,
-            );
+            let lead = (at == 0).then_some(node);
+            self.flavor(lead, declare_architecture(architecture), entries);
         }
     }
 
@@ -362,25 +283,15 @@ impl FlavorBuilder<'_, '_, '_> {
         declared: DeclaredCapabilities,
         mut moved: Vec<FragmentEntry>,
     ) {
-        let mut pairs = vec![FragmentEntry::New(
-            "capabilities",
-            capabilities_fragment(&declared),
-        )];
-        pairs.append(&mut moved);
+        let capabilities = Fragment::Map(capability_entries(&declared));
+        moved.insert(0, FragmentEntry::New("capabilities", capabilities));
         let lead = lead.filter(|_| !self.flavors.is_empty());
         self.declared.push(declared);
         self.flavors.push(FragmentItem {
             lead,
-            value: Fragment::Map(pairs),
+            value: Fragment::Map(moved),
         });
     }
-}
-
-/// Whether a legacy entry enables accelerated networking.
-pub(super) fn accelerates(versions: &[ProviderVersion<'_>]) -> bool {
-    versions.iter().any(|version| {
-        version.flavors.is_empty() && version.accelerated_networking.value == Some(true)
-    })
 }
 
 /// Returns the networking capability of an Azure machine type.

@@ -3,36 +3,35 @@
 
 use serde_json::{Value as Json, json};
 
+use super::images::keep_entries;
 use super::selection::SelectedCapabilities;
 use super::steps::describe_lost_comments;
 use super::suggest::{CapabilitySuggestion, LIFECYCLE_FIELDS, VersionMerge, is_built_in};
 use super::verification::FileRevision;
-use super::{MigrationChanges, MigrationErrorMessage};
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use super::{MigrationChanges, MigrationFailure};
+use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
 use crate::analysis::messages;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
 use crate::base::yaml::{NodeId, Tree};
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
+use crate::ops::editing::find_node;
 
-/// Applies the version merges of the selected suggestions. `own` is the original file, and
-/// `current` is used if the earlier steps changed nothing.
+/// Applies the version merges of the selected suggestions. `current` is the text to edit
+/// if the earlier steps changed nothing.
 pub(super) fn merge_variant_versions(
     mut changes: MigrationChanges,
     selected: &SelectedCapabilities,
     original: FileRevision<'_>,
     (position, current): (usize, &str),
-) -> Result<MigrationChanges, MigrationErrorMessage> {
+) -> Result<MigrationChanges, MigrationFailure> {
     for suggestion in selected
         .applied()
         .filter(|suggestion| !suggestion.united.is_empty())
     {
         let mut sources = Sources::default();
         let text = changes.text.as_deref().unwrap_or(current);
-        let input = InputFile {
-            file: sources.add(original.like.with_text(text)),
-            fault: None,
-        };
+        let input = original.with_text(text).add_to(&mut sources);
         let files = parse_files(&sources, &[input]);
         let landscape = Landscape::new(&files);
         let all = landscape.all();
@@ -43,7 +42,8 @@ pub(super) fn merge_variant_versions(
                 "cannot merge the versions that differ by `{}`, probably because of a YAML \
                  anchor; expand the anchor first",
                 suggestion.axis.name
-            ));
+            )
+            .into());
         };
         changes.lost.append(&mut lost);
         if text != sources.get(input.file).text() {
@@ -58,37 +58,22 @@ fn apply_suggestion(
     item: &DecodedObject<'_>,
     suggestion: &CapabilitySuggestion,
 ) -> Option<(String, Vec<String>)> {
-    let tree = &item.document.tree;
-    let spec = tree.get(item.object.node, "spec")?.value;
     let mut editor = ObjectEditor::new(item)?;
     let mut lost = Vec::new();
+    // The flavors already declare the built-in capabilities.
+    let capability = Some(suggestion.axis.name.as_str()).filter(|name| !is_built_in(name));
+    let sections = [ImageSection::Core, ImageSection::Provider];
     for merge in &suggestion.united {
-        let capability = suggestion.axis.name.as_str();
-        // The flavors already declare the built-in capabilities.
-        let capability = (!is_built_in(capability)).then_some(capability);
-        let images = tree.get(spec, "machineImages")?.value;
-        lost.extend(merge_in_section(
-            &mut editor,
-            images,
-            &"spec.machineImages".into(),
-            merge,
-            capability,
-            ImageSection::Core,
-        )?);
-        let config = tree.get(spec, "providerConfig")?.value;
-        let images = tree.get(config, "machineImages")?.value;
-        let path = "spec.providerConfig.machineImages".into();
-        merge_in_section(
-            &mut editor,
-            images,
-            &path,
-            merge,
-            capability,
-            ImageSection::Provider,
-        )?;
+        for section in sections {
+            let images = find_node(item, &section.path())?;
+            let dropped = merge_in_section(&mut editor, images, merge, capability, section)?;
+            if section == ImageSection::Core {
+                lost.extend(dropped);
+            }
+        }
     }
-    for path in ["spec.machineImages", "spec.providerConfig.machineImages"] {
-        remove_merged_versions(editor.expected_at(&path.into())?, &suggestion.united);
+    for section in sections {
+        remove_merged_versions(editor.expected_at(&section.path())?, &suggestion.united);
     }
     let text = editor.finish()?;
     lost.extend(describe_lost_comments(item.text, &text));
@@ -101,11 +86,19 @@ enum ImageSection {
     Provider,
 }
 
+impl ImageSection {
+    fn path(self) -> FieldPath {
+        match self {
+            Self::Core => "spec.machineImages".into(),
+            Self::Provider => "spec.providerConfig.machineImages".into(),
+        }
+    }
+}
+
 /// Merges versions in either `spec` or `providerConfig`. Describes the lifecycle fields that it drops.
 fn merge_in_section(
     editor: &mut ObjectEditor<'_>,
     images: NodeId,
-    path: &FieldPath,
     merge: &VersionMerge,
     capability: Option<&str>,
     section: ImageSection,
@@ -145,7 +138,7 @@ fn merge_in_section(
             continue;
         };
         let node = items[base];
-        let path = path.clone().index(i).field("versions").index(base);
+        let path = section.path().index(i).field("versions").index(base);
         let (mut flavors, mut flavor_values) = (Vec::new(), Vec::new());
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
@@ -242,11 +235,12 @@ fn with_value(
         if tree.get(map, capability).is_some() {
             return Fragment::Node(map);
         }
-        let kept = tree
-            .entries(map)
-            .map(|entry| FragmentEntry::Kept(entry.key, entry.value));
-        let new = FragmentEntry::Named(capability.to_owned(), Fragment::Flow(json!([value])));
-        Fragment::Map(kept.chain([new]).collect()).flow_if(layout.is_flow(map))
+        let mut entries = keep_entries(tree, map, |_| true);
+        entries.push(FragmentEntry::Named(
+            capability.to_owned(),
+            Fragment::Flow(json!([value])),
+        ));
+        Fragment::Map(entries).flow_if(layout.is_flow(map))
     };
     if section == ImageSection::Core {
         return Some(extended(flavor));
@@ -271,14 +265,11 @@ fn remove_merged_versions(images: &mut Json, all: &[VersionMerge]) {
         };
         versions.retain(|version| {
             let version = version.get("version").and_then(Json::as_str);
+            let (Some(image), Some(version)) = (name.as_str(), version) else {
+                return true;
+            };
             !all.iter().any(|merge| {
-                name == merge.image.as_str()
-                    && !merge.keeps_variants()
-                    && version != Some(&merge.version)
-                    && merge
-                        .members
-                        .iter()
-                        .any(|(member, _)| version == Some(member.as_str()))
+                !merge.keeps_variants() && version != merge.version && merge.has(image, version)
             })
         });
     }

@@ -109,63 +109,58 @@ fn migrate_profile(
     item: &DecodedObject<'_>,
     family: MigrationRole<'_>,
     rules: &ProviderRules,
-    (steps, axes): (&MigrationSteps, CapabilityOptions<'_>),
-) -> Result<MigrationChanges, MigrationErrorMessage> {
+    (steps, axes): (&MigrationSteps, &CapabilityOptions),
+) -> Result<MigrationChanges, MigrationFailure> {
     let what = messages::describe_object(item);
-    let (profile_spec, kind, parent) = match (&item.body, family) {
-        (ObjectSpec::CloudProfile(profile_spec), MigrationRole::Parent(_)) => {
-            (&**profile_spec, *profile_spec.provider_type, None)
+    let (profile_spec, parent) = match (&item.body, family) {
+        (ObjectSpec::CloudProfile(spec), MigrationRole::Parent(_)) => (&**spec, None),
+        (ObjectSpec::NamespacedCloudProfile(child), MigrationRole::Child(migrated)) => {
+            (&child.spec, Some(migrated.parent))
         }
-        (ObjectSpec::NamespacedCloudProfile(child), MigrationRole::Child(migrated_parent)) => {
-            let kind = *migrated_parent.parent.profile.provider_type;
-            (&child.spec, kind, Some(migrated_parent))
-        }
-        _ => return Err(format!("cannot migrate {what}")),
+        _ => return Err(format!("cannot migrate {what}").into()),
     };
+    // The CloudProfile defines the provider type and the capabilities.
+    let root = parent.map_or(profile_spec, |parent| &parent.profile);
+    let (kind, definitions) = (*root.provider_type, &root.machine_capabilities);
     if item.document.incomplete || !item.is_decoded() {
-        return Err(messages::describe_undecodable(&what));
+        return Err(messages::describe_undecodable(&what).into());
     }
     let extension = ProfileExtension::new(item, kind, rules);
-    let known = extension
-        .as_ref()
-        .or_else(|| parent.and_then(|migrated_parent| migrated_parent.parent.provided.as_ref()));
+    let known = extension.as_ref().or_else(|| parent?.provided.as_ref());
     let Some(provider) = known.map(|known| known.provider) else {
         return Err(format!(
             "unknown provider `{kind}`; if it uses the extension of a supported provider, \
              select that with --provider-rules"
-        ));
+        )
+        .into());
     };
     if !provider.lookup.is_by_flavor() {
         return Err(format!(
             "cannot migrate `providerConfig`: the {} extension does not support capability \
              flavors",
             provider.title
-        ));
+        )
+        .into());
     }
     if extension
         .as_ref()
         .is_some_and(|extension| extension.undecodable(Webhook::Validator).is_some())
     {
-        return Err(messages::describe_undecodable(&format!(
-            "`providerConfig` of {what}"
-        )));
+        let config = format!("`providerConfig` of {what}");
+        return Err(messages::describe_undecodable(&config).into());
     }
-    let definitions = parent.map_or(&profile_spec.machine_capabilities, |migrated_parent| {
-        &migrated_parent.parent.profile.machine_capabilities
-    });
     if !definitions.is_empty()
         && !definitions
             .iter()
             .any(|definition| *definition.name == ARCHITECTURE)
     {
-        let owner = parent.map_or(what, |migrated_parent| {
-            messages::describe_object(migrated_parent.parent.item)
-        });
+        let owner = parent.map_or(what, |parent| messages::describe_object(parent.item));
         return Err(format!(
             "`machineCapabilities` of {owner} does not define `{ARCHITECTURE}`; add it first"
-        ));
+        )
+        .into());
     }
-    if let Some(axis) = axes.axes.iter().find(|axis| {
+    if let Some(axis) = axes.capabilities.iter().find(|axis| {
         let own = provider.lookup.vocabulary;
         own.iter().any(|(name, _)| *name == axis.name)
     }) {
@@ -173,7 +168,8 @@ fn migrate_profile(
             "the {} extension reserves the capability `{}`; omit it from --capability, as it \
              is added automatically when an image version needs it",
             provider.title, axis.name
-        ));
+        )
+        .into());
     }
     let migrator = ProfileMigrator::new(
         item,
@@ -188,6 +184,7 @@ fn migrate_profile(
             "cannot edit {what} without changing other values, probably because of a YAML \
              anchor; expand the anchor first"
         )
+        .into()
     })
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::documents::{MigrationInputs, SplitDocuments};
-use super::family::{ChildRequirements, MigratedParent, MigrationRole};
+use super::family::{ChildRequirements, MigratedParent, MigrationRole, OriginalParent};
 use super::merge_versions::merge_variant_versions;
 use super::pools::verify_pools;
 use super::selection::{
@@ -92,7 +92,9 @@ pub fn plan_migration(
             refused: Vec::new(),
         },
     };
-    let known = run.parents_of_children(texts)?;
+    let known = run
+        .parents_of_children(texts)
+        .map_err(|failure| failure.to_string())?;
     for input in 0..units.inputs.len() {
         run.migrate_document(input, None);
     }
@@ -144,22 +146,6 @@ impl MigrationInputs<'_> {
     }
 }
 
-/// The location of a NamespacedCloudProfile's parent.
-#[derive(Clone, Copy)]
-enum ParentLocation {
-    /// An index into the input documents.
-    Input(usize),
-    /// A context file.
-    Context(FileId),
-}
-
-/// The parent of a NamespacedCloudProfile before anything is migrated.
-#[derive(Clone, Copy)]
-struct OriginalParent {
-    place: ParentLocation,
-    is_legacy: bool,
-}
-
 /// The parent of each NamespacedCloudProfile, by document and object index.
 type ParentIndex = BTreeMap<(usize, usize), Option<OriginalParent>>;
 
@@ -198,28 +184,31 @@ impl MigrationRun<'_> {
         )
     }
 
+    /// Returns the original and the current revision of a document.
+    fn revisions(&self, input: usize) -> [FileRevision<'_>; 2] {
+        let original = FileRevision::original(self.texts.source(input));
+        [original, original.with_text(&self.plan.texts[input])]
+    }
+
     /// Fails a CloudProfile's migration if it changes the images of a child that is not migrated.
     fn verify_context_children(&mut self) {
         let mut rejected = Vec::new();
         for child in self.context.iter().filter(|_| !self.request.force) {
-            let ParentLocation::Input(parent) = child.origin.place else {
+            let Some(parent) = child.origin.input else {
                 continue;
             };
-            let (like, new) = (self.texts.source(parent), self.plan.texts[parent].as_str());
-            if like.text() == new {
+            let [old, new] = self.revisions(parent);
+            if old.text == new.text {
                 continue;
             }
             let merges = self.version_merges(parent);
-            let like_child = self.texts.sources.get(child.file);
-            let own = FileRevision {
-                like: like_child,
-                text: like_child.text(),
-            };
+            let source = self.texts.sources.get(child.file);
+            let own = FileRevision::original(source);
             let verification = VerificationRequest {
                 before: own,
                 stored: own,
                 after: own,
-                around: Some([like.text(), new].map(|text| FileRevision { like, text })),
+                around: Some([old, new]),
                 position: child.position,
                 united: &merges,
                 users: &[],
@@ -239,7 +228,7 @@ impl MigrationRun<'_> {
                     "worker pools that use {} ({}) would get different images, because it \
                      remains in the legacy format; migrate both together",
                     child.title,
-                    like_child.name()
+                    source.name()
                 );
                 rejected.push((parent, why.into()));
             }
@@ -287,7 +276,7 @@ impl MigrationRun<'_> {
     fn parents_of_children(
         &mut self,
         whole: MigrationInputs<'_>,
-    ) -> Result<ParentIndex, MigrationErrorMessage> {
+    ) -> Result<ParentIndex, MigrationFailure> {
         let MigrationInputs {
             sources,
             inputs,
@@ -315,7 +304,7 @@ impl MigrationRun<'_> {
             if let Some(tie) = snapshot.ties().for_user(item)
                 && (own.is_some() || tie.profiles.iter().copied().any(is_migrated))
             {
-                return Err(messages::describe_ambiguous_profile(tie, sources));
+                return Err(messages::describe_ambiguous_profile(tie, sources).into());
             }
             let origin = parents.find(item, child, sources).map(|found| {
                 let parent = found.parent.item;
@@ -328,7 +317,8 @@ impl MigrationRun<'_> {
                         .add(&child.spec, extension.as_ref());
                 }
                 OriginalParent {
-                    place: unit.map_or(ParentLocation::Context(parent.file), ParentLocation::Input),
+                    file: parent.file,
+                    input: unit,
                     is_legacy: found.parent.vocabulary.is_empty(),
                 }
             });
@@ -368,19 +358,16 @@ impl MigrationRun<'_> {
     fn selected(
         &self,
         unit: usize,
-        name: &str,
-        migrated_parent: Option<(&ParentProfile<'_>, OriginalParent)>,
+        item: &DecodedObject<'_>,
+        migrated_parent: Option<MigratedParent<'_>>,
     ) -> &SelectedCapabilities {
-        let key = match migrated_parent {
-            None => Some((unit, name.to_owned())),
-            Some((parent, origin)) => match origin.place {
-                ParentLocation::Input(unit) => {
-                    Some((unit, (*parent.item.object.meta.name).to_owned()))
-                }
-                ParentLocation::Context(_) => None,
-            },
+        let (unit, name) = match migrated_parent {
+            None => (Some(unit), *item.object.meta.name),
+            Some(MigratedParent { parent, origin }) => {
+                (origin.input, *parent.item.object.meta.name)
+            }
         };
-        let selected = key.and_then(|key| self.selected.get(&key));
+        let selected = unit.and_then(|unit| self.selected.get(&(unit, name.to_owned())));
         selected.unwrap_or(&self.requested)
     }
 
@@ -399,11 +386,7 @@ impl MigrationRun<'_> {
         let others = others.map(|unit| self.texts.source(unit));
         let context = self.texts.context.iter();
         let context = context.map(|input| self.texts.sources.get(input.file));
-        let text = |like| FileRevision {
-            like,
-            text: Source::text(like),
-        };
-        others.chain(context).map(text).collect()
+        others.chain(context).map(FileRevision::original).collect()
     }
 
     /// Migrates a document's CloudProfiles or, given the `known` parents, its
@@ -412,18 +395,13 @@ impl MigrationRun<'_> {
         let mut position = 0;
         loop {
             let mut sources = Sources::default();
-            let own = [InputFile {
-                file: sources.add(self.texts.source(input).with_text(&*self.plan.texts[input])),
-                fault: None,
-            }];
+            let [_, current] = self.revisions(input);
+            let own = [current.add_to(&mut sources)];
             let around: Vec<InputFile> = known
                 .into_iter()
                 .flat_map(|known| known.range((input, 0)..(input + 1, 0)))
                 .filter_map(|(_, origin)| self.parent_revisions(input, (*origin)?))
-                .map(|[_, after]| InputFile {
-                    file: sources.add(after.like.with_text(after.text)),
-                    fault: None,
-                })
+                .map(|[_, after]| after.add_to(&mut sources))
                 .collect();
             let files = [&own[..], &around].map(|inputs| parse_files(&sources, inputs));
             let manifests = Manifests::new(&files[0], &files[1]);
@@ -439,12 +417,8 @@ impl MigrationRun<'_> {
                     (ObjectSpec::NamespacedCloudProfile(child), Some(known)) => {
                         let found = parents.find(item, child, &sources);
                         let origin = known.get(&(input, position)).copied().flatten();
-                        self.migrate_child(
-                            (input, position),
-                            item,
-                            found.map(|found| found.parent),
-                            origin,
-                        )
+                        let parent = found.map(|found| found.parent);
+                        self.migrate_child((input, position), item, parent, origin)
                     }
                     _ => {
                         position += 1;
@@ -477,51 +451,34 @@ impl MigrationRun<'_> {
         parent: Option<&ParentProfile<'_>>,
         origin: Option<OriginalParent>,
     ) -> Result<ProfileMigration, MigrationFailure> {
+        let child = messages::describe_object(item);
         let (Some(parent), Some(origin)) = (parent, origin) else {
-            return Err(format!(
-                "the parent of {} is not in the input; pass it with --with",
-                messages::describe_object(item)
-            )
-            .into());
+            return Err(
+                format!("the parent of {child} is not in the input; pass it with --with").into(),
+            );
         };
-        if parent.vocabulary.is_empty() && matches!(origin.place, ParentLocation::Input(_)) {
-            return Err(format!(
-                "skipped {}, because {} was not migrated",
-                messages::describe_object(item),
-                messages::describe_object(parent.item)
-            )
-            .into());
+        if !parent.vocabulary.is_empty() {
+            return self.migrate_and_verify(at, item, Some(MigratedParent { parent, origin }));
         }
-        if parent.vocabulary.is_empty() {
-            return Err(format!(
-                "cannot migrate {}, because {} defines no `machineCapabilities`; migrate the \
-                 parent first, or both together",
-                messages::describe_object(item),
-                messages::describe_object(parent.item)
-            )
-            .into());
-        }
-        self.migrate_and_verify(at, item, Some((parent, origin)))
+        let parent = messages::describe_object(parent.item);
+        Err(MigrationFailure::from(match origin.input {
+            Some(_) => format!("skipped {child}, because {parent} was not migrated"),
+            None => format!(
+                "cannot migrate {child}, because {parent} defines no `machineCapabilities`; \
+                 migrate the parent first, or both together"
+            ),
+        }))
     }
 
     /// Returns the parent's document before and after migration, unless it also contains the child.
-    fn parent_revisions<'r>(
-        &'r self,
+    fn parent_revisions(
+        &self,
         own: usize,
         origin: OriginalParent,
-    ) -> Option<[FileRevision<'r>; 2]> {
-        match origin.place {
-            ParentLocation::Input(input) if input == own => None,
-            ParentLocation::Input(input) => {
-                let like = self.texts.source(input);
-                let after = self.plan.texts[input].as_str();
-                Some([like.text(), after].map(|text| FileRevision { like, text }))
-            }
-            ParentLocation::Context(file) => {
-                let like = self.texts.sources.get(file);
-                let text = like.text();
-                Some([FileRevision { like, text }; 2])
-            }
+    ) -> Option<[FileRevision<'_>; 2]> {
+        match origin.input {
+            Some(input) => (input != own).then(|| self.revisions(input)),
+            None => Some([FileRevision::original(self.texts.sources.get(origin.file)); 2]),
         }
     }
 
@@ -530,14 +487,12 @@ impl MigrationRun<'_> {
         &self,
         (input, position): (usize, usize),
         item: &DecodedObject<'_>,
-        migrated_parent: Option<(&ParentProfile<'_>, OriginalParent)>,
+        migrated_parent: Option<MigratedParent<'_>>,
     ) -> Result<ProfileMigration, MigrationFailure> {
-        let origin = migrated_parent.map(|(_, origin)| origin);
+        let origin = migrated_parent.map(|parent| parent.origin);
         let around = origin.and_then(|origin| self.parent_revisions(input, origin));
-        let like = self.texts.source(input);
-        let (before, current) = (like.text(), self.plan.texts[input].as_str());
-        let own = FileRevision { like, text: before };
-        let selected = self.selected(input, *item.object.meta.name, migrated_parent);
+        let [own, FileRevision { text: current, .. }] = self.revisions(input);
+        let selected = self.selected(input, item, migrated_parent);
         if migrated_parent.is_none() {
             require_applicable(selected, item)?;
         }
@@ -546,21 +501,20 @@ impl MigrationRun<'_> {
             None if !merges.is_empty() => self.other_documents(input),
             _ => Vec::new(),
         };
-        let verification = VerificationRequest {
-            before: own,
-            stored: own,
-            after: own,
-            around,
-            position,
-            united: &merges,
-            users: &users,
+        let verify = |stored: &str, after: &str| {
+            self.verify(&VerificationRequest {
+                before: own,
+                stored: own.with_text(stored),
+                after: own.with_text(after),
+                around,
+                position,
+                united: &merges,
+                users: &users,
+            })
         };
         let nothing = ChildRequirements::default();
         let family = match migrated_parent {
-            Some((parent, origin)) => MigrationRole::Child(MigratedParent {
-                parent,
-                was_legacy: origin.is_legacy,
-            }),
+            Some(parent) => MigrationRole::Child(parent),
             None => {
                 let key = (input, (*item.object.meta.name).to_owned());
                 MigrationRole::Parent(self.requirements.get(&key).unwrap_or(&nothing))
@@ -568,7 +522,7 @@ impl MigrationRun<'_> {
         };
         let with = |steps: &MigrationSteps| {
             let rules = &self.settings.provider_rules;
-            let done = migrate_profile(item, family, rules, (steps, selected.axes()))?;
+            let done = migrate_profile(item, family, rules, (steps, &selected.options))?;
             let merges_versions = [MigrationStep::Images, MigrationStep::Provider]
                 .iter()
                 .all(|step| steps.contains(step));
@@ -584,22 +538,18 @@ impl MigrationRun<'_> {
         }
         let mut migrated = with(&steps)?;
         self.require_valid_profile(input, item, origin)?;
-        let (mut stage, mut stored) = (None, before.to_owned());
+        let (mut stage, mut stored) = (None, own.text.to_owned());
         if let Some(last) = self.request.stage {
             let is_accepted = |stored: &str, after: &str| {
-                self.verify(&verification.with_revisions(stored, after))
-                    .is_some_and(|proof| proof.holds_as_update())
+                verify(stored, after).is_some_and(|proof| proof.holds_as_update())
             };
-            let (what, staged) = plan_stages(last, current, with, is_accepted)?;
-            (migrated, stage, stored) = (staged.migrated, Some(what), staged.stored);
+            let planned = plan_stages(last, current, with, is_accepted)?;
+            (stage, migrated, stored) = (Some(planned.0), planned.1, planned.2);
         }
         let (_, namespace, name) = item.key();
         let mut migration = ProfileMigration {
             input,
-            parent_input: origin.and_then(|origin| match origin.place {
-                ParentLocation::Input(input) => Some(input),
-                ParentLocation::Context(_) => None,
-            }),
+            parent_input: origin.and_then(|origin| origin.input),
             document: item.document.index,
             title: messages::describe_object(item),
             namespace: namespace.to_owned(),
@@ -617,15 +567,13 @@ impl MigrationRun<'_> {
             || origin.is_some_and(|origin| origin.is_legacy);
         let after = migration.migrated.text.as_deref();
         if let Some(after) = after.or(stays.then_some(current)) {
-            let proof = self
-                .verify(&verification.with_revisions(&stored, after))
-                .ok_or_else(|| {
-                    format!(
-                        "cannot verify the migration of {}, because the result cannot be \
+            let proof = verify(&stored, after).ok_or_else(|| {
+                format!(
+                    "cannot verify the migration of {}, because the result cannot be \
                      compared with the original",
-                        migration.title
-                    )
-                })?;
+                    migration.title
+                )
+            })?;
             migration.proof = Some(proof);
         }
         Ok(migration)
@@ -647,9 +595,9 @@ impl MigrationRun<'_> {
             return Ok(());
         }
         let own = std::slice::from_ref(&self.texts.inputs[input]);
-        let around = match parent.map(|parent| parent.place) {
-            Some(ParentLocation::Input(unit)) if unit != input => vec![self.texts.inputs[unit]],
-            Some(ParentLocation::Context(file)) => vec![InputFile { file, fault: None }],
+        let around = match parent.map(|parent| (parent.input, parent.file)) {
+            Some((Some(unit), _)) if unit != input => vec![self.texts.inputs[unit]],
+            Some((None, file)) => vec![InputFile { file, fault: None }],
             _ => Vec::new(),
         };
         let outcome = lint_with_context(self.texts.sources, own, &around, &[], self.settings);

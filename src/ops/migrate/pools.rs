@@ -11,7 +11,8 @@ use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::config::{Preview, Settings};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::source::{FileId, Sources};
-use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::matching::nth;
+use crate::ops::maintain::find_pool_artifact;
 
 /// The result of comparing all worker pools.
 #[derive(Debug)]
@@ -93,8 +94,8 @@ impl PoolChange {
     }
 }
 
-/// The resolved pools of each Shoot, by file and object index.
-type ResolvedShoots = BTreeMap<(FileId, usize), Option<Vec<(String, PoolImageResult)>>>;
+/// The name and image of each pool of a Shoot. `None` if the Shoot or its profile is unreadable.
+type ResolvedPools = Option<Vec<(String, PoolImageResult)>>;
 
 /// Compares the pools of all Shoots. `after` holds the migrated input files.
 pub(super) fn verify_pools(
@@ -131,69 +132,72 @@ pub(super) fn verify_pools(
         })
         .collect();
     let new = parse_files(&sources, &inputs);
-    let old_pools = resolve_shoots(all(), texts.sources, settings);
-    let new_pools: ResolvedShoots = resolve_shoots(new.iter().chain(&context), &sources, settings)
-        .into_iter()
-        .map(|((file, at), result)| ((files.get(&file).copied().unwrap_or(file), at), result))
-        .collect();
-    let landscape = Manifests::with_preview(all(), [], Preview::default()).input;
-    let mut positions = BTreeMap::new();
+    let mut migrated = BTreeMap::new();
+    resolve_shoots(
+        new.iter().chain(&context),
+        &sources,
+        settings,
+        |item, position, pools| {
+            let original = files.get(&item.file).unwrap_or(&item.file);
+            migrated.insert((*original, position), pools);
+        },
+    );
     let mut pools = PoolVerification {
         shoots: 0,
         pools: 0,
         changes: Vec::new(),
         unjudged: Vec::new(),
     };
-    for item in &landscape.items {
-        let position: &mut usize = positions.entry(item.file).or_default();
-        let key = (item.file, *position);
-        *position += 1;
-        let (Some(old_pools), Some(new_pools)) = (old_pools.get(&key), new_pools.get(&key)) else {
-            continue;
-        };
-        let (Some(old_pools), Some(new_pools)) = (old_pools, new_pools) else {
-            pools.unjudged.push(messages::describe_object(item));
-            continue;
-        };
-        pools.shoots += 1;
-        pools.pools += old_pools.len();
-        let meta = &item.object.meta;
-        let changed = old_pools
-            .iter()
-            .zip(new_pools)
-            .filter(|((_, old), (_, new))| !old.is_same(new));
-        pools
-            .changes
-            .extend(changed.map(|((pool, before), (_, after))| PoolChange {
-                file: texts.sources.get(item.file).name().to_owned(),
-                document: item.document.index,
-                namespace: (*meta.namespace).to_owned(),
-                shoot: (*meta.name).to_owned(),
-                pool: pool.clone(),
-                before: before.clone(),
-                after: after.clone(),
-            }));
-    }
+    resolve_shoots(
+        all(),
+        texts.sources,
+        settings,
+        |item, position, old_pools| {
+            let Some(new_pools) = migrated.get(&(item.file, position)) else {
+                return;
+            };
+            let (Some(old_pools), Some(new_pools)) = (old_pools, new_pools) else {
+                return pools.unjudged.push(messages::describe_object(item));
+            };
+            pools.shoots += 1;
+            pools.pools += old_pools.len();
+            let meta = &item.object.meta;
+            let changed = old_pools
+                .iter()
+                .zip(new_pools)
+                .filter(|((_, old), (_, new))| !old.is_same(new));
+            pools
+                .changes
+                .extend(changed.map(|((pool, before), (_, after))| PoolChange {
+                    file: texts.sources.get(item.file).name().to_owned(),
+                    document: item.document.index,
+                    namespace: (*meta.namespace).to_owned(),
+                    shoot: (*meta.name).to_owned(),
+                    pool: pool.clone(),
+                    before: before.clone(),
+                    after: after.clone(),
+                }));
+        },
+    );
     (pools.shoots + pools.unjudged.len() > 0).then_some(pools)
 }
 
-/// Resolves the pools of all Shoots whose profile is in `files`. Unreadable Shoots map to `None`.
+/// Visits each Shoot whose profile is in `files`, with its object index in its file and its pools.
 fn resolve_shoots<'f>(
     files: impl Iterator<Item = &'f ParsedFile<'f>>,
     sources: &Sources,
     settings: &Settings,
-) -> ResolvedShoots {
+    mut visit: impl FnMut(&DecodedObject<'_>, usize, ResolvedPools),
+) {
     let manifests = Manifests::with_preview(files, [], Preview::default());
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let (landscape, referred) = (snapshot.input, snapshot.referred());
     let matchers = referred.matchers(Preview::default());
     let prepared = PreparedProfile::all(&matchers, settings.now);
-    let mut found = ResolvedShoots::new();
+
     let mut positions: BTreeMap<FileId, usize> = BTreeMap::new();
     for item in &landscape.items {
-        let position = positions.entry(item.file).or_default();
-        let key = (item.file, *position);
-        *position += 1;
+        let position = nth(&mut positions, item.file) - 1;
         let Some((at, _)) = referred.of(item) else {
             continue;
         };
@@ -205,12 +209,9 @@ fn resolve_shoots<'f>(
             .is_ok_and(|effective| effective.unread(SHOOT_RELEVANT_FIELDS).is_none())
             && item.unread.is_empty();
         let profile = prepared.get(&at).filter(|_| is_read);
-        found.insert(
-            key,
-            profile.map(|profile| resolve_shoot(item, &shoot, profile)),
-        );
+        let pools = profile.map(|profile| resolve_shoot(item, &shoot, profile));
+        visit(item, position, pools);
     }
-    found
 }
 
 fn resolve_shoot<'v>(
@@ -244,18 +245,7 @@ fn resolve_pool<'v>(
     let (image, version) = worker.image.as_ref().map_or(("", ""), |image| {
         (*image.name, image.version.unwrap_or_default())
     });
-    let found = profile.catalog.as_ref().map(|catalog| {
-        let demand = WorkerRequirements::of(worker, *shoot.provider.provider_type);
-        let architecture = worker.architecture.unwrap_or_default();
-        let machine_type = *worker.machine_type;
-        catalog.find_for(
-            (image, version),
-            *shoot.region,
-            machine_type,
-            architecture,
-            demand,
-        )
-    });
+    let found = find_pool_artifact(profile, shoot, worker, (image, version));
     let effective = profile.usable;
     let accelerates = |artifact: &_| {
         let types = effective.profile.machine_types.iter();

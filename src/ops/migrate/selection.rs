@@ -2,21 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::MigrationErrorMessage;
-use super::capability_options::{CapabilityAssignment, CapabilityOptions, CapabilitySpec};
+use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use super::documents::SplitDocuments;
 use super::family::{ChildRequirements, accelerates};
 use super::suggest::{
     CapabilitySuggestion, SuggestionContext, SuggestionSelection, VersionMerge, is_built_in,
     suggest_capabilities,
 };
-use super::types::MigrationRequest;
+use super::types::{MigrationFailure, MigrationRequest};
 use crate::analysis::landscape::{Landscape, ObjectSpec};
 use crate::analysis::messages;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::uses::{self, EntryKind, UsageKind};
 use crate::base::config::Settings;
-use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::Sources;
 use crate::gardener::provider::azure::NETWORKING;
 
@@ -24,26 +22,17 @@ use crate::gardener::provider::azure::NETWORKING;
 pub(super) type MigratedProfileKey = (usize, String);
 
 /// The optional capabilities to add to a profile.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct SelectedCapabilities {
-    axes: Vec<CapabilitySpec>,
-    given: Vec<CapabilityAssignment>,
+    pub options: CapabilityOptions,
     pub suggestions: Vec<CapabilitySuggestion>,
 }
 
 impl SelectedCapabilities {
-    pub(crate) fn axes(&self) -> CapabilityOptions<'_> {
-        CapabilityOptions {
-            axes: &self.axes,
-            given: &self.given,
-        }
-    }
-
     /// Only the capabilities from the command line.
     pub(crate) fn from_request(request: MigrationRequest<'_>) -> Self {
         Self {
-            axes: request.axes.to_vec(),
-            given: request.given.to_vec(),
+            options: CapabilityOptions::from_request(request),
             suggestions: Vec::new(),
         }
     }
@@ -63,37 +52,32 @@ impl SelectedCapabilities {
     }
 
     fn add(&mut self, suggestions: Vec<CapabilitySuggestion>) {
-        for suggestion in suggestions
-            .iter()
-            .filter(|suggestion| suggestion.is_taken && !is_built_in(&suggestion.axis.name))
-        {
-            if !self
-                .given
-                .iter()
-                .any(|given| given.axis == suggestion.axis.name)
-            {
-                self.given.extend(suggestion.assignments());
+        let options = &mut self.options;
+        for suggestion in &suggestions {
+            let name = &suggestion.axis.name;
+            if !suggestion.is_taken || is_built_in(name) {
+                continue;
             }
-            if !self
-                .axes
-                .iter()
-                .any(|axis| axis.name == suggestion.axis.name)
-            {
-                self.axes.push(suggestion.axis.clone());
+            if !options.assigns(name) {
+                options.assignments.extend(suggestion.assignments());
+            }
+            if !options.capabilities.iter().any(|known| known.name == *name) {
+                options.capabilities.push(suggestion.axis.clone());
             }
         }
         self.suggestions = suggestions;
     }
 }
 
-/// Selects the capabilities of each CloudProfile. Adds selected networking suggestions to `needs`.
+/// Selects the capabilities of each CloudProfile. Adds selected networking suggestions to
+/// `requirements`.
 pub(super) fn select_capabilities(
     request: MigrationRequest<'_>,
     [primary, context]: [&Landscape<'_>; 2],
     units: &SplitDocuments,
     requirements: &mut BTreeMap<MigratedProfileKey, ChildRequirements>,
     settings: &Settings,
-) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationErrorMessage> {
+) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationFailure> {
     let mut all = BTreeMap::new();
     let (mut available, mut defined) = (BTreeSet::new(), BTreeSet::new());
     for item in primary.all() {
@@ -144,17 +128,14 @@ pub(super) fn select_capabilities(
             .iter()
             .find(|name| !available.contains(*name) && !defined.contains(*name));
         if let Some(name) = unknown {
-            return Err(match available.len() {
-                0 => format!(
-                    "unknown suggestion {} (there are none)",
-                    messages::quoted(name)
-                ),
-                _ => format!(
-                    "unknown suggestion {} (available: {})",
-                    messages::quoted(name),
+            let hint = match available.is_empty() {
+                true => "there are none".to_owned(),
+                false => format!(
+                    "available: {}",
                     messages::quoted_list(available.iter().map(String::as_str))
                 ),
-            });
+            };
+            return Err(format!("unknown suggestion {} ({hint})", messages::quoted(name)).into());
         }
     }
     validate_options(request, &all, [primary, context])?;
@@ -166,20 +147,15 @@ fn validate_options(
     request: MigrationRequest<'_>,
     all: &BTreeMap<MigratedProfileKey, SelectedCapabilities>,
     [primary, context]: [&Landscape<'_>; 2],
-) -> Result<(), MigrationErrorMessage> {
-    let mut axes = request.axes.to_vec();
-    for axis in all.values().flat_map(|selected| &selected.axes) {
-        if !axes.contains(axis) {
-            axes.push(axis.clone());
-        }
+) -> Result<(), MigrationFailure> {
+    let mut known = request.axes.to_vec();
+    for selected in all.values() {
+        known.extend_from_slice(&selected.options.capabilities);
     }
-    let vocabulary = |profile: &CloudProfile<'_>| -> Vec<CapabilitySpec> {
-        let definitions = profile.machine_capabilities.iter();
-        definitions.map(CapabilitySpec::from_definition).collect()
-    };
     for item in primary.items.iter().chain(&context.items) {
         if let ObjectSpec::CloudProfile(profile) = &item.body {
-            axes.extend(vocabulary(profile));
+            let definitions = profile.machine_capabilities.iter();
+            known.extend(definitions.map(CapabilitySpec::from_definition));
         }
     }
     let mut machine_types = BTreeSet::new();
@@ -188,11 +164,7 @@ fn validate_options(
             machine_types.extend(profile.machine_types.iter().map(|machine| *machine.name));
         }
     }
-    CapabilityOptions {
-        axes: request.axes,
-        given: request.given,
-    }
-    .check(&axes, &machine_types)
+    CapabilityOptions::from_request(request).validate(&known, &machine_types)
 }
 
 /// Records the objects that use versions that would be merged away.
@@ -203,23 +175,16 @@ pub(super) fn record_users<'a>(
     sources: &'a Sources,
     settings: &Settings,
 ) {
-    let merges_versions = |selected: &SelectedCapabilities| {
-        selected
-            .suggestions
-            .iter()
-            .any(|suggestion| !suggestion.united.is_empty())
-    };
-    if !all.values().any(merges_versions) {
+    let mut suggestions = all.values().flat_map(|selected| &selected.suggestions);
+    if suggestions.all(|suggestion| suggestion.united.is_empty()) {
         return;
     }
     let uses = uses::collect_in_full(primary, context, sources, settings.now);
     for profile in &uses.profiles {
-        let (file, document) = (profile.item.file, profile.item.document.index);
-        let Some(unit) = units.find(file, document) else {
-            continue;
-        };
-        let Some(selected) = all.get_mut(&(unit, (*profile.item.object.meta.name).to_owned()))
-        else {
+        let item = profile.item;
+        let unit = units.find(item.file, item.document.index);
+        let key = unit.map(|unit| (unit, (*item.object.meta.name).to_owned()));
+        let Some(selected) = key.and_then(|key| all.get_mut(&key)) else {
             continue;
         };
         for merge in selected

@@ -1,6 +1,6 @@
 //! Splits a migration into stages that can be rolled out separately.
 
-use super::{MigrationChanges, MigrationErrorMessage, MigrationStep, MigrationSteps};
+use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationSteps};
 
 /// A migration stage, which is a valid update of the previous one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,39 +10,30 @@ pub struct MigrationStage {
     pub brought_forward: Vec<MigrationStep>,
 }
 
-/// The result of a stage, and the revision that it updates.
-pub(super) struct StageResult {
-    pub migrated: MigrationChanges,
-    pub stored: String,
-}
-
 /// Computes the stages up to `last`, including later steps wherever a stage fails verification
-/// without them.
+/// without them. Returns the last stage, its changes, and the revision that it updates.
 pub(super) fn plan_stages(
     last: MigrationStep,
     current: &str,
-    migrate: impl Fn(&MigrationSteps) -> Result<MigrationChanges, MigrationErrorMessage>,
+    migrate: impl Fn(&MigrationSteps) -> Result<MigrationChanges, MigrationFailure>,
     is_accepted: impl Fn(&str, &str) -> bool,
-) -> Result<(MigrationStage, StageResult), MigrationErrorMessage> {
+) -> Result<(MigrationStage, MigrationChanges, String), MigrationFailure> {
     let text = |migrated: &MigrationChanges| migrated.text.as_deref().unwrap_or(current).to_owned();
     let mut steps = MigrationSteps::new();
-    let mut result = StageResult {
-        migrated: migrate(&steps)?,
-        stored: current.to_owned(),
-    };
+    let (mut migrated, mut stored) = (migrate(&steps)?, current.to_owned());
     for step in MigrationStep::ALL
         .into_iter()
         .take_while(|step| *step <= last)
     {
-        result.stored = text(&result.migrated);
+        stored = text(&migrated);
         steps.insert(step);
-        result.migrated = migrate(&steps)?;
+        migrated = migrate(&steps)?;
         let mut tried = steps.clone();
         let mut next = MigrationStep::ALL.into_iter();
         let applied = loop {
             let candidate = migrate(&tried)?;
             let after = text(&candidate);
-            if is_accepted(&result.stored, &after) {
+            if is_accepted(&stored, &after) {
                 break Some(candidate);
             }
             if !next.by_ref().any(|step| tried.insert(step)) {
@@ -51,12 +42,12 @@ pub(super) fn plan_stages(
         };
         // If no combination passes, the final verification reports why.
         if let Some(candidate) = applied {
-            (steps, result.migrated) = (tried, candidate);
+            (steps, migrated) = (tried, candidate);
         }
     }
     let stage = MigrationStage {
         step: last,
         brought_forward: steps.into_iter().filter(|step| *step > last).collect(),
     };
-    Ok((stage, result))
+    Ok((stage, migrated, stored))
 }

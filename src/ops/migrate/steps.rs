@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use super::family::{MigratedParent, MigrationRole, accelerates, used_architectures};
 use super::images::{
     self, DeclaredCapabilities, FlavorRequirements, LegacyEntryAction, MigratedImage,
 };
-use super::{MigrationChanges, MigrationErrorMessage, MigrationStep, MigrationSteps};
+use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationSteps};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::resolution::extension::ProfileExtension;
@@ -23,8 +23,9 @@ use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
 use crate::gardener::effective;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::Provider;
-use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
+use crate::gardener::provider::azure::NETWORKING;
 use crate::gardener::provider::config::ArchitectureAt;
+use crate::ops::editing::find_node;
 
 /// The state of one profile's migration.
 pub(super) struct ProfileMigrator<'a> {
@@ -37,7 +38,7 @@ pub(super) struct ProfileMigrator<'a> {
     /// The parent, which defines the capabilities of a NamespacedCloudProfile.
     parent: Option<MigratedParent<'a>>,
     steps: &'a MigrationSteps,
-    options: CapabilityOptions<'a>,
+    options: &'a CapabilityOptions,
     /// The additional capabilities to define or assign.
     capability_specs: Vec<CapabilitySpec>,
     /// The capabilities that are already defined.
@@ -47,10 +48,13 @@ pub(super) struct ProfileMigrator<'a> {
     /// The architectures, in order of preference.
     architectures: Vec<String>,
     networking: bool,
-    /// The indices of each image version, in both `written` and `filled`.
+    /// The indices of each image version, in both `profile_spec` and `defaulted`.
     versions: VersionIndex<'a>,
     parent_versions: VersionIndex<'a>,
 }
+
+/// The flavors in `providerConfig`, by image name and version.
+type FlavorsByVersion = BTreeMap<(String, String), Vec<DeclaredCapabilities>>;
 
 type VersionIndex<'a> = HashMap<(&'a str, &'a str), (usize, usize)>;
 
@@ -64,38 +68,29 @@ impl<'a> ProfileMigrator<'a> {
             Option<&'a ProfileExtension<'a>>,
             MigrationRole<'a>,
         ),
-        (steps, options): (&'a MigrationSteps, CapabilityOptions<'a>),
-    ) -> Result<Self, MigrationErrorMessage> {
+        (steps, options): (&'a MigrationSteps, &'a CapabilityOptions),
+    ) -> Result<Self, MigrationFailure> {
         // A NamespacedCloudProfile defines no capabilities, so it gets the legacy architecture
         // defaults.
         let defaulted = effective::stored(profile_spec);
         let is_legacy = definitions.is_empty();
-        let defined = |name: &str| {
-            definitions
-                .iter()
-                .find(|definition| *definition.name == name)
-        };
-        let architectures = match defined(ARCHITECTURE) {
-            Some(definition) => definition
-                .values
-                .iter()
-                .map(|value| value.value.to_owned())
-                .collect(),
-            None => {
-                let mut used = used_architectures(&defaulted);
-                if let MigrationRole::Parent(requirements) = family {
-                    used.extend(requirements.architectures.iter().cloned());
-                }
-                ARCHITECTURES
-                    .iter()
-                    .filter(|name| used.iter().any(|used| used == *name))
-                    .map(|name| (*name).to_owned())
-                    .collect()
-            }
-        };
+        let defined = |name: &str| definitions.iter().find(|known| *known.name == name);
         let (requirements, parent) = match family {
             MigrationRole::Parent(requirements) => (Some(requirements), None),
             MigrationRole::Child(migrated_parent) => (None, Some(migrated_parent)),
+        };
+        let architectures = match defined(ARCHITECTURE) {
+            Some(definition) => CapabilitySpec::from_definition(definition).values,
+            None => {
+                let mut used = used_architectures(&defaulted);
+                used.extend(
+                    requirements
+                        .iter()
+                        .flat_map(|children| children.architectures.clone()),
+                );
+                let all = ARCHITECTURES.iter().map(|name| (*name).to_owned());
+                all.filter(|name| used.contains(name)).collect()
+            }
         };
         let networking = if is_legacy {
             accelerates(extension)
@@ -114,7 +109,8 @@ impl<'a> ProfileMigrator<'a> {
                 "its parent {} does not define the capability `{}`; migrate both together",
                 messages::describe_object(migrated_parent.parent.item),
                 capability_spec.name
-            ));
+            )
+            .into());
         }
         Ok(Self {
             item,
@@ -174,7 +170,7 @@ impl<'a> ProfileMigrator<'a> {
             optional: Vec::new(),
         };
         self.add_definitions(&mut editor, spec, &mut migrated)?;
-        let declared = self.migrate_provider_config(&mut editor, spec, &mut migrated)?;
+        let declared = self.migrate_provider_config(&mut editor, &mut migrated)?;
         self.add_flavors(&mut editor, spec, &declared, &mut migrated)?;
         self.migrate_machine_types(&mut editor, spec, &mut migrated)?;
         if editor.edits.is_empty() {
@@ -212,12 +208,10 @@ impl<'a> ProfileMigrator<'a> {
             ));
         }
         let has_legacy = || {
-            let types = self.profile_spec.machine_types.iter();
-            let versions = self.profile_spec.machine_images.iter();
-            let mut versions = versions.flat_map(|image| image.versions.iter());
-            types
-                .clone()
-                .any(|machine| machine.architecture.value.is_some())
+            let mut types = self.profile_spec.machine_types.iter();
+            let images = self.profile_spec.machine_images.iter();
+            let mut versions = images.flat_map(|image| image.versions.iter());
+            types.any(|machine| machine.architecture.value.is_some())
                 || versions.any(|version| !version.architectures.is_empty())
         };
         let has_both = migrated.image_versions > 0 && migrated.machine_types > 0;
@@ -245,10 +239,7 @@ impl<'a> ProfileMigrator<'a> {
                 .vocabulary
                 .push((ARCHITECTURE.to_owned(), self.architectures.clone()));
             if self.networking {
-                migrated.vocabulary.push((
-                    NETWORKING.to_owned(),
-                    [ACCELERATED, BASIC].map(str::to_owned).to_vec(),
-                ));
+                migrated.vocabulary.push(images::networking(true));
             }
         }
         let new = self
@@ -291,21 +282,12 @@ impl<'a> ProfileMigrator<'a> {
     fn migrate_provider_config(
         &self,
         editor: &mut ObjectEditor<'_>,
-        spec: NodeId,
         migrated: &mut MigrationChanges,
-    ) -> Option<BTreeMap<(String, String), Vec<DeclaredCapabilities>>> {
-        let mut all = BTreeMap::new();
-        let (Some(part), Some(config)) = (
-            self.extension.and_then(|extension| extension.part.as_ref()),
-            editor.layout.tree.get(spec, "providerConfig"),
-        ) else {
-            return Some(all);
-        };
-        let tree = editor.layout.tree;
-        let Some(list) = tree
-            .get(config.value, "machineImages")
-            .map(|entry| entry.value)
-        else {
+    ) -> Option<FlavorsByVersion> {
+        let (mut all, tree) = (BTreeMap::new(), editor.layout.tree);
+        let images_path = FieldPath::from("spec.providerConfig.machineImages");
+        let part = self.extension.and_then(|extension| extension.part.as_ref());
+        let (Some(part), Some(list)) = (part, find_node(self.item, &images_path)) else {
             return Some(all);
         };
         for (at, (image, node)) in part.config.images.iter().zip(tree.items(list)).enumerate() {
@@ -350,9 +332,7 @@ impl<'a> ProfileMigrator<'a> {
                     }
                 }
             }
-            let path = FieldPath::from("spec.providerConfig.machineImages")
-                .index(at)
-                .field("versions");
+            let path = images_path.clone().index(at).field("versions");
             *editor.expected_at(&path)? = values.into();
         }
         Some(all)
@@ -409,23 +389,16 @@ impl<'a> ProfileMigrator<'a> {
         &self,
         editor: &mut ObjectEditor<'_>,
         spec: NodeId,
-        declared: &BTreeMap<(String, String), Vec<DeclaredCapabilities>>,
+        declared: &FlavorsByVersion,
         migrated: &mut MigrationChanges,
     ) -> Option<()> {
         let tree = editor.layout.tree;
         if !self.includes_step(MigrationStep::Images) {
             return Some(());
         }
-        let Some(images) = tree.get(spec, "machineImages").map(|entry| entry.value) else {
-            return Some(());
-        };
-        for (i, (image, node)) in self
-            .defaulted
-            .machine_images
-            .iter()
-            .zip(tree.items(images))
-            .enumerate()
-        {
+        let list = tree.get(spec, "machineImages");
+        let nodes = list.map_or(&[][..], |list| tree.items(list.value));
+        for (i, (image, node)) in self.defaulted.machine_images.iter().zip(nodes).enumerate() {
             let Some(versions) = tree.get(*node, "versions").map(|entry| entry.value) else {
                 continue;
             };
@@ -446,25 +419,18 @@ impl<'a> ProfileMigrator<'a> {
                     let legacy = version
                         .architectures
                         .iter()
-                        .map(|value| vec![(ARCHITECTURE.to_owned(), vec![value.value.to_owned()])]);
+                        .map(|value| images::declare_architecture(value.value));
                     for flavor in found.cloned().unwrap_or_else(|| legacy.collect()) {
                         if !flavors.contains(&flavor) {
                             flavors.push(flavor);
                         }
                     }
-                    let layout = editor.layout;
+                    let flavors = flavors.iter();
                     let value = block_list(
-                        flavors
-                            .iter()
-                            .map(|declared| capabilities(layout, *node, declared)),
+                        flavors.map(|flavor| capabilities(editor.layout, *node, flavor)),
                     );
-                    editor.set(
-                        &at,
-                        *node,
-                        "capabilityFlavors",
-                        value,
-                        ("architectures", self.includes_step(MigrationStep::Finish)),
-                    )?;
+                    let beside = ("architectures", self.includes_step(MigrationStep::Finish));
+                    editor.set(&at, *node, "capabilityFlavors", value, beside)?;
                     migrated.image_versions += 1;
                 } else if self.includes_step(MigrationStep::Finish) {
                     editor.remove(&at, *node, "architectures")?;
@@ -512,21 +478,15 @@ impl<'a> ProfileMigrator<'a> {
             self.capability_specs.iter().filter(is_narrow).collect();
         for (i, (machine, node)) in all.zip(tree.items(types)).enumerate() {
             let at = FieldPath::from("spec.machineTypes").index(i);
-            let mut declared: DeclaredCapabilities = Vec::new();
+            let mut declared = DeclaredCapabilities::new();
             if self.architectures.len() > 1 {
                 let legacy = machine.architecture.value;
-                declared.push((
-                    ARCHITECTURE.to_owned(),
-                    vec![legacy.unwrap_or(DEFAULT_ARCHITECTURE).to_owned()],
-                ));
+                declared = images::declare_architecture(legacy.unwrap_or(DEFAULT_ARCHITECTURE));
             }
             // If the parent was migrated earlier, these machine types already support every
             // networking mode.
-            let is_first = self
-                .parent
-                .map_or(self.is_legacy && !shared, |migrated_parent| {
-                    migrated_parent.was_legacy
-                });
+            let was_legacy = self.parent.map(|parent| parent.origin.is_legacy);
+            let is_first = was_legacy.unwrap_or(self.is_legacy && !shared);
             if self.networking && is_first {
                 declared.push(images::networking(accelerated(*machine.name)));
             }
@@ -547,23 +507,13 @@ impl<'a> ProfileMigrator<'a> {
                 migrated.machine_types += 1;
                 continue;
             }
-            declared.retain(|(name, _)| {
-                explicit
-                    .iter()
-                    .any(|capability_spec| capability_spec.name == *name)
-            });
+            declared.retain(|(name, _)| explicit.iter().any(|capability| capability.name == *name));
             if !declared.is_empty() {
                 let old = tree.get(*node, "capabilities")?.value;
-                let kept = images::pairs(editor.layout, old).into_iter();
-                let mut all: Vec<FragmentEntry> = kept
-                    .filter(|(key, _)| declared.iter().all(|(name, _)| name != tree.key(*key)))
-                    .map(|(key, value)| FragmentEntry::Kept(key, value))
-                    .collect();
-                let new = declared.into_iter();
-                all.extend(new.map(|(name, values)| {
-                    FragmentEntry::Named(name, Fragment::Flow(json!(values)))
-                }));
-                let value = Fragment::Map(all).flow_if(editor.layout.is_flow(old));
+                let is_unchanged = |key: &str| declared.iter().all(|(name, _)| name != key);
+                let mut entries = images::keep_entries(tree, old, is_unchanged);
+                entries.extend(images::capability_entries(&declared));
+                let value = Fragment::Map(entries).flow_if(editor.layout.is_flow(old));
                 editor.set(&at, *node, "capabilities", value, (ARCHITECTURE, false))?;
                 migrated.machine_types += 1;
             }
@@ -594,9 +544,12 @@ fn capabilities(
     declared: &DeclaredCapabilities,
 ) -> Fragment {
     if layout.is_flow(node) {
-        Fragment::Flow(images::capabilities_json(declared))
+        let entries = declared
+            .iter()
+            .map(|(name, values)| (name.clone(), json!(values)));
+        Fragment::Flow(Json::Object(entries.collect()))
     } else {
-        images::capabilities_fragment(declared)
+        Fragment::Map(images::capability_entries(declared))
     }
 }
 

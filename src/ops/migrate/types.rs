@@ -66,6 +66,8 @@ impl fmt::Display for MigrationFailure {
     }
 }
 
+impl std::error::Error for MigrationFailure {}
+
 impl From<MigrationErrorMessage> for MigrationFailure {
     fn from(why: MigrationErrorMessage) -> Self {
         Self {

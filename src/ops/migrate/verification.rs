@@ -112,6 +112,24 @@ pub struct FileRevision<'a> {
     pub text: &'a str,
 }
 
+impl<'a> FileRevision<'a> {
+    pub(super) fn original(source: &'a Source) -> Self {
+        Self {
+            like: source,
+            text: source.text(),
+        }
+    }
+
+    pub(super) fn with_text(self, text: &'a str) -> Self {
+        Self { text, ..self }
+    }
+
+    pub(super) fn add_to(self, sources: &mut Sources) -> InputFile {
+        let file = sources.add(self.like.with_text(self.text));
+        InputFile { file, fault: None }
+    }
+}
+
 /// The revisions to verify.
 #[derive(Clone, Copy, Debug)]
 pub struct VerificationRequest<'a> {
@@ -130,26 +148,6 @@ pub struct VerificationRequest<'a> {
     pub users: &'a [FileRevision<'a>],
 }
 
-impl<'a> VerificationRequest<'a> {
-    /// Replaces the stored and the migrated revision.
-    pub(super) fn with_revisions<'b>(
-        self,
-        stored: &'b str,
-        after: &'b str,
-    ) -> VerificationRequest<'b>
-    where
-        'a: 'b,
-    {
-        let like = self.before.like;
-        let text = |text| FileRevision { like, text };
-        VerificationRequest {
-            stored: text(stored),
-            after: text(after),
-            ..self
-        }
-    }
-}
-
 /// The revisions, registered as sources.
 struct VerificationSources {
     sources: Sources,
@@ -163,10 +161,7 @@ struct VerificationSources {
 impl VerificationSources {
     fn new(verification: &VerificationRequest<'_>) -> Self {
         let mut sources = Sources::default();
-        let mut add = |revision: FileRevision<'_>| InputFile {
-            file: sources.add(revision.like.with_text(revision.text)),
-            fault: None,
-        };
+        let mut add = |revision: FileRevision<'_>| revision.add_to(&mut sources);
         let [before, stored, after] =
             [verification.before, verification.stored, verification.after].map(&mut add);
         let around = verification
@@ -445,17 +440,14 @@ fn compare_artifacts(
                         old.answer(old_machine, version).compatible,
                         new.answer(new_machine, version_after).compatible,
                     );
-                    let old_images = if compatible.0 {
+                    let old_images = compatible.0.then(|| {
                         resolve_artifacts(before, old_catalog, old_machine, name, &regions)
-                    } else {
-                        ArtifactsByRegion::new()
-                    };
-                    let new_images = if compatible.1 {
+                    });
+                    let new_images = compatible.1.then(|| {
                         resolve_artifacts(after, new_catalog, new_machine, name_after, &regions)
-                    } else {
-                        ArtifactsByRegion::new()
-                    };
-                    ([old_images, new_images], compatible.0 == compatible.1)
+                    });
+                    let images = [old_images, new_images].map(Option::unwrap_or_default);
+                    (images, compatible.0 == compatible.1)
                 });
             result.compared += regions.len();
             result.with_artifact += old_images.len();

@@ -9,9 +9,10 @@ use super::ResolvedPool;
 use crate::analysis::messages::format_capabilities;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
+use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::lookup::Artifact;
+use crate::ops::maintain::find_pool_artifact;
 
 /// The flavor that workers get because the preferred one has no artifact in their region.
 #[derive(Clone, Debug)]
@@ -56,23 +57,9 @@ impl FlavorFallback {
         let fallback = |(worker, pool): (&Worker<'v>, &ResolvedPool<'v>)| {
             let selected = pool.flavor.filter(|_| pool.artifact.is_some())?;
             let (image, version) = (pool.image.value, pool.version.value);
-            let demand = WorkerRequirements::of(worker, *shoot.provider.provider_type);
-            let catalog = profile.catalog.as_ref()?;
-            let artifact = catalog
-                .find_for(
-                    (image, version),
-                    *shoot.region,
-                    pool.machine_type,
-                    pool.architecture.value,
-                    demand,
-                )
-                .ok()?;
-            Self::find(
-                profile.offer.matcher,
-                profile.offer.version(image, version)?,
-                selected,
-                &artifact,
-            )
+            let artifact = find_pool_artifact(profile, shoot, worker, (image, version))?.ok()?;
+            let index = profile.offer.version(image, version)?;
+            Self::find(profile.offer.matcher, index, selected, &artifact)
         };
         shoot.workers.iter().zip(pools).map(fallback).collect()
     }

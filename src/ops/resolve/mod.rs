@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::ProfileName;
-use crate::analysis::resolution::prepared::UnresolvedShoot;
+use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::base::finding::{ErrorType, Finding};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
@@ -21,10 +21,8 @@ use crate::base::model::time::Time;
 use crate::base::yaml::AnnotationStep;
 use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
 use crate::gardener::provider::lookup::MissingArtifact;
-use crate::gardener::shoot::{
-    AdmittedShoot, DefaultSource, DefaultedField, PoolSkipReason, ProfileCatalog,
-};
-use crate::ops::maintain::{DocumentLocation, PoolArtifactLookup};
+use crate::gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolSkipReason};
+use crate::ops::maintain::{DocumentLocation, find_pool_reference, select_pool_flavor};
 
 pub(crate) use fallback::FlavorFallback;
 pub(crate) use shoots::resolve_one;
@@ -229,37 +227,24 @@ impl<'v> ResolvedPool<'v> {
     /// Resolves all pools of a defaulted Shoot.
     fn all(
         stored: &Shoot<'v>,
-        catalog: &ProfileCatalog<'v>,
-        artifact: Option<&PoolArtifactLookup<'_>>,
-        (admitted, rejections): (&AdmittedShoot<'_>, &[ShootRejection]),
+        profile: &PreparedProfile<'v>,
+        admitted: &AdmittedShoot<'_>,
+        rejections: &[ShootRejection],
         rules: &AppliedDefaults,
     ) -> Vec<Self> {
+        let (catalog, knows_region) = (&profile.offer, admitted.knows_region());
         let pool = |(position, worker): (usize, &Worker<'v>)| {
             let (image, version) = worker.image.map_or(("", ""), |image| {
                 (*image.name, image.version.unwrap_or_default())
             });
             let own = worker.kubernetes_version();
             let at = catalog.version(image, version);
-            let machine = catalog
-                .machine(*worker.machine_type)
-                .map(|at| catalog.machine_at(at));
-            let flavor =
-                machine
-                    .zip(at.map(|at| catalog.version_at(at)))
-                    .and_then(|(machine, version)| {
-                        let plays =
-                            !catalog.matcher.vocabulary().is_empty() && !version.flavors.is_empty();
-                        plays.then(|| {
-                            &catalog
-                                .matcher
-                                .answer_for(
-                                    machine,
-                                    version,
-                                    WorkerRequirements::of(worker, *stored.provider.provider_type),
-                                )
-                                .selected
-                        })
-                    });
+            let machine = catalog.machine(*worker.machine_type);
+            let flavor = machine.zip(at).and_then(|(machine, version)| {
+                let (machine, version) = (catalog.machine_at(machine), catalog.version_at(version));
+                let requirements = WorkerRequirements::of(worker, *stored.provider.provider_type);
+                select_pool_flavor(catalog.matcher, machine, version, requirements)
+            });
             let pool_value = |field, value| rules.of(Some(position), field, value);
             Self {
                 name: *worker.name,
@@ -277,9 +262,9 @@ impl<'v> ResolvedPool<'v> {
                 version: pool_value("machine.image.version", version),
                 classification: at.map(|at| catalog.matcher.current(at, catalog.now)),
                 flavor,
-                artifact: artifact
-                    .zip(at)
-                    .map(|(artifact, at)| artifact(position, at)),
+                artifact: at
+                    .filter(|_| knows_region)
+                    .and_then(|at| find_pool_reference(profile, stored, worker, at)),
                 admitted: AdmissionResult::for_pool(position, admitted, rejections),
             }
         };

@@ -18,7 +18,7 @@ use crate::base::source::{self, FileId, Sources};
 use crate::base::yaml;
 use crate::check::lint::{LintRequest, lint_snapshot};
 use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
-use crate::ops::maintain::{DocumentLocation, pool_artifact_lookup};
+use crate::ops::maintain::DocumentLocation;
 use crate::ops::resolve::{
     AdmissionResult, AppliedDefaults, KUBERNETES, ResolvedPool, ResolvedShoot, ShootRejection,
     UnknownAdmission,
@@ -186,15 +186,7 @@ fn resolve_shoot<'v>(
     let meta = &item.object.meta;
     let filled = list_defaulted_fields(shoot, &stored, &profile.offer);
     let rules = AppliedDefaults::new(&filled);
-    let mut pools = ResolvedPool::all(
-        &stored,
-        &profile.offer,
-        pool_artifact_lookup(profile, &stored)
-            .filter(|_| validated.knows_region())
-            .as_ref(),
-        (&validated, &rejections),
-        &rules,
-    );
+    let mut pools = ResolvedPool::all(&stored, profile, &validated, &rejections, &rules);
     let mut admitted = AdmissionResult::for_shoot(&pools, &validated, &rejections);
     if !is_read(SHOOT_RELEVANT_FIELDS) {
         let unread = AdmissionResult::Unknown(UnknownAdmission::Unread);
@@ -250,14 +242,14 @@ fn by_pool(rejections: &[ShootRejection]) -> BTreeMap<Option<usize>, Vec<usize>>
 }
 
 /// Identifies an object by file, document index and path within a `List`.
-type OwnedObjectId<'v> = (FileId, usize, FieldPath);
+type OwnedObjectId = (FileId, usize, FieldPath);
 
-fn owned_id<'v>(item: &DecodedObject<'_>) -> OwnedObjectId<'v> {
+fn owned_id(item: &DecodedObject<'_>) -> OwnedObjectId {
     (item.file, item.document.index, item.object.prefix.clone())
 }
 
 /// Groups the API server errors among lint findings by object.
-fn group_rejections(findings: &[Finding]) -> BTreeMap<OwnedObjectId<'static>, Vec<ShootRejection>> {
+fn group_rejections(findings: &[Finding]) -> BTreeMap<OwnedObjectId, Vec<ShootRejection>> {
     let is_rejection = |finding: &&Finding| {
         finding.severity == Severity::Error
             && matches!(

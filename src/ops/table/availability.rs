@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::{Region, Zone};
 use crate::gardener::matching::{Matcher, nth};
 use crate::ops::table::filter::is_usable;
+use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::{
     CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableKind, TableOptions,
     TableRow, empty_table, merge_rows,
@@ -66,54 +67,31 @@ fn sheet<'t>(
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let places = places(&matcher.profile().regions, options.kind);
     if places.is_empty() {
-        return Err(EmptyTable {
-            what: "region",
-            flags: Vec::new(),
-        });
+        return Err(EmptyTable::new("region"));
     }
     // Types with the same availability share a key, and so a row.
-    let mut patterns: BTreeMap<Vec<bool>, usize> = BTreeMap::new();
-    let mut all = Vec::with_capacity(types.len());
-    let mut known = BTreeMap::new();
-    for (name, usable) in types {
-        let pattern: Vec<bool> = places
-            .iter()
-            .map(|place| !place.unavailable.contains(name))
-            .collect();
-        let next = patterns.len();
-        let key = *patterns.entry(pattern).or_insert(next);
-        all.push(TableRow {
-            names: vec![name],
-            nth: vec![nth(&mut known, name)],
+    let (mut patterns, mut counts) = (Interner::new(), BTreeMap::new());
+    let rows = types.into_iter().map(|(name, usable)| {
+        let pattern = places.iter().map(|place| !place.unavailable.contains(name));
+        let key = patterns.intern(pattern.collect::<Vec<bool>>());
+        TableRow {
             usable,
-            architecture: None,
-            listed: None,
-            key,
-        });
-    }
-    let mut by_key = vec![Vec::new(); patterns.len()];
-    for (pattern, key) in patterns {
-        by_key[key] = pattern;
-    }
-    let columns = columns(&places, &by_key, options.expand);
-    let mut table = empty_table(
-        matcher,
-        options,
-        merge_rows(all.into_iter(), options.expand),
-        columns,
-    );
-    table.keys = places.len();
-    let mark = |available: &bool| {
-        if *available {
-            CellValue::Available
-        } else {
-            CellValue::Unavailable
+            ..TableRow::new(name, nth(&mut counts, name), key)
         }
-    };
-    table.marks = by_key
+    });
+    let rows = merge_rows(rows, options.expand);
+    let by_key = patterns.into_values();
+    let columns = columns(&places, &by_key, options.expand);
+    let mut table = empty_table(matcher, options, rows, columns);
+    table.keys = places.len();
+    let cells = by_key
         .iter()
-        .flat_map(|pattern| pattern.iter().map(mark))
-        .collect();
+        .flatten()
+        .map(|is_available| match is_available {
+            true => CellValue::Available,
+            false => CellValue::Unavailable,
+        });
+    table.marks = cells.collect();
     Ok(table)
 }
 
@@ -123,65 +101,31 @@ fn columns<'t>(
     by_key: &[Vec<bool>],
     expand: bool,
 ) -> Vec<TableColumn<'t>> {
-    let mut columns: Vec<TableColumn<'t>> = Vec::new();
-    let mut known: BTreeMap<(usize, Vec<bool>), usize> = BTreeMap::new();
-    for (key, place) in places.iter().enumerate() {
-        let pattern = (
-            place.region_index,
-            by_key.iter().map(|pattern| pattern[key]).collect(),
-        );
-        let names: Vec<&str> = place.zone.iter().map(|zone| zone.name.value).collect();
-        match known.get(&pattern).filter(|_| !expand) {
-            Some(at) => {
-                columns[*at].nth.extend(names.iter().map(|_| place.nth));
-                columns[*at].names.extend(names);
-            }
-            None => {
-                known.insert(pattern, columns.len());
-                columns.push(TableColumn {
-                    group: place.region.name.value,
-                    nth: names.iter().map(|_| place.nth).collect(),
-                    group_nth: 1,
-                    names,
-                    range: None,
-                    classification: None,
-                    flavor: None,
-                    key,
-                });
-            }
-        }
-    }
-    columns
+    let columns = places.iter().enumerate().map(|(key, place)| {
+        let pattern: Vec<bool> = by_key.iter().map(|pattern| pattern[key]).collect();
+        let zone = place.zone.map(|zone| (*zone.name, place.nth));
+        let column = TableColumn::new(*place.region.name, zone, key);
+        ((place.region_index, pattern), column)
+    });
+    merge_equal(columns, expand, TableColumn::append)
 }
 
 fn places<'p, 't>(regions: &'p [Region<'t>], kind: TableKind) -> Vec<ZoneAvailability<'p, 't>> {
     let mut places = Vec::new();
     let mut known = BTreeMap::new();
     for (region_index, region) in regions.iter().enumerate() {
-        let unavailable = |zone: &'p Zone<'t>| {
-            let list = if kind == TableKind::VolumeTypes {
-                &zone.unavailable_volume_types
-            } else {
-                &zone.unavailable_machine_types
-            };
-            list.iter().map(|name| name.value).collect()
-        };
-        for zone in region.zones.iter() {
-            places.push(ZoneAvailability {
-                region,
-                region_index,
-                zone: Some(zone),
-                nth: nth(&mut known, (*region.name, Some(*zone.name))),
-                unavailable: unavailable(zone),
+        let without_zones = region.zones.is_empty().then_some(None);
+        for zone in region.zones.iter().map(Some).chain(without_zones) {
+            let unavailable = zone.into_iter().flat_map(|zone| match kind {
+                TableKind::VolumeTypes => zone.unavailable_volume_types.iter(),
+                _ => zone.unavailable_machine_types.iter(),
             });
-        }
-        if region.zones.is_empty() {
             places.push(ZoneAvailability {
                 region,
                 region_index,
-                zone: None,
-                nth: nth(&mut known, (*region.name, None)),
-                unavailable: BTreeSet::new(),
+                zone,
+                nth: nth(&mut known, (*region.name, zone.map(|zone| *zone.name))),
+                unavailable: unavailable.map(|name| name.value).collect(),
             });
         }
     }

@@ -1,16 +1,13 @@
 //! The compatibility matrix: machine types by image versions, or by the flavors of image versions.
 
-use std::collections::BTreeMap;
-
-use crate::base::model::cloudprofile::Flavor;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::version;
+use crate::base::model::version::Version;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::{IndexedMachineType, Matcher, PairCompatibility};
 use crate::ops::table::filter::is_usable;
+use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::{
-    CellValue, EmptyTable, FlavorText, ProfileTable, TableColumn, TableFilters, TableOptions,
-    TableRow, empty_table, merge_rows,
+    CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableOptions, TableRow,
+    empty_table, list_capabilities, merge_rows,
 };
 
 /// Machine types by image versions.
@@ -54,15 +51,14 @@ pub(super) fn flavors<'t>(
         *first = table.keys;
         table.keys += example.map_or(1, |at| matcher.versions()[at].flavors.len().max(1));
     }
-    let mut known = BTreeMap::new();
+    let mut known = Interner::new();
     for column in version_columns(matcher, &positions, options) {
         let class = column.key;
         let Some(version) = examples[class].map(|at| &matcher.versions()[at]) else {
             continue;
         };
         for (flavor, flavor_values) in version.version.capability_flavors.iter().enumerate() {
-            let next = known.len();
-            let flavor_values = *known.entry(text(flavor_values)).or_insert(next);
+            let flavor_values = known.intern(list_capabilities(&flavor_values.capabilities));
             table.columns.push(TableColumn {
                 flavor: Some((flavor, flavor_values)),
                 key: first_keys[class] + flavor,
@@ -76,24 +72,9 @@ pub(super) fn flavors<'t>(
             });
         }
     }
-    table.flavors = vec![Vec::new(); known.len()];
-    for (flavor_values, at) in known {
-        table.flavors[at] = flavor_values;
-    }
+    table.flavors = known.into_values();
     table.marks = flavor_marks(matcher, &examples);
     Ok(table)
-}
-
-fn text<'t>(flavor: &Flavor<'t>) -> FlavorText<'t> {
-    let capabilities = flavor.capabilities.iter();
-    capabilities
-        .map(|capability| {
-            (
-                capability.name.value,
-                capability.values.iter().map(|value| value.value).collect(),
-            )
-        })
-        .collect()
 }
 
 /// Computes the cells for every machine class and every flavor of every version class.
@@ -152,12 +133,9 @@ pub(super) fn machine_rows<'t>(
     expand: bool,
 ) -> Vec<TableRow<'t>> {
     let row = |machine: &&IndexedMachineType<'_, 't>| TableRow {
-        names: vec![machine.machine_type.name.value],
-        nth: vec![machine.nth],
         usable: is_usable(machine.machine_type.usable.value),
         architecture: machine.architecture,
-        listed: None,
-        key: machine.class,
+        ..TableRow::new(*machine.machine_type.name, machine.nth, machine.class)
     };
     merge_rows(machines.iter().map(row), expand)
 }
@@ -169,34 +147,21 @@ fn version_columns<'t>(
     positions: &[usize],
     options: TableOptions,
 ) -> Vec<TableColumn<'t>> {
-    let mut columns: Vec<(TableColumn<'t>, Vec<usize>)> = Vec::new();
-    let mut known: BTreeMap<(usize, usize, &str), usize> = BTreeMap::new();
-    for at in positions {
-        let version = &matcher.versions()[*at];
+    let columns = positions.iter().map(|position| {
+        let version = &matcher.versions()[*position];
         let classification = version.version.expirable.classification_at(options.now);
-        let name = version.version.version().value;
+        let name = (*version.version.version(), version.nth);
+        let column = TableColumn {
+            classification: Some(classification),
+            ..TableColumn::new(*version.image.name, Some(name), version.class)
+        };
         let key = (version.image_index, version.class, classification.as_str());
-        match known.get(&key).filter(|_| !options.expand) {
-            Some(column) => {
-                columns[*column].0.names.push(name);
-                columns[*column].0.nth.push(version.nth);
-                columns[*column].1.push(*at);
-            }
-            None => {
-                known.insert(key, columns.len());
-                columns.push((
-                    new_column(
-                        version.image.name.value,
-                        name,
-                        version.nth,
-                        classification,
-                        version.class,
-                    ),
-                    vec![*at],
-                ));
-            }
-        }
-    }
+        (key, (column, vec![*position]))
+    });
+    let columns = merge_equal(columns, options.expand, |(column, members), other| {
+        column.append(other.0);
+        members.extend(other.1);
+    });
     let ranks = ranks(matcher);
     columns
         .into_iter()
@@ -207,53 +172,26 @@ fn version_columns<'t>(
         .collect()
 }
 
-fn new_column<'t>(
-    group: &'t str,
-    name: &'t str,
-    nth: usize,
-    classification: CurrentClassification<'t>,
-    key: usize,
-) -> TableColumn<'t> {
-    TableColumn {
-        group,
-        names: vec![name],
-        nth: vec![nth],
-        group_nth: 1,
-        range: None,
-        classification: Some(classification),
-        flavor: None,
-        key,
-    }
-}
-
 /// Returns each version's sort position within its image, or `None` if the image has an invalid
 /// version.
 pub(super) fn ranks(matcher: &Matcher<'_, '_>) -> Vec<Option<usize>> {
-    let versions = matcher.versions();
-    let mut ranks = vec![None; versions.len()];
-    let mut start = 0;
-    while start < versions.len() {
-        let image = versions[start].image_index;
-        let end = start
-            + versions[start..]
-                .iter()
-                .take_while(|version| version.image_index == image)
-                .count();
-        let numbers: Option<Vec<(version::Version<'_>, usize)>> = (start..end)
-            .map(|at| {
-                Some((
-                    version::Version::parse(versions[at].version.version().value)?,
-                    at,
-                ))
-            })
+    let mut ranks = Vec::new();
+    let images = matcher
+        .versions()
+        .chunk_by(|left, right| left.image_index == right.image_index);
+    for versions in images {
+        let start = ranks.len();
+        ranks.resize(start + versions.len(), None);
+        let parsed: Option<Vec<_>> = versions
+            .iter()
+            .zip(start..)
+            .map(|(listed, index)| Some((Version::parse(*listed.version.version())?, index)))
             .collect();
-        if let Some(mut numbers) = numbers {
-            numbers.sort();
-            for (rank, (_, at)) in numbers.into_iter().enumerate() {
-                ranks[at] = Some(rank);
-            }
+        let mut parsed = parsed.unwrap_or_default();
+        parsed.sort();
+        for (rank, (_, index)) in parsed.into_iter().enumerate() {
+            ranks[index] = Some(rank);
         }
-        start = end;
     }
     ranks
 }

@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::base::model::cloudprofile::Capability;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::Matcher;
-use crate::ops::table::{FlavorText, ProfileTable};
+use crate::ops::table::{FlavorText, ProfileTable, list_capabilities};
 
 /// The distinguishing capabilities in a compatibility table.
 #[derive(Debug, Default)]
@@ -41,9 +40,9 @@ impl<'t> Distinctions<'t> {
         let rows = table.rows.iter().map(|row| {
             let first = row.names.first().zip(row.nth.first());
             let machine = first.and_then(|(name, nth)| machines.get(&(*name, *nth)));
-            machine.map_or(&[][..], |machine| &machine.capabilities[..])
+            machine.map_or_else(Vec::new, |machine| list_capabilities(&machine.capabilities))
         });
-        let mut rows = keep_differences(&rows.collect::<Vec<_>>());
+        let mut rows = keep_differences(rows.collect());
         for row in &mut rows {
             row.retain(|(name, _)| *name != ARCHITECTURE);
         }
@@ -53,11 +52,8 @@ impl<'t> Distinctions<'t> {
             let flavors = version
                 .into_iter()
                 .flat_map(|version| version.capability_flavors.iter());
-            keep_differences(
-                &flavors
-                    .map(|flavor| &flavor.capabilities[..])
-                    .collect::<Vec<_>>(),
-            )
+            let flavors = flavors.map(|flavor| list_capabilities(&flavor.capabilities));
+            keep_differences(flavors.collect())
         });
         Self {
             rows,
@@ -67,25 +63,17 @@ impl<'t> Distinctions<'t> {
 }
 
 /// Reduces each set of capabilities to those that are not the same in all sets.
-fn keep_differences<'t>(sets: &[&[Capability<'t>]]) -> Vec<FlavorText<'t>> {
-    let values = |capability: &Capability<'t>| {
-        capability
-            .values
-            .iter()
-            .map(|value| value.value)
-            .collect::<Vec<_>>()
+fn keep_differences<'t>(mut sets: Vec<FlavorText<'t>>) -> Vec<FlavorText<'t>> {
+    let key = |(name, values): &(&'t str, Vec<&'t str>)| {
+        (*name, BTreeSet::from_iter(values.iter().copied()))
     };
-    let key =
-        |capability: &Capability<'t>| (*capability.name, BTreeSet::from_iter(values(capability)));
     let mut counts: HashMap<_, usize> = HashMap::new();
-    for capability in sets.iter().copied().flatten() {
+    for capability in sets.iter().flatten() {
         *counts.entry(key(capability)).or_default() += 1;
     }
-    let differences = |set: &&[Capability<'t>]| {
-        set.iter()
-            .filter(|capability| counts[&key(capability)] < sets.len())
-            .map(|capability| (*capability.name, values(capability)))
-            .collect()
-    };
-    sets.iter().map(differences).collect()
+    let total = sets.len();
+    for set in &mut sets {
+        set.retain(|capability| counts[&key(capability)] < total);
+    }
+    sets
 }

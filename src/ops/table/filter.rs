@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use crate::analysis::messages::join_truncated;
+use crate::analysis::messages::{join_truncated, join_with_and};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::spelling::near;
@@ -42,19 +42,21 @@ pub struct EmptyTable {
     pub flags: Vec<String>,
 }
 
+impl EmptyTable {
+    /// The profile has no entries of this kind.
+    pub(super) fn new(what: &'static str) -> Self {
+        Self {
+            what,
+            flags: Vec::new(),
+        }
+    }
+}
+
 impl fmt::Display for EmptyTable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.flags[..] {
             [] => write!(f, "it has no {}s", self.what),
-            [one] => write!(f, "no {} matches {one}", self.what),
-            [first @ .., last] => {
-                write!(
-                    f,
-                    "no {} matches {} and {last}",
-                    self.what,
-                    first.join(", ")
-                )
-            }
+            flags => write!(f, "no {} matches {}", self.what, join_with_and(flags)),
         }
     }
 }
@@ -63,9 +65,31 @@ impl TableFilters {
     /// Returns the first flag that does not apply to this kind of table, with the reason.
     #[must_use]
     pub fn out_of_place(&self, kind: TableKind) -> Option<(&'static str, &'static str)> {
-        let by_image = "--by image always selects the default from all versions";
-        let by_zone = "availability does not depend on images";
-        let volumes = "the table shows volume types";
+        let (unsupported, reason): (&[&str], _) = match kind {
+            TableKind::Versions | TableKind::Flavors => return None,
+            TableKind::Images => (
+                &["--version", "--classification"],
+                "--by image always selects the default from all versions",
+            ),
+            TableKind::MachineTypes => (
+                &["--image", "--version", "--classification"],
+                "availability does not depend on images",
+            ),
+            TableKind::VolumeTypes => (
+                &[
+                    "--machine-type",
+                    "--architecture",
+                    "--image",
+                    "--version",
+                    "--classification",
+                ],
+                "the table shows volume types",
+            ),
+            TableKind::Regions => (
+                &["--machine-type", "--usable"],
+                "the table shows image versions",
+            ),
+        };
         let set = [
             ("--machine-type", !self.machine_types.is_empty()),
             ("--architecture", self.architecture.is_some()),
@@ -74,18 +98,10 @@ impl TableFilters {
             ("--classification", !self.classifications.is_empty()),
             ("--usable", self.usable),
         ];
-        let (flags, why): (&[usize], &str) = match kind {
-            TableKind::Versions | TableKind::Flavors => return None,
-            TableKind::Images => (&[3, 4], by_image),
-            TableKind::MachineTypes => (&[2, 3, 4], by_zone),
-            TableKind::VolumeTypes => (&[0, 1, 2, 3, 4], volumes),
-            TableKind::Regions => (&[0, 5], "the table shows image versions"),
-        };
-        flags
-            .iter()
-            .map(|at| &set[*at])
-            .find(|(_, set)| *set)
-            .map(|(flag, _)| (*flag, why))
+        let (flag, _) = set
+            .into_iter()
+            .find(|(flag, is_set)| *is_set && unsupported.contains(flag))?;
+        Some((flag, reason))
     }
 
     /// Returns the matching machine types.
@@ -108,16 +124,8 @@ impl TableFilters {
         }
         let mut flags = Vec::new();
         if !matcher.machines().is_empty() {
-            flags.extend(
-                self.machine_types
-                    .iter()
-                    .map(|pattern| format!("--machine-type '{}'", pattern.text())),
-            );
-            flags.extend(
-                self.architecture
-                    .iter()
-                    .map(|name| format!("--architecture {name}")),
-            );
+            flags.extend(format_flags("--machine-type", &self.machine_types));
+            flags.extend(self.architecture_flag());
             flags.extend(self.usable.then(|| "--usable".to_owned()));
         }
         Err(EmptyTable {
@@ -149,21 +157,10 @@ impl TableFilters {
         }
         let mut flags = Vec::new();
         if !all.is_empty() {
-            flags.extend(
-                self.images
-                    .iter()
-                    .map(|pattern| format!("--image '{}'", pattern.text())),
-            );
-            flags.extend(
-                self.versions
-                    .iter()
-                    .map(|pattern| format!("--version '{}'", pattern.text())),
-            );
-            flags.extend(
-                self.architecture
-                    .iter()
-                    .map(|name| format!("--architecture {name}")),
-            );
+            flags.extend(format_flags("--image", &self.images));
+            let versions = self.versions.iter();
+            flags.extend(versions.map(|pattern| format!("--version '{}'", pattern.text())));
+            flags.extend(self.architecture_flag());
             if !self.classifications.is_empty() {
                 let words: Vec<&str> = self
                     .classifications
@@ -185,34 +182,36 @@ impl TableFilters {
             return None;
         }
         let mut named = BTreeSet::new();
-        let positions: Vec<usize> = (0..all.len()).collect();
-        for image_versions in positions.chunk_by(|a, b| all[*a].image_index == all[*b].image_index)
-        {
-            let texts: Vec<&str> = image_versions
+        let mut start = 0;
+        for versions in all.chunk_by(|left, right| left.image_index == right.image_index) {
+            let names: Vec<&str> = versions
                 .iter()
-                .map(|at| *all[*at].version.version())
+                .map(|listed| *listed.version.version())
                 .collect();
-            let image = *all[image_versions[0]].image.name;
-            for pattern in self
-                .versions
-                .iter()
-                .filter(|pattern| pattern.applies_to(image))
-            {
-                named.extend(
-                    pattern
-                        .among(&texts)
-                        .into_iter()
-                        .map(|at| image_versions[at]),
-                );
+            for pattern in &self.versions {
+                if pattern.applies_to(*versions[0].image.name) {
+                    named.extend(pattern.among(&names).into_iter().map(|index| start + index));
+                }
             }
+            start += versions.len();
         }
         Some(named)
+    }
+
+    pub(super) fn architecture_flag(&self) -> Option<String> {
+        Some(format!("--architecture {}", self.architecture.as_ref()?))
     }
 
     fn has_classification(&self, current: CurrentClassification<'_>) -> bool {
         self.classifications.is_empty()
             || self.classifications.iter().any(|wanted| current == *wanted)
     }
+}
+
+/// Formats patterns as they appear on the command line.
+pub(super) fn format_flags(flag: &str, patterns: &[NamePattern]) -> Vec<String> {
+    let format = |pattern: &NamePattern| format!("{flag} '{}'", pattern.text());
+    patterns.iter().map(format).collect()
 }
 
 /// Returns whether any pattern matches. An empty list matches every name.
@@ -320,12 +319,8 @@ fn hint(pattern: &str, what: &str, names: &[&str]) -> String {
     {
         return format!("did you mean `{name}`?");
     }
-    let mut once: Vec<&str> = Vec::new();
-    for name in candidates() {
-        if !once.contains(&name) {
-            once.push(name);
-        }
-    }
-    let names = once.iter().map(|name| format!("`{name}`"));
+    let mut seen = BTreeSet::new();
+    let names = candidates().filter(|name| seen.insert(*name));
+    let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
     format!("available {what}s: {}", join_truncated(names, NAMES, NAMES))
 }

@@ -5,14 +5,12 @@ use std::collections::BTreeMap;
 use crate::gardener::matching::{
     self, ImageRequest, IndexedMachineType, Matcher, default_image, nth,
 };
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::ops::table::compatibility::{machine_rows, mark};
 use crate::ops::table::filter::matches_any;
 use crate::ops::table::{
     CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableOptions, empty_table,
 };
-
-/// Applies when the machine type specifies no architecture.
-const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 pub(super) fn sheet<'t>(
     matcher: &Matcher<'_, 't>,
@@ -28,14 +26,8 @@ pub(super) fn sheet<'t>(
     let columns = images
         .filter(|(_, image, _)| matches_any(&filters.images, *image.name))
         .map(|(key, image, group_nth)| TableColumn {
-            group: image.name.value,
-            names: Vec::new(),
-            nth: Vec::new(),
             group_nth,
-            range: None,
-            classification: None,
-            flavor: None,
-            key,
+            ..TableColumn::new(*image.name, None, key)
         });
     let mut table = empty_table(
         matcher,

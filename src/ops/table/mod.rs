@@ -6,23 +6,26 @@ mod availability;
 mod compatibility;
 mod distinctions;
 mod filter;
+mod grouping;
 mod images;
 mod regions;
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::fmt;
 
 use crate::analysis::messages::artifacts;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{Capability, CloudProfile};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::gardener::matching::{Matcher, NamePattern};
 
 pub(crate) use distinctions::Distinctions;
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
-pub use regions::{ArtifactAvailability, RegionRowDetails, RegionalArtifact, sheet as regions};
+pub use regions::{
+    ArtifactAvailability, RegionRowDetails, RegionalArtifact, build_region_table as regions,
+};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TableKind {
@@ -190,7 +193,7 @@ impl<'t> ProfileTable<'t> {
     /// Returns the values of the visible cells, once per index.
     pub(crate) fn visible_cells(&self) -> impl Iterator<Item = &CellValue<'t>> {
         let mut used = vec![false; self.marks.len()];
-        for key in distinct_keys(self.rows.iter().map(|row| row.key)) {
+        for key in BTreeSet::from_iter(self.rows.iter().map(|row| row.key)) {
             for column in &self.columns {
                 used[key * self.keys + column.key] = true;
             }
@@ -221,12 +224,7 @@ pub fn build_core_table<'t>(
         TableKind::MachineTypes => availability::machine_types(&matcher, filters, options)?,
         TableKind::VolumeTypes => availability::volume_types(&matcher, filters, options)?,
         // This table needs `providerConfig`, so `regions` builds it.
-        TableKind::Regions => {
-            return Err(EmptyTable {
-                what: "provider image",
-                flags: Vec::new(),
-            });
-        }
+        TableKind::Regions => return Err(EmptyTable::new("provider image")),
     };
     if matches!(
         options.kind,
@@ -263,13 +261,8 @@ pub(crate) fn build_regional_table<'t>(
         let regions = &mut core.to_mut().regions.value;
         regions.retain(|region| patterns.iter().any(|pattern| pattern.matches(*region.name)));
         if regions.is_empty() {
-            let flags = patterns
-                .iter()
-                .map(|pattern| format!("--region '{}'", pattern.text()));
-            return Err(TableError::Empty(EmptyTable {
-                what: "region",
-                flags: flags.collect(),
-            }));
+            let (what, flags) = ("region", filter::format_flags("--region", patterns));
+            return Err(TableError::Empty(EmptyTable { what, flags }));
         }
     }
     if options.kind != TableKind::Regions {
@@ -317,25 +310,52 @@ fn empty_table<'t>(
 
 /// Merges identical rows, in order of first appearance.
 fn merge_rows<'t>(all: impl Iterator<Item = TableRow<'t>>, expand: bool) -> Vec<TableRow<'t>> {
-    let mut rows: Vec<TableRow<'t>> = Vec::new();
-    let mut known = BTreeMap::new();
-    for row in all {
-        let next = rows.len();
-        let at = *known
-            .entry((row.key, row.usable, row.architecture))
-            .or_insert(next);
-        match rows.get_mut(at).filter(|_| !expand) {
-            Some(row_of_kind) => {
-                row_of_kind.names.extend(row.names);
-                row_of_kind.nth.extend(row.nth);
-            }
-            None => rows.push(row),
-        }
-    }
-    rows
+    let rows = all.map(|row| ((row.key, row.usable, row.architecture), row));
+    grouping::merge_equal(rows, expand, TableRow::append)
 }
 
-impl TableRow<'_> {
+impl<'t> TableColumn<'t> {
+    /// Creates a column with one name and its occurrence, or with none.
+    fn new(group: &'t str, name: Option<(&'t str, usize)>, key: usize) -> Self {
+        let (names, nth) = name.into_iter().unzip();
+        Self {
+            group,
+            names,
+            nth,
+            group_nth: 1,
+            range: None,
+            classification: None,
+            flavor: None,
+            key,
+        }
+    }
+
+    fn append(&mut self, other: Self) {
+        self.names.extend(other.names);
+        self.nth.extend(other.nth);
+    }
+}
+
+impl<'t> TableRow<'t> {
+    fn new(name: &'t str, nth: usize, key: usize) -> Self {
+        Self {
+            names: vec![name],
+            nth: vec![nth],
+            usable: true,
+            architecture: None,
+            listed: None,
+            key,
+        }
+    }
+
+    fn append(&mut self, other: Self) {
+        self.names.extend(other.names);
+        self.nth.extend(other.nth);
+        if let (Some(own), Some(other)) = (&mut self.listed, other.listed) {
+            own.artifacts.extend(other.artifacts);
+        }
+    }
+
     /// Returns whether this row shows another flavor of the previous row's versions.
     pub(crate) fn continues(&self, before: &Self) -> bool {
         match (&self.listed, &before.listed) {
@@ -347,9 +367,10 @@ impl TableRow<'_> {
     }
 }
 
-fn distinct_keys(keys: impl Iterator<Item = usize>) -> Vec<usize> {
-    let mut keys: Vec<usize> = keys.collect();
-    keys.sort_unstable();
-    keys.dedup();
-    keys
+fn list_capabilities<'t>(capabilities: &[Capability<'t>]) -> FlavorText<'t> {
+    let list = |capability: &Capability<'t>| {
+        let values = capability.values.iter().map(|value| value.value);
+        (*capability.name, values.collect())
+    };
+    capabilities.iter().map(list).collect()
 }

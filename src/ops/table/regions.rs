@@ -1,6 +1,6 @@
 //! Builds the table of provider images by version, flavor and region.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::analysis::messages::codes::codes;
 use crate::base::model::lifecycle::CurrentClassification;
@@ -8,9 +8,10 @@ use crate::gardener::matching::{IndexedImageVersion, Matcher};
 use crate::gardener::provider::listing::FlavorListing;
 use crate::gardener::provider::lookup::{Artifact, Catalog};
 use crate::ops::table::compatibility::{range, ranks};
+use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::{
     CellValue, EmptyTable, FlavorText, ProfileTable, TableColumn, TableFilters, TableOptions,
-    TableRow, TableSubject, empty_table,
+    TableRow, TableSubject, empty_table, list_capabilities,
 };
 
 /// The image, flavor and artifacts of a row in a region table.
@@ -60,18 +61,11 @@ codes!(ArtifactAvailability { Self::None => "none", Self::Artifact => "artifact"
 /// The non-empty cells of a row, by region index.
 type RegionPattern = Vec<(usize, ArtifactAvailability)>;
 
-/// The key that merges versions: image, classification, and the flavor and pattern of every row.
-type VersionGroupKey<'t> = (
-    usize,
-    &'t str,
-    Vec<(Option<usize>, Option<FlavorText<'t>>, usize)>,
-);
-
 /// Builds the table.
 ///
 /// # Errors
 /// Fails if the table would be empty.
-pub fn sheet<'t>(
+pub fn build_region_table<'t>(
     catalog: &Catalog<'_, 't>,
     subject: TableSubject<'t>,
     filters: &TableFilters,
@@ -81,93 +75,56 @@ pub fn sheet<'t>(
     let positions = filters.versions(&matcher, options.now)?;
     let regions = regions(catalog);
     if regions.is_empty() && catalog.is_regional() {
-        return Err(EmptyTable {
-            what: "region",
-            flags: Vec::new(),
-        });
+        return Err(EmptyTable::new("region"));
     }
-    let mut patterns: BTreeMap<RegionPattern, usize> = BTreeMap::new();
-    let mut groups: Vec<Vec<(TableRow<'t>, RegionRowDetails<'t>)>> = Vec::new();
-    let mut members: Vec<Vec<usize>> = Vec::new();
-    let mut known: BTreeMap<VersionGroupKey<'t>, usize> = BTreeMap::new();
-    for position in positions {
+    let mut patterns = Interner::new();
+    let architecture = filters.architecture.as_deref();
+    let versions = positions.into_iter().map(|position| {
         let version = &matcher.versions()[position];
-        let mut rows = Vec::new();
-        for line in catalog.listing(
-            *version.image.name,
-            *version.version.version(),
-            &version.architectures,
-            &regions,
-        ) {
-            if filters
-                .architecture
-                .as_deref()
-                .is_none_or(|name| catalog.is_for(&line, name))
-            {
-                rows.push(row(
-                    catalog,
-                    version,
-                    &line,
-                    &regions,
-                    &mut patterns,
-                    options,
-                ));
-            }
-        }
-        let appearances = rows
-            .iter()
-            .map(|(row, listed)| (listed.flavor, listed.says.clone(), row.key))
+        let (image, name) = (*version.image.name, *version.version.version());
+        let rows: Vec<TableRow<'t>> = catalog
+            .listing(image, name, &version.architectures, &regions)
+            .into_iter()
+            .filter(|line| architecture.is_none_or(|name| catalog.is_for(line, name)))
+            .map(|line| row(catalog, version, &line, &regions, &mut patterns, options))
             .collect();
-        let classification = version
-            .version
-            .expirable
-            .classification_at(options.now)
-            .as_str();
-        let kind = (version.image_index, classification, appearances);
-        match known.get(&kind).filter(|_| !options.expand) {
-            Some(group) => {
-                members[*group].push(position);
-                for ((row, listed), (more, added)) in groups[*group].iter_mut().zip(rows) {
-                    row.names.extend(more.names);
-                    row.nth.extend(more.nth);
-                    listed.artifacts.extend(added.artifacts);
-                }
-            }
-            None => {
-                known.insert(kind, groups.len());
-                members.push(vec![position]);
-                groups.push(rows);
-            }
+        // Versions are merged if all their rows have the same flavor and pattern.
+        let contents: Vec<_> = rows
+            .iter()
+            .filter_map(|row| {
+                let listed = row.listed.as_ref()?;
+                Some((listed.flavor, listed.says.clone(), row.key))
+            })
+            .collect();
+        let classification = version.version.expirable.classification_at(options.now);
+        let key = (version.image_index, classification.as_str(), contents);
+        (key, (rows, vec![position]))
+    });
+    let groups = merge_equal(versions, options.expand, |(rows, members), other| {
+        for (row, other) in rows.iter_mut().zip(other.0) {
+            row.append(other);
         }
-    }
+        members.extend(other.1);
+    });
     let ranks = ranks(&matcher);
     let mut rows = Vec::new();
-    for (group, members) in groups.into_iter().zip(members) {
+    for (mut group, members) in groups {
         let range = range(&members, &ranks);
-        rows.extend(group.into_iter().map(|(row, listed)| TableRow {
-            listed: Some(Box::new(RegionRowDetails { range, ..listed })),
-            ..row
-        }));
+        for listed in group.iter_mut().flat_map(|row| &mut row.listed) {
+            listed.range = range;
+        }
+        rows.extend(group);
     }
     if rows.is_empty() {
-        let flags = filters
-            .architecture
-            .iter()
-            .map(|name| format!("--architecture {name}"))
-            .collect();
         return Err(EmptyTable {
             what: "provider image",
-            flags,
+            flags: filters.architecture_flag().into_iter().collect(),
         });
     }
     let mut table = empty_table(&matcher, options, rows, Vec::new());
     table.subject = subject;
-    fill_cells(
-        &mut table,
-        if catalog.is_regional() { &regions } else { &[] },
-        patterns,
-        options.expand,
-    );
+    let regions: &[&str] = if catalog.is_regional() { &regions } else { &[] };
+    fill_cells(&mut table, regions, &patterns.into_values(), options.expand);
     Ok(table)
 }
 
@@ -175,14 +132,10 @@ pub fn sheet<'t>(
 fn fill_cells<'t>(
     table: &mut ProfileTable<'t>,
     regions: &[&'t str],
-    patterns: BTreeMap<RegionPattern, usize>,
+    by_key: &[RegionPattern],
     expand: bool,
 ) {
-    let mut by_key = vec![Vec::new(); patterns.len()];
-    for (pattern, key) in patterns {
-        by_key[key] = pattern;
-    }
-    table.columns = columns(regions, &by_key, expand);
+    table.columns = columns(regions, by_key, expand);
     let first_of: Vec<usize> = table.columns.iter().map(|column| column.key).collect();
     table.keys = first_of.len();
     for (key, column) in table.columns.iter_mut().enumerate() {
@@ -215,20 +168,19 @@ fn row<'t>(
     version: &IndexedImageVersion<'_, 't>,
     line: &FlavorListing<'t>,
     regions: &[&'t str],
-    patterns: &mut BTreeMap<RegionPattern, usize>,
+    patterns: &mut Interner<RegionPattern>,
     options: TableOptions,
-) -> (TableRow<'t>, RegionRowDetails<'t>) {
+) -> TableRow<'t> {
     let name = *version.version.version();
     let mut pattern = RegionPattern::new();
     let mut artifacts: Vec<RegionalArtifact<'t>> = Vec::new();
-    let mut known: BTreeMap<(ArtifactAvailability, ArtifactFields<'t>), usize> = BTreeMap::new();
+    let mut known = Interner::new();
     for (region, artifact) in &line.artifacts {
         let found = found(catalog, artifact);
         let names: ArtifactFields<'t> = artifact.names().collect();
         pattern.push((*region, found));
-        let next = artifacts.len();
-        let at = *known.entry((found, names.clone())).or_insert(next);
-        if at == next {
+        let at = known.intern((found, names.clone()));
+        if at == artifacts.len() {
             artifacts.push(RegionalArtifact {
                 version: name,
                 regions: Vec::new(),
@@ -240,38 +192,19 @@ fn row<'t>(
             artifacts[at].regions.push(regions[*region]);
         }
     }
-    let next = patterns.len();
-    let key = *patterns.entry(pattern).or_insert(next);
-    let flavor_values = line.capabilities.as_ref().map(|capabilities| {
-        capabilities
-            .iter()
-            .map(|capability| {
-                (
-                    *capability.name,
-                    capability.values.iter().map(|value| value.value).collect(),
-                )
-            })
-            .collect::<FlavorText<'t>>()
-    });
+
     let listed = RegionRowDetails {
         image: *version.image.name,
         range: None,
         classification: version.version.expirable.classification_at(options.now),
         flavor: line.flavor,
-        says: flavor_values,
+        says: line.capabilities.as_deref().map(list_capabilities),
         artifacts,
     };
-    (
-        TableRow {
-            names: vec![name],
-            nth: vec![version.nth],
-            usable: true,
-            architecture: None,
-            key,
-            listed: None,
-        },
-        listed,
-    )
+    TableRow {
+        listed: Some(Box::new(listed)),
+        ..TableRow::new(name, version.nth, patterns.intern(pattern))
+    }
 }
 
 fn found(catalog: &Catalog<'_, '_>, artifact: &Artifact<'_>) -> ArtifactAvailability {
@@ -297,18 +230,8 @@ fn columns<'t>(
     by_key: &[RegionPattern],
     expand: bool,
 ) -> Vec<TableColumn<'t>> {
-    let column = |names: Vec<&'t str>, key| TableColumn {
-        group: "",
-        nth: vec![1; names.len()],
-        group_nth: 1,
-        names,
-        range: None,
-        classification: None,
-        flavor: None,
-        key,
-    };
     if regions.is_empty() {
-        return vec![column(Vec::new(), 0)];
+        return vec![TableColumn::new("", None, 0)];
     }
     let mut by_region: Vec<Vec<(usize, ArtifactAvailability)>> = vec![Vec::new(); regions.len()];
     for (key, pattern) in by_key.iter().enumerate() {
@@ -316,19 +239,13 @@ fn columns<'t>(
             by_region[*region].push((key, *found));
         }
     }
-    let mut columns: Vec<TableColumn<'t>> = Vec::new();
-    let mut known: BTreeMap<Vec<(usize, ArtifactAvailability)>, usize> = BTreeMap::new();
-    for (key, (name, appearances)) in regions.iter().zip(by_region).enumerate() {
-        match known.get(&appearances).filter(|_| !expand) {
-            Some(at) => {
-                columns[*at].names.push(*name);
-                columns[*at].nth.push(1);
-            }
-            None => {
-                known.insert(appearances, columns.len());
-                columns.push(column(vec![*name], key));
-            }
-        }
-    }
-    columns
+    let columns = regions
+        .iter()
+        .enumerate()
+        .map(|(key, name)| TableColumn::new("", Some((*name, 1)), key));
+    merge_equal(
+        by_region.into_iter().zip(columns),
+        expand,
+        TableColumn::append,
+    )
 }

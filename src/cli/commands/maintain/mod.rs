@@ -14,6 +14,7 @@ use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::commands::retire::args::GroupBy;
+use crate::cli::flags::DisplayArgs;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
 use crate::cli::values::TimeArg;
@@ -22,7 +23,7 @@ use crate::ops::maintain::{
     self, ForecastOptions, MaintenanceForecast, ShootForecast, build_calendar,
 };
 use crate::output::pages::{self, MaintainPageOptions};
-use crate::output::views::maintain::{self as table, MaintenanceSummary, ProjectUpdates};
+use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
 
 use args::{MaintainArgs, MaintainFormat};
 
@@ -182,7 +183,7 @@ impl MaintainCommand<'_> {
         self.print(answer, io)?;
         warn_about_retained_auto_update(answer, io);
         let fails = answer.report.shoots.iter().any(ShootForecast::fails);
-        Ok(if fails { Exit::Findings } else { Exit::Success })
+        Ok(shoots::exit_code(true, fails))
     }
 
     fn profiles(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
@@ -199,11 +200,7 @@ impl MaintainCommand<'_> {
         self.print(answer, io)?;
         let mut profiles = answer.report.profiles.iter();
         let dead_end = profiles.any(|profile| !profile.stuck.is_empty());
-        Ok(if dead_end {
-            Exit::Findings
-        } else {
-            Exit::Success
-        })
+        Ok(shoots::exit_code(true, dead_end))
     }
 
     fn until(&self) -> Option<Time> {
@@ -244,7 +241,7 @@ impl MaintainCommand<'_> {
             explain: self.args.explain,
             quiet: self.args.display.quiet,
         };
-        let json = table::MaintainJson::new(answer);
+        let json = view::MaintainJson::new(answer);
         pages::maintain(&json, &calendars, &uses, self.sources, self.start, extent)
     }
 
@@ -265,30 +262,22 @@ impl MaintainCommand<'_> {
     fn print(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> io::Result<()> {
         let (args, report) = (self.args, &answer.report);
         let summary = || self.summary(answer);
+        let DisplayArgs { color, quiet } = args.display;
         let text = match args.format {
-            MaintainFormat::Table if args.is_summary() => io.render(
-                summary().document(!args.explain),
-                args.display.quiet,
-                args.display.color,
-            ),
-            MaintainFormat::Markdown if args.is_summary() => summary()
-                .document(false)
-                .quiet(args.display.quiet)
-                .markdown(),
+            MaintainFormat::Table if args.is_summary() => {
+                io.render(summary().document(!args.explain), quiet, color)
+            }
+            MaintainFormat::Markdown if args.is_summary() => {
+                summary().document(false).quiet(quiet).markdown()
+            }
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(answer).csv(),
-            MaintainFormat::Table => io.render(
-                report.text(args.explain),
-                args.display.quiet,
-                args.display.color,
-            ),
+            MaintainFormat::Table => io.render(report.text(args.explain), quiet, color),
             MaintainFormat::Html => self.page(answer),
             MaintainFormat::Markdown => report.markdown().markdown(),
-            MaintainFormat::Csv if answer.shoots.is_empty() => {
-                table::profiles_csv(&report.profiles)
-            }
-            MaintainFormat::Csv => table::shoots_csv(&report.shoots),
-            MaintainFormat::Json => return io.print_json(&table::MaintainJson::new(answer)),
+            MaintainFormat::Csv if answer.shoots.is_empty() => view::profiles_csv(&report.profiles),
+            MaintainFormat::Csv => view::shoots_csv(&report.shoots),
+            MaintainFormat::Json => return io.print_json(&view::MaintainJson::new(answer)),
         };
         io.stdout.write_all(text.as_bytes())
     }

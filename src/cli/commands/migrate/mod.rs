@@ -72,10 +72,9 @@ fn execute(
     };
     for (input, rejection) in &plan.refused {
         io.complain(&format!("{}: {}", name(*input), rejection.why));
-        rejection
-            .details
-            .iter()
-            .for_each(|line| io.complain(&format!("  {line}")));
+        for line in &rejection.details {
+            io.complain(&format!("  {line}"));
+        }
     }
     let failed = !plan.refused.is_empty() || is_incomplete || !loaded.failures.is_empty();
     if plan.profiles.is_empty() && !failed {
@@ -166,34 +165,28 @@ fn emit_migration(
     loaded: &LoadedInputs<'_>,
     edits: &mut PendingEdits,
 ) -> CliResult<()> {
-    let inputs_with: BTreeSet<usize> = plan.profiles.iter().map(|profile| profile.input).collect();
-    let texts: Vec<(usize, &str)> = inputs_with
-        .into_iter()
-        .filter_map(|input| Some((input, plan.texts.get(input)?.as_str())))
-        .collect();
+    let inputs: BTreeSet<usize> = plan.profiles.iter().map(|profile| profile.input).collect();
     if !args.edit.diff && !args.edit.write {
-        let [(_, text)] = texts[..] else {
+        if inputs.len() != 1 {
             return Err(CliError::Input(format!(
                 "{} files contain profiles; use --diff to preview the changes, or --write to \
                  apply them",
-                texts.len()
+                inputs.len()
             )));
-        };
-        edits.reports.push(text.to_owned());
+        }
+        edits
+            .reports
+            .push(plan.texts[plan.profiles[0].input].clone());
         return Ok(());
     }
-    for (input, text) in texts {
-        let migrated = plan
+    for input in inputs {
+        let descriptions = plan
             .profiles
             .iter()
-            .filter(|profile| profile.input == input && profile.migrated.text.is_some());
-        edits.record(
-            loaded.primary[input].file,
-            text,
-            migrated
-                .map(|profile| format!("migrated {}", profile.title))
-                .collect(),
-        );
+            .filter(|profile| profile.input == input && profile.migrated.text.is_some())
+            .map(|profile| format!("migrated {}", profile.title))
+            .collect();
+        edits.record(loaded.primary[input].file, &plan.texts[input], descriptions);
     }
     Ok(())
 }

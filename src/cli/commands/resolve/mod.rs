@@ -7,12 +7,13 @@ use std::io;
 use crate::analysis::Snapshot;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
+use crate::cli::flags::DisplayArgs;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::runner::{InputRequest, LoadedInputs, StoredRole};
 use crate::cli::{CliError, CliResult, Exit, Io, shoots};
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_snapshot};
 use crate::output::Document;
-use crate::output::views::resolve as table;
+use crate::output::views::resolve as view;
 
 use args::{ResolveArgs, ResolveFormat};
 
@@ -133,20 +134,15 @@ fn print(
     let (preview, width) = (args.preview.enabled(), io.columns());
     let explain = |shoot: &ResolvedShoot<'_>, out: &mut Document| {
         if args.explain {
-            table::explain_pools(shoot, snapshot, preview, width, out);
+            view::explain_pools(shoot, snapshot, preview, width, out);
         }
     };
+    let DisplayArgs { color, quiet } = args.display;
     let text = match args.format {
-        ResolveFormat::Table => io.render(
-            table::text(views, &explain),
-            args.display.quiet,
-            args.display.color,
-        ),
-        ResolveFormat::Markdown => table::markdown(views, &explain)
-            .quiet(args.display.quiet)
-            .markdown(),
-        ResolveFormat::Csv => table::csv(views),
-        ResolveFormat::Json => return io.print_json(&table::json(views, now)),
+        ResolveFormat::Table => io.render(view::text(views, &explain), quiet, color),
+        ResolveFormat::Markdown => view::markdown(views, &explain).quiet(quiet).markdown(),
+        ResolveFormat::Csv => view::csv(views),
+        ResolveFormat::Json => return io.print_json(&view::json(views, now)),
     };
     io.stdout.write_all(text.as_bytes())
 }

@@ -9,7 +9,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
+use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 
 /// The fields that a merged version takes from the unsuffixed one. Only one version per minor can
 /// be `supported`, so they usually differ.
@@ -155,10 +155,8 @@ fn suggest_networking(context: &SuggestionContext<'_>) -> Option<CapabilitySugge
     if names.is_empty() {
         return None;
     }
-    let mut suggestion = CapabilitySuggestion::new(CapabilitySpec {
-        name: NETWORKING.to_owned(),
-        values: [ACCELERATED, BASIC].map(str::to_owned).to_vec(),
-    });
+    let (name, values) = super::images::networking(true);
+    let mut suggestion = CapabilitySuggestion::new(CapabilitySpec { name, values });
     suggestion
         .machine_types
         .push((ACCELERATED.to_owned(), names));

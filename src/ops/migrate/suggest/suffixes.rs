@@ -5,8 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::keywords::CapabilityKeywords;
 use super::{CapabilitySuggestion, LIFECYCLE_FIELDS, SuggestionContext, VersionMerge, find_or_add};
 use crate::analysis::messages::{quoted, quoted_list};
+use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
 use crate::gardener::capability::traits;
+use crate::ops::editing::find_node;
 use crate::ops::migrate::CapabilitySpec;
 
 /// The fields that a merge combines.
@@ -187,9 +189,8 @@ impl ImageVersions<'_> {
     /// Finds a field whose values prevent merging two versions.
     fn conflicting_field(&self, left: usize, right: usize) -> Option<String> {
         let (item, tree) = (self.context.item, &self.context.item.document.tree);
-        let spec = tree.get(item.object.node, "spec")?.value;
-        let images = tree.items(tree.get(spec, "machineImages")?.value);
-        let versions = tree.items(tree.get(*images.get(self.index)?, "versions")?.value);
+        let image = FieldPath::from("spec.machineImages").index(self.index);
+        let versions = tree.items(find_node(item, &image.field("versions"))?);
         let left = tree.to_json(*versions.get(left)?);
         let right = tree.to_json(*versions.get(right)?);
         let mut names = left.as_object()?.keys().chain(right.as_object()?.keys());

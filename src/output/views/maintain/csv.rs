@@ -20,21 +20,9 @@ pub fn shoots(shoots: &[ShootForecast<'_>]) -> String {
             .iter()
             .flat_map(|window| window.versions.iter().map(move |entry| (window, entry)))
         {
-            let sides = [Some(&entry.before), entry.after.as_ref()].map(|side| {
-                let (version, state) = side.map_or(("", ""), |side| {
-                    (side.version, side.classification.unwrap_or_default())
-                });
-                (
-                    version,
-                    state,
-                    side.map_or_else(String::new, VersionDetails::flavor_cell),
-                    side.map_or_else(String::new, VersionDetails::artifact_cell),
-                )
-            });
-            let [
-                (before, state, flavor, artifact),
-                (after, to_state, to_flavor, to_artifact),
-            ] = &sides;
+            let [before, classification, flavor, artifact] = format_cells(&entry.before);
+            let [after, to_classification, to_flavor, to_artifact] =
+                entry.after.as_ref().map(format_cells).unwrap_or_default();
             write_record(
                 &mut out,
                 &[
@@ -48,15 +36,15 @@ pub fn shoots(shoots: &[ShootForecast<'_>]) -> String {
                     entry.what.code(),
                     entry.image.unwrap_or_default(),
                     entry.strategy.unwrap_or_default(),
-                    before,
-                    state,
-                    flavor,
-                    artifact,
+                    &before,
+                    &classification,
+                    &flavor,
+                    &artifact,
                     entry.outcome.code(),
-                    after,
-                    to_state,
-                    to_flavor,
-                    to_artifact,
+                    &after,
+                    &to_classification,
+                    &to_flavor,
+                    &to_artifact,
                     entry.cause.as_ref().map_or("", UpdateCause::code),
                     &entry.reason,
                 ],
@@ -64,6 +52,15 @@ pub fn shoots(shoots: &[ShootForecast<'_>]) -> String {
         }
     }
     out
+}
+
+fn format_cells(details: &VersionDetails<'_>) -> [String; 4] {
+    [
+        details.version.to_owned(),
+        details.classification.unwrap_or_default().to_owned(),
+        details.flavor_cell(),
+        details.artifact_cell(),
+    ]
 }
 
 /// Writes a `transition` row per classification change and a `stuck` row per missing upgrade path.
@@ -99,28 +96,22 @@ pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
                 (_, true) => "true",
                 (_, false) => "false",
             };
-            let (image, machines, kubernetes) = (
-                dead_end.image.unwrap_or_default(),
-                dead_end.machine_types.join(" "),
-                dead_end.kubernetes.join(" "),
-            );
-            let start = [
-                file,
-                &name,
-                "stuck",
-                &date(dead_end.date),
-                image,
-                dead_end.version,
-                "",
-                "",
-            ];
             write_record(
                 &mut out,
                 &[
-                    &start[..],
-                    &[&machines, &kubernetes, in_place, &dead_end.reason],
-                ]
-                .concat(),
+                    file,
+                    &name,
+                    "stuck",
+                    &date(dead_end.date),
+                    dead_end.image.unwrap_or_default(),
+                    dead_end.version,
+                    "",
+                    "",
+                    &dead_end.machine_types.join(" "),
+                    &dead_end.kubernetes.join(" "),
+                    in_place,
+                    &dead_end.reason,
+                ],
             );
         }
     }

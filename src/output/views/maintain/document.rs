@@ -11,7 +11,7 @@ use crate::ops::maintain::{
 };
 use crate::output::views::short_artifact_name;
 use crate::output::{
-    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, Grid, GridRow as Line, Paragraph,
+    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, Grid, GridRow, Paragraph,
     StyledText, TableCell, TextStyle,
 };
 
@@ -68,13 +68,9 @@ impl MaintainReport<'_> {
 
 impl ShootForecast<'_> {
     pub(crate) fn text(&self, explain: bool, out: &mut Document) {
-        self.head().into_iter().enumerate().for_each(|(at, text)| {
-            if at == 0 {
-                out.heading(text);
-            } else {
-                out.wrapped(0, text);
-            }
-        });
+        let [title, introduction] = self.head();
+        out.heading(title);
+        out.wrapped(0, introduction);
         out.blank();
         let has_changes = self.changed_rows();
         let several = self.windows.len() > 1;
@@ -82,9 +78,9 @@ impl ShootForecast<'_> {
         let mut last = None;
         for (window, version) in &has_changes {
             if several && last.replace(window.at) != Some(window.at) {
-                rows.push(Line::Between(DocumentBlock::Heading(window.when())));
+                rows.push(GridRow::Between(DocumentBlock::Heading(window.when())));
             }
-            rows.push(Line::Cells(version.cells()));
+            rows.push(GridRow::Cells(version.cells()));
             let text = version.reason.as_str().into();
             let why = Paragraph {
                 text,
@@ -94,7 +90,7 @@ impl ShootForecast<'_> {
                 ..Paragraph::default()
             };
             let why = DocumentBlock::Remark(vec![DocumentBlock::Paragraph(why)]);
-            rows.push(Line::Between(why));
+            rows.push(GridRow::Between(why));
         }
         out.push(DocumentBlock::Grid(Grid {
             heading: &HEADING,
@@ -104,11 +100,9 @@ impl ShootForecast<'_> {
             indent: INDENT,
             rows,
         }));
-        let in_first = has_changes.iter().all(|(window, _)| {
-            self.windows
-                .first()
-                .is_some_and(|first| std::ptr::eq(first, *window))
-        });
+        // The first window contributes all its rows.
+        let first = self.windows.first();
+        let in_first = first.is_none_or(|first| first.versions.len() == has_changes.len());
         let is_rejected = has_changes
             .iter()
             .any(|(_, version)| version.fault == Some(UPDATE_REJECTED));
@@ -136,13 +130,9 @@ impl ShootForecast<'_> {
     }
 
     fn markdown(&self, out: &mut Document) {
-        self.head().into_iter().enumerate().for_each(|(at, text)| {
-            if at == 0 {
-                out.heading(text);
-            } else {
-                out.paragraph(0, text);
-            }
-        });
+        let [title, introduction] = self.head();
+        out.heading(title);
+        out.paragraph(0, introduction);
         let mut table = DocumentTable::new(
             [
                 "Date",
@@ -183,23 +173,18 @@ impl ShootForecast<'_> {
             self.place.file,
             self.place.document,
         );
-        let (kubernetes, images) = (
-            self.auto_update.kubernetes_version,
-            self.auto_update.machine_image_version,
-        );
-        let on = |on: bool| if on { "on" } else { "off" };
+        let kubernetes = self.auto_update.kubernetes_version;
+        let images = self.auto_update.machine_image_version;
+        let [kubernetes_state, images_state] =
+            [kubernetes, images].map(|is_on| if is_on { "on" } else { "off" });
         let updates = if !self.has_pools {
-            format!("automatic Kubernetes updates are {}", on(kubernetes))
+            format!("automatic Kubernetes updates are {kubernetes_state}")
         } else if kubernetes == images {
-            format!(
-                "automatic Kubernetes and image updates are {}",
-                on(kubernetes)
-            )
+            format!("automatic Kubernetes and image updates are {kubernetes_state}")
         } else {
             format!(
-                "automatic Kubernetes updates are {}, image updates are {}",
-                on(kubernetes),
-                on(images)
+                "automatic Kubernetes updates are {kubernetes_state}, image updates are \
+                 {images_state}"
             )
         };
         let profile = format!(
@@ -313,13 +298,10 @@ impl VersionForecast<'_> {
 
     /// Lists the image's versions, grouped by the reason that rules them out.
     fn list_candidates(&self, when: &str, explain: bool, out: &mut Document) {
-        let (Some(pool), count) = (self.pool, self.candidates.len()) else {
+        let Some(pool) = self.pool.filter(|_| !self.candidates.is_empty()) else {
             return;
         };
-        if count == 0 {
-            return;
-        }
-        let versions = messages::pluralize(count, "version");
+        let versions = messages::pluralize(self.candidates.len(), "version");
         out.blank();
         out.wrapped(
             0,
@@ -469,11 +451,10 @@ impl ProfileForecast<'_> {
     fn transitions(&self, widths: ColumnWidths) -> DocumentTable {
         let mut table = DocumentTable::new(TRANSITIONS, widths);
         // Show duplicate versions once.
-        let same = |a: &&Transition<'_>, b: &&Transition<'_>| {
+        let same = |a: &Transition<'_>, b: &Transition<'_>| {
             (a.date, a.image, a.version, a.from, a.to) == (b.date, b.image, b.version, b.from, b.to)
         };
-        let all: Vec<&Transition<'_>> = self.transitions.iter().collect();
-        for transition in all.chunk_by(same).map(|same| same[0]) {
+        for transition in self.transitions.chunk_by(same).map(|same| &same[0]) {
             let [what, version] = version_cells(transition.image, transition.version);
             table.row([
                 transition.date.to_string(),

@@ -3,10 +3,9 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::gardener::nodes::{NodeAction, NodeRange};
-use crate::ops::maintain::{MaintainReport, MaintenanceForecast};
+use crate::ops::maintain::{MaintainReport, MaintenanceForecast, NodesOnDate};
 use crate::output::views::maintain::updates::describe_date;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
@@ -46,10 +45,7 @@ impl<'a> MaintainJson<'a> {
     pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
         let updates = forecast.pool_updates().into_iter();
         let nodes = updates.map(|update| JsonPoolUpdate {
-            shoot: qualified_name(
-                update.shoot.namespace.unwrap_or_default(),
-                update.shoot.name,
-            ),
+            shoot: update.shoot.qualified_name(),
             pool: update.pool,
             date: update.window.date,
             action: update.action,
@@ -61,35 +57,6 @@ impl<'a> MaintainJson<'a> {
             nodes: nodes.collect(),
         }
     }
-}
-
-/// The nodes that are drained on one date. They count once for each window that updates them.
-#[derive(Debug, Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-pub(super) struct NodesOnDate {
-    /// The lifecycle date that triggers the updates. Null for the first windows.
-    #[schemars(with = "Option<String>")]
-    date: Option<Time>,
-    /// The nodes that are replaced.
-    replaced: NodeRange,
-    /// The nodes that are updated in place.
-    updated_in_place: NodeRange,
-    /// The number of worker pools.
-    worker_pools: usize,
-    /// The number of Shoots.
-    shoots: usize,
-}
-
-pub(super) fn nodes_by_date<'a>(forecast: &'a MaintenanceForecast<'a>) -> Vec<NodesOnDate> {
-    let dates = forecast.nodes_by_date().into_iter();
-    let rows = dates.map(|(date, totals)| NodesOnDate {
-        date,
-        replaced: totals.replaced,
-        updated_in_place: totals.updated_in_place,
-        worker_pools: totals.pools,
-        shoots: totals.shoots,
-    });
-    rows.collect()
 }
 
 /// Writes the first `limit` dates as a section of the summary.
@@ -111,8 +78,12 @@ pub(super) fn write_nodes(dates: &[NodesOnDate], limit: usize, out: &mut Documen
         ]);
     }
     out.push(DocumentBlock::Table(table));
-    if dates.len() > limit {
-        let omitted = dates.len() - limit;
-        out.wrapped(1, format!("and {omitted} more (--expand shows all)"));
+    write_omitted(dates.len().saturating_sub(limit), out);
+}
+
+/// Counts the rows that a table omits, if any.
+pub(super) fn write_omitted(count: usize, out: &mut Document) {
+    if count > 0 {
+        out.wrapped(1, format!("and {count} more (--expand shows all)"));
     }
 }

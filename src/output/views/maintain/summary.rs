@@ -7,10 +7,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::messages::{join_truncated, pluralize};
-use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
-use crate::ops::maintain::{MaintenanceForecast, SCHEMA_VERSION, UpdateOutcome};
-use crate::output::views::maintain::nodes::{NodesOnDate, nodes_by_date, write_nodes};
+use crate::ops::maintain::{MaintenanceForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome};
+use crate::output::views::maintain::nodes::{write_nodes, write_omitted};
 use crate::output::views::maintain::projects::ProjectUpdates;
 use crate::output::views::maintain::updates::{describe_date, list_updates};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
@@ -96,10 +95,7 @@ impl<'a> MaintenanceSummary<'a> {
                 }
                 let group = &mut groups[index];
                 group.worker_pools += update.pools.len();
-                group.shoots.push(qualified_name(
-                    shoot.namespace.unwrap_or_default(),
-                    shoot.name,
-                ));
+                group.shoots.push(shoot.qualified_name());
                 let is_new = |reason: &&'a str| reasons.insert((index, *reason));
                 group
                     .reasons
@@ -130,7 +126,7 @@ impl<'a> MaintenanceSummary<'a> {
             schema_version: SCHEMA_VERSION,
             shoots,
             groups,
-            nodes: nodes_by_date(forecast),
+            nodes: forecast.nodes_by_date(),
             projects: None,
         }
     }
@@ -151,8 +147,13 @@ impl<'a> MaintenanceSummary<'a> {
             String::new()
         };
         let mut out = Document::default();
-        out.wrapped(0, format!("{total}, by worst outcome: {failed} failing, {forced} force-updated, {automatic} updated automatically, \
-             {unchanged} unchanged{unknown}"));
+        out.wrapped(
+            0,
+            format!(
+                "{total}, by worst outcome: {failed} failing, {forced} force-updated, \
+                 {automatic} updated automatically, {unchanged} unchanged{unknown}"
+            ),
+        );
         out
     }
 
@@ -169,6 +170,7 @@ impl<'a> MaintenanceSummary<'a> {
     /// Renders one table for each outcome, and one for the nodes.
     pub(crate) fn tables(&self, abbreviate: bool) -> Document {
         let mut out = Document::default();
+        let limit = if abbreviate { MAX_ROWS } else { usize::MAX };
         for section in self
             .groups
             .chunk_by(|left, right| left.outcome == right.outcome)
@@ -179,11 +181,7 @@ impl<'a> MaintenanceSummary<'a> {
                 UpdateOutcome::Forced => "Forced updates",
                 UpdateOutcome::Automatic | UpdateOutcome::Stays => "Automatic updates",
             });
-            let (shown, omitted) = section.split_at(if abbreviate {
-                section.len().min(MAX_ROWS)
-            } else {
-                section.len()
-            });
+            let (shown, omitted) = section.split_at(section.len().min(limit));
             let mut table = DocumentTable::new(
                 ["Date", "Component", "From", "To", "Shoots", "Example Shoot"],
                 ColumnWidths::Within,
@@ -200,27 +198,13 @@ impl<'a> MaintenanceSummary<'a> {
                 ]);
             }
             out.push(DocumentBlock::Table(table));
-            if !omitted.is_empty() {
-                out.wrapped(
-                    1,
-                    format!("and {} more (--expand shows all)", omitted.len()),
-                );
-            }
+            write_omitted(omitted.len(), &mut out);
             for group in shown.iter().filter(|group| !group.reasons.is_empty()) {
-                out.remark(|out| {
-                    out.wrapped(
-                        1,
-                        format!(
-                            "{} {}: {}",
-                            group.component(),
-                            group.from,
-                            join_truncated(&group.reasons, 1, 1)
-                        ),
-                    );
-                });
+                let reasons = join_truncated(&group.reasons, 1, 1);
+                let text = format!("{} {}: {reasons}", group.component(), group.from);
+                out.remark(|out| out.wrapped(1, text));
             }
         }
-        let limit = if abbreviate { MAX_ROWS } else { usize::MAX };
         write_nodes(&self.nodes, limit, &mut out);
         out
     }

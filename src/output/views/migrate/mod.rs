@@ -278,15 +278,8 @@ pub fn lines(migration: &ProfileMigration) -> Vec<String> {
     let definition =
         |(name, values): &(String, Vec<String>)| format!("{name} [{}]", values.join(", "));
     if !changes.vocabulary.is_empty() {
-        lines.push(format!(
-            "capabilities: {}",
-            changes
-                .vocabulary
-                .iter()
-                .map(definition)
-                .collect::<Vec<_>>()
-                .join("; ")
-        ));
+        let definitions: Vec<String> = changes.vocabulary.iter().map(definition).collect();
+        lines.push(format!("capabilities: {}", definitions.join("; ")));
     }
     lines.push(format!(
         "changed: {}, {}, {} in `providerConfig`",

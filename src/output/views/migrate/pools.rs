@@ -109,7 +109,7 @@ pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
             pluralize(pools.shoots, "Shoot"),
             match pools.changes.len() {
                 0 => "all unchanged".to_owned(),
-                1 => "1 changed".to_owned(),
+
                 count => format!("{count} changed"),
             }
         ));

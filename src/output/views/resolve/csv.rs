@@ -22,12 +22,8 @@ pub fn csv(views: &[ResolvedShoot<'_>]) -> String {
         for (at, pool) in view.pools.iter().enumerate() {
             let rule = |field: ResolvedValue<'_>| field.rule.map_or("", |rule| rule.code());
             let reasons = view.rejections(Some(at)).map(messages::describe_rejection);
-            let beside = messages::describe_unknown(pool.admitted)
-                .map(str::to_owned)
-                .into_iter()
-                .chain(messages::tie(pool))
-                .chain(view.flavor_fallback(at).map(ToString::to_string));
-            let reasons: Vec<String> = reasons.chain(beside).collect();
+
+            let reasons: Vec<String> = reasons.chain(messages::pool_warnings(view, at)).collect();
             write_record(
                 &mut out,
                 &[

@@ -12,10 +12,9 @@ pub(crate) fn document(views: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -
         out.heading(messages::title(view));
         out.paragraph(0, messages::subtitle(view));
         let mut table = DocumentTable::new(messages::HEADING, ColumnWidths::Natural);
-        view.pools
-            .iter()
-            .enumerate()
-            .for_each(|(at, pool)| table.row(messages::cells(view, at, pool)));
+        for at in 0..view.pools.len() {
+            table.row(messages::cells(view, at));
+        }
         if !table.rows.is_empty() {
             out.push(DocumentBlock::Table(table));
         }

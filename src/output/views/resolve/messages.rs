@@ -80,7 +80,8 @@ pub(super) fn legend(views: &[ResolvedShoot<'_>]) -> Option<&'static str> {
 }
 
 /// Returns a pool's table cells, in the order of [`HEADING`].
-pub(super) fn cells(view: &ResolvedShoot<'_>, at: usize, pool: &ResolvedPool<'_>) -> [String; 9] {
+pub(super) fn cells(view: &ResolvedShoot<'_>, at: usize) -> [String; 9] {
+    let pool = &view.pools[at];
     let mut version = mark_defaulted(pool.version);
     match pool.classification {
         None | Some(CurrentClassification::Known(Classification::Supported)) => {}
@@ -97,12 +98,7 @@ pub(super) fn cells(view: &ResolvedShoot<'_>, at: usize, pool: &ResolvedPool<'_>
         version,
         artifacts::flavor_cell(view.used_flavor(at).as_ref()),
         short_artifact_name(&artifact(pool)).to_owned(),
-        match pool.admitted {
-            AdmissionResult::Yes => "yes",
-            AdmissionResult::No => "no",
-            AdmissionResult::Unknown(_) => "unknown",
-        }
-        .to_owned(),
+        pool.admitted.code().to_owned(),
     ]
 }
 
@@ -202,12 +198,6 @@ pub(super) fn describe_unknown(admitted: AdmissionResult) -> Option<&'static str
     })
 }
 
-/// Explains a pool's ambiguous flavors, if it has any.
-pub(super) fn tie(pool: &ResolvedPool<'_>) -> Option<String> {
-    let (_, tied) = pool.flavor?.parts();
-    (!tied.is_empty()).then(|| artifacts::describe_ambiguity(tied))
-}
-
 /// Formats an admission error as `field: message`.
 pub(super) fn describe_rejection(error: &ShootRejection) -> String {
     format!("{}: {}", error.field, error.message)
@@ -216,10 +206,11 @@ pub(super) fn describe_rejection(error: &ShootRejection) -> String {
 /// Returns the warnings for a pool.
 pub(super) fn pool_warnings(view: &ResolvedShoot<'_>, at: usize) -> Vec<String> {
     let pool = &view.pools[at];
+    let tied = pool.flavor.map_or(&[][..], |flavor| flavor.parts().1);
     describe_unknown(pool.admitted)
         .map(str::to_owned)
         .into_iter()
-        .chain(tie(pool))
+        .chain((!tied.is_empty()).then(|| artifacts::describe_ambiguity(tied)))
         .chain(view.flavor_fallback(at).map(ToString::to_string))
         .collect()
 }

@@ -49,7 +49,7 @@ fn shoot(view: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
     let mut rows = Vec::new();
     let pools = view.pools.iter().enumerate();
     for (at, pool) in pools.filter(|(at, _)| only.is_none_or(|only| only == *at)) {
-        let [rest @ .., admitted] = messages::cells(view, at, pool);
+        let [rest @ .., admitted] = messages::cells(view, at);
         let style = match pool.admitted {
             AdmissionResult::Yes => TextStyle::new(Color::Green),
             AdmissionResult::No => TextStyle::new(Color::Red).bold(),
@@ -80,20 +80,15 @@ fn shoot(view: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
         rows,
     }));
     out.wrapped(0, messages::verdict(view));
-    view.rejections(None)
-        .for_each(|error| out.push(paragraph(INDENT, refusal(error))));
+    for error in view.rejections(None) {
+        out.wrapped(INDENT, refusal(error));
+    }
     // Errors in hidden pools also explain the verdict.
     let hidden = view.pools.iter().enumerate();
     for (at, pool) in hidden.filter(|(at, _)| only.is_some_and(|only| only != *at)) {
-        let describe = |error| {
-            format!(
-                "✗ worker pool `{}`: {}",
-                pool.name,
-                messages::describe_rejection(error)
-            )
-        };
-        view.rejections(Some(at))
-            .for_each(|error| out.push(paragraph(INDENT, describe(error))));
+        for error in view.rejections(Some(at)).map(messages::describe_rejection) {
+            out.wrapped(INDENT, format!("✗ worker pool `{}`: {error}", pool.name));
+        }
     }
 }
 

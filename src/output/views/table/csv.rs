@@ -77,25 +77,15 @@ fn artifacts(table: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write)
     let Some(listed) = &row.listed else {
         return Ok(());
     };
-    let mut start = String::new();
-    field(&mut start, table.subject.file);
-    field(&mut start, &table.subject.name.qualified());
-    field(&mut start, listed.image);
-    field(&mut start, &row.names.join(" "));
-    field(&mut start, listed.classification.as_str());
-    field(
-        &mut start,
-        &listed
-            .flavor
-            .map_or_else(String::new, |flavor| flavor.to_string()),
-    );
-    field(
-        &mut start,
-        &listed
-            .says
-            .as_deref()
-            .map_or_else(String::new, capabilities),
-    );
+    let start = format_fields(&[
+        table.subject.file,
+        &table.subject.name.qualified(),
+        listed.image,
+        &row.names.join(" "),
+        listed.classification.as_str(),
+        &format_index(listed.flavor),
+        &capabilities(listed.says.as_deref().unwrap_or_default()),
+    ]);
     // There is at most one artifact without regions.
     let everywhere = || {
         listed
@@ -110,66 +100,41 @@ fn artifacts(table: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write)
     for column in &table.columns {
         let region = column.names.first().copied().unwrap_or_default();
         let placed = by_region.get(region).copied().or_else(everywhere);
+        let availability = placed.map_or(ArtifactAvailability::None, |placed| placed.found);
+        let names = placed
+            .iter()
+            .flat_map(|placed| placed.names.iter().copied());
+        let (fields, values): (Vec<&str>, Vec<&str>) = names.unzip();
+        let (fields, values) = (fields.join(" "), values.join(" "));
         let mut line = start.clone();
-        field(&mut line, region);
-        field(
-            &mut line,
-            placed
-                .map_or(ArtifactAvailability::None, |placed| placed.found)
-                .code(),
-        );
-        let names = placed.map_or(&[][..], |placed| &placed.names);
-        let [fields, values] = [
-            |(field, _): &(&'static str, &str)| (*field).to_owned(),
-            |(_, value): &(&'static str, &str)| (*value).to_owned(),
-        ]
-        .map(|part| names.iter().map(part).collect::<Vec<String>>().join(" "));
-        field(&mut line, &fields);
-        field(&mut line, &values);
-        // Replace the trailing comma.
-        line.pop();
-        line.push('\n');
+        csv::write_record(&mut line, &[region, availability.code(), &fields, &values]);
         out.write_all(line.as_bytes())?;
     }
     Ok(())
 }
 
 fn row_text(table: &ProfileTable<'_>, row: &TableRow<'_>) -> String {
-    let mut text = String::new();
-    field(&mut text, table.subject.file);
-    field(&mut text, &table.subject.name.qualified());
-    field(&mut text, &row.names.join(" "));
+    let (profile, names) = (table.subject.name.qualified(), row.names.join(" "));
+    let mut fields = vec![table.subject.file, &profile, &names];
     if !matches!(table.kind, TableKind::MachineTypes | TableKind::VolumeTypes) {
-        field(&mut text, row.architecture.unwrap_or_default());
+        fields.push(row.architecture.unwrap_or_default());
     }
-    field(&mut text, format_bool(row.usable));
-    text
+    fields.push(format_bool(row.usable));
+    format_fields(&fields)
 }
 
 fn column_text(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
-    let mut text = String::new();
-    field(&mut text, column.group);
     if table.kind == TableKind::Images {
-        return text;
+        return format_fields(&[column.group]);
     }
-    field(&mut text, &column.names.join(" "));
+    let mut text = format_fields(&[column.group, &column.names.join(" ")]);
     if let Some(classification) = column.classification {
-        field(&mut text, classification.as_str());
+        text += &format_fields(&[classification.as_str()]);
     }
     if table.kind == TableKind::Flavors {
-        field(
-            &mut text,
-            &column
-                .flavor
-                .map_or_else(String::new, |(flavor, _)| flavor.to_string()),
-        );
-        let flavor_values = column
-            .flavor
-            .and_then(|(_, flavor_values)| table.flavors.get(flavor_values));
-        field(
-            &mut text,
-            &flavor_values.map_or_else(String::new, |flavor_values| capabilities(flavor_values)),
-        );
+        let (index, key) = column.flavor.unzip();
+        let flavor = key.map_or(&[][..], |key| &table.flavors[key]);
+        text += &format_fields(&[&format_index(index), &capabilities(flavor)]);
     }
     text
 }
@@ -187,13 +152,9 @@ fn capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
 fn cell_text(kind: TableKind, mark: &CellValue<'_>) -> String {
     let fit = |mark: &CellValue<'_>| {
         let result = fit(mark);
-        let flavor = result
-            .flavor
-            .map_or_else(String::new, |index| index.to_string());
-        let (tied, documented) = (
-            numbers(&result.ambiguous_flavors),
-            numbers(&result.documented_flavors),
-        );
+        let flavor = format_index(result.flavor);
+        let tied = numbers(&result.ambiguous_flavors);
+        let documented = numbers(&result.documented_flavors);
         format!("{},{flavor},{tied},{documented}\n", result.compatible)
     };
     match (kind, mark) {
@@ -204,12 +165,7 @@ fn cell_text(kind: TableKind, mark: &CellValue<'_>) -> String {
                 classification,
                 fit: result,
             },
-        ) => {
-            let mut text = String::new();
-            field(&mut text, version);
-            field(&mut text, classification.as_str());
-            text + &fit(result)
-        }
+        ) => format_fields(&[version, classification.as_str()]) + &fit(result),
         (TableKind::Versions, _) => fit(mark),
         (TableKind::Images, _) => format!(",,{}", fit(mark)),
         (TableKind::Flavors, CellValue::Unfit) => "false,false\n".to_owned(),
@@ -227,8 +183,13 @@ fn numbers(flavors: &[usize]) -> String {
     numbers.join(" ")
 }
 
-/// Adds a field and its comma.
-fn field(text: &mut String, value: &str) {
-    csv::write_field(text, value);
-    text.push(',');
+fn format_index(flavor: Option<usize>) -> String {
+    flavor.map_or_else(String::new, |index| index.to_string())
+}
+
+/// Formats fields that others will follow, each with its comma.
+fn format_fields(fields: &[&str]) -> String {
+    let mut text = String::new();
+    csv::write_fields(&mut text, fields);
+    text + ","
 }

@@ -7,8 +7,8 @@ use serde::Serialize;
 
 use crate::base::model::time::Time;
 use crate::ops::table::{
-    ArtifactAvailability, CellValue, ProfileTable, RegionRowDetails, RegionalArtifact, TableColumn,
-    TableKind, TableRow,
+    ArtifactAvailability, CellValue, FlavorText, ProfileTable, RegionRowDetails, RegionalArtifact,
+    TableColumn, TableKind, TableRow,
 };
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
@@ -350,19 +350,20 @@ fn version_column<'a>(column: &'a TableColumn<'_>) -> VersionColumn<'a> {
 }
 
 fn flavor_column<'a>(table: &'a ProfileTable<'_>, column: &'a TableColumn<'_>) -> FlavorColumn<'a> {
-    let flavor_values = column
-        .flavor
-        .and_then(|(_, flavor_values)| table.flavors.get(flavor_values));
-    let capabilities = flavor_values
-        .into_iter()
-        .flatten()
-        .map(|(name, values)| JsonCapability { name, values });
-    let flavor = column.flavor.map(|(flavor, _)| flavor);
+    let (flavor, key) = column.flavor.unzip();
+    let capabilities = key.and_then(|key| table.flavors.get(key));
     FlavorColumn {
         versions: version_column(column),
         flavor,
-        capabilities: capabilities.collect(),
+        capabilities: capabilities.map_or_else(Vec::new, convert_capabilities),
     }
+}
+
+fn convert_capabilities<'a>(flavor: &'a FlavorText<'_>) -> Vec<JsonCapability<'a>> {
+    let capabilities = flavor.iter();
+    capabilities
+        .map(|(name, values)| JsonCapability { name, values })
+        .collect()
 }
 
 fn machine_rows<'a, Cell>(
@@ -400,12 +401,6 @@ fn listed_row<'a>(
     row: &'a TableRow<'_>,
     listed: &'a RegionRowDetails<'_>,
 ) -> ListedRow<'a> {
-    let flavor_values = listed.says.as_ref().map(|flavor_values| {
-        flavor_values
-            .iter()
-            .map(|(name, values)| JsonCapability { name, values })
-            .collect()
-    });
     let cell = |column| match table.mark(row, column) {
         CellValue::Listed(ArtifactAvailability::Artifact) => JsonFound::Artifact,
         CellValue::Listed(ArtifactAvailability::Global) => JsonFound::Global,
@@ -424,7 +419,7 @@ fn listed_row<'a>(
             classification: listed.classification.as_str(),
         },
         flavor: listed.flavor,
-        capabilities: flavor_values,
+        capabilities: listed.says.as_ref().map(convert_capabilities),
         cells: table.columns.iter().map(cell).collect(),
         artifacts: listed.artifacts.iter().map(artifact).collect(),
     }

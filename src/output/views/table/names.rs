@@ -1,9 +1,6 @@
 //! Display names for columns, flavors and rows.
 
-use std::fmt::Write as _;
-
-use crate::analysis::messages::numbered_name;
-use crate::analysis::messages::truncate_list;
+use crate::analysis::messages::{numbered_name, truncate_list};
 use crate::base::sanitize::escape_name as clean;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::ops::table::{ProfileTable, RegionRowDetails, TableColumn, TableKind};
@@ -135,22 +132,15 @@ pub(crate) fn flavor_text(flavor_values: &[(&str, Vec<&str>)]) -> String {
     if flavor_values.is_empty() {
         return "all values of all capabilities".to_owned();
     }
-    let mut text = String::new();
-    for (at, (name, values)) in flavor_values.iter().enumerate() {
+    let describe = |(name, values): &(&str, Vec<&str>)| {
         let values: Vec<_> = values.iter().map(|value| clean(value)).collect();
-        let values = if values.is_empty() {
-            "nothing".to_owned()
-        } else {
-            values.join(", ")
-        };
-        let _ = write!(
-            text,
-            "{}{} {values}",
-            if at > 0 { "; " } else { "" },
-            clean(name)
-        );
-    }
-    text
+        match values.is_empty() {
+            true => format!("{} nothing", clean(name)),
+            false => format!("{} {}", clean(name), values.join(", ")),
+        }
+    };
+    let capabilities: Vec<String> = flavor_values.iter().map(describe).collect();
+    capabilities.join("; ")
 }
 
 /// Returns a spreadsheet-style label: `a` to `z`, then `aa`.

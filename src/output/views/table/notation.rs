@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use crate::analysis::messages::truncate_list;
-use crate::analysis::messages::{format_document, numbered_name, pluralize};
+use crate::analysis::messages::{format_document, numbered_name, pluralize, truncate_list};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name as clean;
 use crate::ops::table::{
@@ -129,10 +128,8 @@ impl TableNotation {
     }
 
     fn flavors(&self, flavors: &[usize]) -> String {
-        let mut text = String::new();
-        for (at, flavor) in flavors.iter().take(self.flavors).enumerate() {
-            let _ = write!(text, "{}{}", if at > 0 { "," } else { "" }, flavor);
-        }
+        let shown = flavors.iter().take(self.flavors).map(ToString::to_string);
+        let mut text = shown.collect::<Vec<_>>().join(",");
         if flavors.len() > self.flavors {
             text.push_str(self.more);
         }
@@ -257,73 +254,40 @@ impl TableNotation {
 
     /// Describes the table's dimensions.
     pub(crate) fn subtitle(&self, table: &ProfileTable<'_>) -> String {
-        if table.kind == TableKind::Regions {
-            let starts = |at: &usize| *at == 0 || !table.rows[*at].continues(&table.rows[*at - 1]);
-            let versions = (0..table.rows.len())
-                .filter(starts)
-                .map(|at| table.rows[at].names.len())
-                .sum();
-            let regions: usize = table.columns.iter().map(|column| column.names.len()).sum();
-            let by = if regions == 0 {
-                "all regions".to_owned()
-            } else {
-                pluralize(regions, "region")
-            };
-            return format!(
-                "Provider images of {} {} {by}, classifications as of {}",
-                pluralize(versions, "image version"),
-                self.by,
-                table.now
-            );
-        }
-        let rows = table.rows.iter().map(|row| row.names.len()).sum();
-        let types = pluralize(
-            rows,
-            if table.kind == TableKind::VolumeTypes {
-                "volume type"
-            } else {
-                "machine type"
-            },
-        );
-        let names = |columns: &[TableColumn<'_>]| {
-            columns
-                .iter()
-                .map(|column| column.names.len())
-                .sum::<usize>()
-        };
-        let by = match table.kind {
-            TableKind::Versions => pluralize(names(&table.columns), "image version"),
-            TableKind::Flavors => {
-                let first =
-                    |column: &&TableColumn<'_>| column.flavor.is_none_or(|(flavor, _)| flavor == 0);
-                let versions = table
-                    .columns
-                    .iter()
-                    .filter(first)
-                    .map(|column| column.names.len())
-                    .sum();
-                format!("the flavors of {}", pluralize(versions, "image version"))
+        let rows = table.rows.chunk_by(|previous, row| row.continues(previous));
+        let rows: usize = rows.map(|flavors| flavors[0].names.len()).sum();
+        // The flavors of a version repeat its name.
+        let columns: usize = table
+            .columns
+            .iter()
+            .filter(|column| column.flavor.is_none_or(|(index, _)| index == 0))
+            .map(|column| column.names.len())
+            .sum();
+        let rows = match table.kind {
+            TableKind::Regions => {
+                format!("Provider images of {}", pluralize(rows, "image version"))
             }
+            TableKind::VolumeTypes => pluralize(rows, "volume type"),
+            _ => pluralize(rows, "machine type"),
+        };
+        let by = self.by;
+        let columns = match table.kind {
+            TableKind::Versions => pluralize(columns, "image version"),
+            TableKind::Flavors => format!("the flavors of {}", pluralize(columns, "image version")),
             TableKind::Images => format!(
                 "the default version of {}",
                 pluralize(table.columns.len(), "image")
             ),
-            TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => {
+            TableKind::Regions if columns == 0 => "all regions".to_owned(),
+            TableKind::Regions => pluralize(columns, "region"),
+            TableKind::MachineTypes | TableKind::VolumeTypes => {
                 let regions: BTreeSet<&str> =
                     table.columns.iter().map(|column| column.group).collect();
-                let zones = names(&table.columns);
-                return format!(
-                    "{types} {} {} in {}",
-                    self.by,
-                    pluralize(zones, "zone"),
-                    pluralize(regions.len(), "region")
-                );
+                let regions = pluralize(regions.len(), "region");
+                return format!("{rows} {by} {} in {regions}", pluralize(columns, "zone"));
             }
         };
-        format!(
-            "{types} {} {by}, classifications as of {}",
-            self.by, table.now
-        )
+        format!("{rows} {by} {columns}, classifications as of {}", table.now)
     }
 
     /// Explains the symbols that appear in the table.
@@ -363,72 +327,61 @@ impl TableNotation {
 
     fn explain(&self, meaning: LegendItem, table: &ProfileTable<'_>) -> DefinitionEntry {
         let (yes, no, taken) = (self.yes, self.no, self.taken);
-        let (symbol, text) = match meaning {
+        let selected = format!("{yes} flavor n");
+        let differs = format!("{selected}{}m", self.instead_of);
+        let differs_tied = format!("{differs},k");
+        let (symbol, text): (&str, _) = match meaning {
             LegendItem::Default => (
-                "version".to_owned(),
+                "version",
                 "the default for a pool that specifies only the image name",
             ),
             LegendItem::Flavor => (
-                format!("{yes} flavor n"),
+                &selected,
                 "compatible; Gardener selects `capabilityFlavors[n]`",
             ),
-            LegendItem::DiffersTied => {
-                let symbol = format!("{yes} flavor n{}m,k", self.instead_of);
-                (
-                    symbol,
-                    "compatible; Gardener selects flavor n, but by the operator guide m and k \
+            LegendItem::DiffersTied => (
+                &differs_tied,
+                "compatible; Gardener selects flavor n, but by the operator guide m and k \
                      would be ambiguous",
-                )
-            }
-            LegendItem::Differs => {
-                let symbol = format!("{yes} flavor n{}m", self.instead_of);
-                (
-                    symbol,
-                    "compatible; Gardener selects flavor n, but the operator guide predicts m",
-                )
-            }
+            ),
+            LegendItem::Differs => (
+                &differs,
+                "compatible; Gardener selects flavor n, but the operator guide predicts m",
+            ),
             LegendItem::Fits if table.legacy => (
-                yes.to_owned(),
+                yes,
                 "compatible architecture (the profile has no machineCapabilities)",
             ),
-            LegendItem::Fits => (yes.to_owned(), "compatible (the version has no flavors)"),
-            LegendItem::Taken => (taken.to_owned(), "compatible and selected"),
-            LegendItem::Passed => (
-                "o".to_owned(),
-                "compatible, but Gardener prefers a different flavor",
-            ),
+            LegendItem::Fits => (yes, "compatible (the version has no flavors)"),
+            LegendItem::Taken => (taken, "compatible and selected"),
+            LegendItem::Passed => ("o", "compatible, but Gardener prefers a different flavor"),
             LegendItem::Ambiguous => (
-                "? flavors n,m".to_owned(),
+                "? flavors n,m",
                 "ambiguous: flavors n and m are equally preferred, so machine creation fails",
             ),
             LegendItem::Tied => (
-                "?".to_owned(),
+                "?",
                 "ambiguous: another flavor is equally preferred, so machine creation fails",
             ),
             LegendItem::NoDefault => (
-                "o".to_owned(),
+                "o",
                 "no default; the pool must specify a compatible version",
             ),
-            LegendItem::Unfit if table.kind == TableKind::Images => {
-                (no.to_owned(), "no compatible version")
-            }
-            LegendItem::Unfit => (no.to_owned(), "incompatible"),
-            LegendItem::Available => (yes.to_owned(), "available"),
-            LegendItem::Unavailable => (no.to_owned(), "not available"),
+            LegendItem::Unfit if table.kind == TableKind::Images => (no, "no compatible version"),
+            LegendItem::Unfit => (no, "incompatible"),
+            LegendItem::Available => (yes, "available"),
+            LegendItem::Unavailable => (no, "not available"),
             LegendItem::Expired => (
-                "expired".to_owned(),
+                "expired",
                 "the default version has expired, so the API server rejects the pool",
             ),
-            LegendItem::Artifact => (yes.to_owned(), "has a provider image"),
-            LegendItem::Global => (
-                "global".to_owned(),
-                "no regional image; workers use the global one",
-            ),
+            LegendItem::Artifact => (yes, "has a provider image"),
+            LegendItem::Global => ("global", "no regional image; workers use the global one"),
             LegendItem::Nameless => (
-                "?".to_owned(),
+                "?",
                 "the image reference is empty, so machine creation fails",
             ),
-            LegendItem::NoArtifact => (no.to_owned(), "has no provider image"),
+            LegendItem::NoArtifact => (no, "has no provider image"),
         };
         DefinitionEntry::symbol(symbol, text)
     }

@@ -59,7 +59,8 @@ fn wrap(text: &str, limit: usize) -> Vec<String> {
 struct TableLayout<'p, 't> {
     table: &'p ProfileTable<'t>,
     words: &'p TableNotation,
-    look: TableDisplayOptions,
+    /// The terminal width.
+    max_width: usize,
     /// The names of the rows, wrapped.
     names: Vec<String>,
     /// An optional second label column, for architectures or flavors.
@@ -98,29 +99,26 @@ impl<'p, 't> TableLayout<'p, 't> {
             }
         });
         let longest = headings.chain(versions).max().unwrap_or(0);
+        let lay_out = |names: usize, headings: usize| {
+            Self::with(
+                table,
+                words,
+                options,
+                names.max(NAMES),
+                headings.max(HEADING),
+            )
+        };
         for (names, heading) in [
             (options.width * 2 / 5, longest),
             (options.width * 2 / 5, HEADING),
             (options.width * 3 / 10, longest),
         ] {
-            let page = Self::with(
-                table,
-                words,
-                options,
-                names.max(NAMES),
-                heading.max(HEADING),
-            );
-            if page.width() <= options.width {
+            let page = lay_out(names, heading);
+            if page.left + page.columns_width(0..page.columns.len()) <= options.width {
                 return page;
             }
         }
-        let mut page = Self::with(
-            table,
-            words,
-            options,
-            (options.width * 3 / 10).max(NAMES),
-            HEADING,
-        );
+        let mut page = lay_out(options.width * 3 / 10, HEADING);
         page.widen();
         page
     }
@@ -134,11 +132,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         headings: usize,
     ) -> Self {
         let seconds = second_label_column(table, names);
-        let starts = |at: usize| {
-            at == 0
-                || table.rows[at].listed.is_none()
-                || !table.rows[at].continues(&table.rows[at - 1])
-        };
+        let starts = |at: usize| at == 0 || !table.rows[at].continues(&table.rows[at - 1]);
         let name = |(at, row)| {
             if starts(at) {
                 wrap(&words.row(row), names).join("\n")
@@ -171,7 +165,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         Self {
             table,
             words,
-            look: options,
+            max_width: options.width,
             names,
             seconds,
             cells,
@@ -180,24 +174,17 @@ impl<'p, 't> TableLayout<'p, 't> {
         }
     }
 
-    /// Width of the table in one block.
-    fn width(&self) -> usize {
-        self.left
-            + self
-                .columns
-                .iter()
-                .map(|column| column.width + PADDING)
-                .sum::<usize>()
+    /// The width of some columns, including their padding.
+    fn columns_width(&self, columns: Range<usize>) -> usize {
+        let columns = self.columns[columns].iter();
+        columns.map(|column| column.width + PADDING).sum()
     }
 
     /// Uses the spare width of each block to avoid wrapping the names of single-column groups.
     fn widen(&mut self) {
         for block in self.blocks() {
-            let used: usize = self.columns[block.clone()]
-                .iter()
-                .map(|column| column.width + PADDING)
-                .sum();
-            let mut spare = self.look.width.saturating_sub(self.left + used);
+            let used = self.columns_width(block.clone());
+            let mut spare = self.max_width.saturating_sub(self.left + used);
             for at in block.clone() {
                 let group = self.table.columns[at].group;
                 let same = |at: usize| block.contains(&at) && self.table.columns[at].group == group;
@@ -220,7 +207,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         for (at, column) in self.columns.iter().enumerate() {
             let needed = column.width + PADDING;
             match blocks.last_mut() {
-                Some(block) if used + needed <= self.look.width => {
+                Some(block) if used + needed <= self.max_width => {
                     block.end = at + 1;
                     used += needed;
                 }
@@ -301,25 +288,22 @@ impl<'p, 't> TableLayout<'p, 't> {
     /// Returns the header lines in which each image or region spans its columns.
     fn groups(&self, block: Range<usize>) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
-        let mut start = self.left;
-        let mut at = block.start;
-        while at < block.end {
-            let group = self.table.columns[at].group;
-            let end = at
-                + self.table.columns[at..block.end]
-                    .iter()
-                    .take_while(|column| column.group == group)
-                    .count();
-            let available: usize = self.columns[at..end]
-                .iter()
-                .map(|column| column.width + PADDING)
-                .sum();
-            // In these tables, the images or regions are the column headings themselves.
-            if !matches!(self.table.kind, TableKind::Images | TableKind::Regions) {
-                self.group(group, start, available, end - at, &mut lines);
-            }
+        // In these tables, the images or regions are the column headings themselves.
+        if matches!(self.table.kind, TableKind::Images | TableKind::Regions) {
+            return lines;
+        }
+        let (mut start, mut first) = (self.left, block.start);
+        for columns in self.table.columns[block].chunk_by(|left, right| left.group == right.group) {
+            let available = self.columns_width(first..first + columns.len());
+            self.group(
+                columns[0].group,
+                start,
+                available,
+                columns.len(),
+                &mut lines,
+            );
             start += available;
-            at = end;
+            first += columns.len();
         }
         lines
     }
