@@ -2,7 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use crate::base::model::cloudprofile::{Capability, CloudProfile};
+use crate::base::model::canonical::capabilities_to_json;
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
@@ -74,13 +75,6 @@ pub(crate) fn add_profile_defaults(
 
 fn strings_to_json(values: &[Spanned<&str>]) -> Json {
     values.iter().map(|value| value.value).collect()
-}
-
-fn capabilities_to_json(capabilities: &[Capability<'_>]) -> Json {
-    capabilities
-        .iter()
-        .map(|capability| (*capability.name, strings_to_json(&capability.values)))
-        .collect()
 }
 
 /// Records the inactive versions and empty images that the API server does not store.

@@ -36,7 +36,8 @@ pub(super) fn is_opaque(field: &str) -> bool {
     )
 }
 
-/// Returns the fields of the stored `spec` and the annotations that survive when `manifest` is applied.
+/// Returns the fields of the stored `spec` and the annotations that survive when `manifest` is
+/// applied.
 #[must_use]
 pub(crate) fn retained_fields<'t>(
     stored: Cursor<'t>,

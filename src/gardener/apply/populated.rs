@@ -180,8 +180,8 @@ pub(crate) fn assume_stored_values(
     dependencies
 }
 
-/// Records what the AWS webhook writes into the provider configs. A value matters only if a manifest
-/// has the enclosing map, because kubectl then merges the two.
+/// Records what the AWS webhook writes into the provider configs. A value matters only if a
+/// manifest has the enclosing map, because kubectl then merges the two.
 fn assume_aws_defaults(stored: &mut FieldOverlay, [old, new]: [Cursor<'_>; 2]) {
     let has_overlay = *field_at(old, OVERLAY).field("enabled").boolean() == Some(true);
     let defaults = [
@@ -249,9 +249,11 @@ fn has_ipv6(shoot: Cursor<'_>) -> bool {
 
 /// The largest `maxPods` of the cluster and its worker pools.
 fn largest_max_pods(shoot: Cursor<'_>) -> (i64, Span) {
-    let read = |owner| field_at(owner, "kubernetes.kubelet.maxPods").integer();
-    let cluster = read(shoot.field("spec"));
-    let pools = field_at(shoot, "spec.provider.workers").list(read).value;
+    let max_pods = |owner| field_at(owner, "kubernetes.kubelet.maxPods").integer();
+    let cluster = max_pods(shoot.field("spec"));
+    let pools = field_at(shoot, "spec.provider.workers")
+        .list(max_pods)
+        .value;
     let pools = pools
         .into_iter()
         .filter_map(|pods| Some(((*pods)?, pods.span)));

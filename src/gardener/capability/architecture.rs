@@ -28,14 +28,11 @@ pub fn of_version<'t>(
     version: &MachineImageVersion<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Vec<&'t str> {
-    let named = version
-        .capability_flavors
-        .iter()
-        .flat_map(|flavor| super::declared_values(&flavor.capabilities, ARCHITECTURE));
     let from_flavors = if version.capability_flavors.is_empty() {
         once_each(vocabulary.architectures())
     } else {
-        once_each(named)
+        let named = named_by_flavors(version).into_iter();
+        named.map(|name| name.value).collect()
     };
     if from_flavors.is_empty() {
         once_each(version.architectures.iter())

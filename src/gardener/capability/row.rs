@@ -68,6 +68,7 @@ impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
 
     /// Returns the row ID of a long-lived capability map, caching the result.
     pub fn number(&mut self, map: &'a Capabilities<'t>) -> usize {
+        // The address is only a cache key: on a miss, `add` finds an equal row by value.
         let known = self.numbers.iter().find(|(known, _)| ptr::eq(*known, map));
         if let Some((_, number)) = known {
             return *number;
@@ -112,8 +113,8 @@ impl<'t> BitLayout<'t> {
                 });
             }
             let mut masks: Vec<(usize, u64)> = Vec::new();
-            for at in bit..bit + values.len() {
-                let (word, mask) = place(at);
+            for position in bit..bit + values.len() {
+                let (word, mask) = place(position);
                 match masks.last_mut() {
                     Some((last, bits)) if *last == word => *bits |= mask,
                     _ => masks.push((word, mask)),
@@ -142,8 +143,8 @@ impl<'t> BitLayout<'t> {
             for (word, mask) in &column.masks {
                 bare[*word] &= !mask;
             }
-            if let Some(at) = column.positions.get(default) {
-                let (word, mask) = place(column.first_bit + at);
+            if let Some(position) = column.positions.get(default) {
+                let (word, mask) = place(column.first_bit + position);
                 bare[word] |= mask;
             }
         }
@@ -216,8 +217,8 @@ impl<'t> BitLayout<'t> {
                 row.known[*word] &= !mask;
             }
             for value in written.values.iter() {
-                if let Some(at) = column.positions.get(value.value) {
-                    let (word, mask) = place(column.first_bit + at);
+                if let Some(position) = column.positions.get(value.value) {
+                    let (word, mask) = place(column.first_bit + position);
                     row.known[word] |= mask;
                 } else {
                     row.unknown.push((index, value.value));
@@ -272,7 +273,7 @@ impl<'t> BitLayout<'t> {
         loser: &CapabilityRow<'t>,
     ) -> Option<Bit<'t>> {
         self.bits()
-            .find(|(at, _)| winner.has(*at) && !loser.has(*at))
+            .find(|(position, _)| winner.has(*position) && !loser.has(*position))
             .map(|(_, bit)| bit)
     }
 

@@ -18,8 +18,8 @@ impl SelectionOutcome {
     pub fn parts(&self) -> (Option<usize>, &[usize]) {
         match self {
             Self::Nothing => (None, &[]),
-            Self::One(one) => (Some(*one), &[]),
-            Self::Ambiguous(several) => (None, several),
+            Self::One(index) => (Some(*index), &[]),
+            Self::Ambiguous(indices) => (None, indices),
         }
     }
 }
@@ -73,27 +73,7 @@ pub fn select<'t>(
     machine: &CapabilityRow<'t>,
     candidates: &[CapabilityRow<'t>],
 ) -> FlavorSelection<'t> {
-    let compatible: Vec<usize> = (0..candidates.len())
-        .filter(|index| layout.compatible(machine, &candidates[*index]))
-        .collect();
-    let mut left = compatible.clone();
-    let mut steps = Vec::new();
-    for (at, bit) in layout.bits() {
-        if left.len() < 2 {
-            break;
-        }
-        let (kept, dropped): (Vec<usize>, Vec<usize>) =
-            left.iter().partition(|index| candidates[**index].has(at));
-        if !kept.is_empty() && !dropped.is_empty() {
-            left.clone_from(&kept);
-            steps.push(EliminationStep { bit, kept, dropped });
-        }
-    }
-    FlavorSelection {
-        compatible,
-        steps,
-        selected: outcome(left),
-    }
+    eliminate(layout, machine, candidates, false)
 }
 
 /// Selects a flavor as the operator guide describes, which is not how Gardener behaves. Only each
@@ -114,40 +94,53 @@ pub fn documented_steps<'t>(
     machine: &CapabilityRow<'t>,
     candidates: &[CapabilityRow<'t>],
 ) -> FlavorSelection<'t> {
+    eliminate(layout, machine, candidates, true)
+}
+
+/// Eliminates the compatible candidates value by value. With `only_best_values`, each capability is
+/// decided by the best value that any remaining candidate has.
+fn eliminate<'t>(
+    layout: &BitLayout<'t>,
+    machine: &CapabilityRow<'t>,
+    candidates: &[CapabilityRow<'t>],
+    only_best_values: bool,
+) -> FlavorSelection<'t> {
     let compatible: Vec<usize> = (0..candidates.len())
         .filter(|index| layout.compatible(machine, &candidates[*index]))
         .collect();
-    let mut left = compatible.clone();
+    let mut remaining = compatible.clone();
     let mut steps = Vec::new();
     let mut decided = None;
-    for (at, bit) in layout.bits() {
-        // Only the best value offered by any candidate matters, so skip the capability's remaining
-        // values.
-        if left.len() < 2 || decided == Some(bit.capability) {
+    for (position, bit) in layout.bits() {
+        if remaining.len() < 2 {
+            break;
+        }
+        if only_best_values && decided == Some(bit.capability) {
             continue;
         }
-        let (kept, dropped): (Vec<usize>, Vec<usize>) =
-            left.iter().partition(|index| candidates[**index].has(at));
+        let (kept, dropped): (Vec<usize>, Vec<usize>) = remaining
+            .iter()
+            .partition(|index| candidates[**index].has(position));
         if kept.is_empty() {
             continue;
         }
         decided = Some(bit.capability);
         if !dropped.is_empty() {
-            left.clone_from(&kept);
+            remaining.clone_from(&kept);
             steps.push(EliminationStep { bit, kept, dropped });
         }
     }
     FlavorSelection {
         compatible,
         steps,
-        selected: outcome(left),
+        selected: outcome(remaining),
     }
 }
 
-fn outcome(left: Vec<usize>) -> SelectionOutcome {
-    match left[..] {
+fn outcome(remaining: Vec<usize>) -> SelectionOutcome {
+    match remaining[..] {
         [] => SelectionOutcome::Nothing,
-        [one] => SelectionOutcome::One(one),
-        _ => SelectionOutcome::Ambiguous(left),
+        [index] => SelectionOutcome::One(index),
+        _ => SelectionOutcome::Ambiguous(remaining),
     }
 }

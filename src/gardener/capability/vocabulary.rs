@@ -6,6 +6,7 @@ use crate::base::model::cloudprofile::{
     Capabilities, CapabilityDefinition, MachineImage, MachineImageVersion,
 };
 use crate::base::model::cursor::Spanned;
+use crate::base::source::Span;
 
 /// The name of the only mandatory capability.
 pub const ARCHITECTURE: &str = "architecture";
@@ -32,7 +33,7 @@ pub struct Definition<'t> {
     /// always default to all values.
     pub by_default: Option<&'static str>,
     /// The `values` key, or the nearest enclosing one.
-    pub values_at: crate::base::source::Span,
+    pub values_at: Span,
     known: BTreeSet<&'t str>,
 }
 
@@ -61,8 +62,8 @@ impl<'t> Vocabulary<'t> {
         for definition in definitions {
             let new = Definition::new(definition);
             let next = vocabulary.definitions.len();
-            let at = *vocabulary.positions.entry(new.name.value).or_insert(next);
-            match vocabulary.definitions.get_mut(at) {
+            let index = *vocabulary.positions.entry(new.name.value).or_insert(next);
+            match vocabulary.definitions.get_mut(index) {
                 Some(known) => *known = new,
                 None => vocabulary.definitions.push(new),
             }
@@ -87,7 +88,7 @@ impl<'t> Vocabulary<'t> {
     pub fn get(&self, name: &str) -> Option<&Definition<'t>> {
         self.positions
             .get(name)
-            .and_then(|at| self.definitions.get(*at))
+            .and_then(|index| self.definitions.get(*index))
     }
 
     /// The names of all capabilities, in order of preference.
@@ -155,7 +156,6 @@ pub fn declared_values<'a, 't>(
 mod tests {
     use super::*;
     use crate::base::model::cloudprofile::Capability;
-    use crate::base::source::Span;
 
     fn spanned<T>(value: T) -> Spanned<T> {
         Spanned::new(value, Span::default())

@@ -6,7 +6,7 @@ use crate::base::model::cloudprofile::{
     Capabilities, Capability, CapabilityDefinition, CloudProfile,
 };
 use crate::base::model::cursor::Spanned;
-use crate::base::model::shoot::Worker;
+use crate::base::model::shoot::{ProviderConfig, Worker};
 use crate::base::source::Span;
 
 /// A capability that worker pools can require.
@@ -139,14 +139,9 @@ impl WorkerRequirements {
     /// Derives the requirements of a worker pool, given its Shoot's provider type.
     #[must_use]
     pub fn of(worker: &Worker<'_>, provider_type: &str) -> Self {
-        let trusted = |config: &crate::base::model::shoot::ProviderConfig<'_>| {
-            config
-                .whole
-                .field("trustedLaunch")
-                .field("enabled")
-                .boolean()
-                .value
-                == Some(true)
+        let trusted = |config: &ProviderConfig<'_>| {
+            let enabled = config.whole.field("trustedLaunch").field("enabled");
+            *enabled.boolean() == Some(true)
         };
         Self {
             secure_boot: *worker.secure_boot == Some(true),

@@ -5,7 +5,10 @@ use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::version::Version;
-use crate::gardener::maintenance::{CandidateSkipReason, ForcedUpdateScope, UpdateScope};
+use crate::gardener::maintenance::{
+    CandidateSkipReason, ForcedUpdateScope, Outcome, UpdateCause, UpdateMethod, UpdateScope,
+    VersionUpdate,
+};
 
 /// A possible update target.
 #[derive(Clone, Copy, Debug)]
@@ -41,7 +44,18 @@ impl<'t> InUse<'t> {
     }
 }
 
-impl UpdateCandidate<'_> {
+impl<'t> UpdateCandidate<'t> {
+    /// The outcome of an update to this version.
+    pub(super) fn to_outcome(self, cause: UpdateCause<'t>, how: UpdateMethod) -> Outcome<'t> {
+        Outcome::Moves(VersionUpdate {
+            to: self.text,
+            state: Some(self.state),
+            index: Some(self.index),
+            cause,
+            how,
+        })
+    }
+
     fn is(&self, classification: Classification) -> bool {
         self.state == CurrentClassification::Known(classification)
     }
@@ -55,7 +69,7 @@ impl UpdateCandidate<'_> {
 pub(super) fn skip_reason(
     candidate: &UpdateCandidate<'_>,
     current: &InUse<'_>,
-    reach: UpdateScope,
+    scope: UpdateScope,
 ) -> Option<CandidateSkipReason> {
     let order = candidate.number.cmp_precedence(&current.number);
     if order.is_eq() {
@@ -67,12 +81,12 @@ pub(super) fn skip_reason(
     } else if candidate.is(Classification::Expired) {
         Some(CandidateSkipReason::Expired)
     } else {
-        let within = match reach {
+        let within = match scope {
             UpdateScope::Minor => current.is_same_minor(&candidate.number),
             UpdateScope::Major => candidate.number.major == current.number.major,
             UpdateScope::Everything => true,
         };
-        (!within).then_some(CandidateSkipReason::Beyond(reach))
+        (!within).then_some(CandidateSkipReason::Beyond(scope))
     }
 }
 
@@ -81,7 +95,7 @@ pub(super) fn skip_reason(
 pub(super) fn automatic_target<'c, 't>(
     candidates: &'c [UpdateCandidate<'t>],
     current: &InUse<'_>,
-    reach: UpdateScope,
+    scope: UpdateScope,
 ) -> Option<&'c UpdateCandidate<'t>> {
     let highest = |deprecated: bool| {
         let mut best: Option<&UpdateCandidate<'_>> = None;
@@ -89,8 +103,8 @@ pub(super) fn automatic_target<'c, 't>(
             .iter()
             .filter(|candidate| candidate.is(Classification::Deprecated) == deprecated)
         {
-            let higher = best.is_none_or(|best| candidate.number > best.number);
-            if higher && skip_reason(candidate, current, reach).is_none() {
+            let is_higher = best.is_none_or(|best| candidate.number > best.number);
+            if is_higher && skip_reason(candidate, current, scope).is_none() {
                 best = Some(candidate);
             }
         }
@@ -106,46 +120,43 @@ pub(super) fn forced_target<'c, 't>(
     current: &InUse<'_>,
     next: ForcedUpdateScope,
 ) -> Option<&'c UpdateCandidate<'t>> {
-    let group = |number: &Version<'_>| match next {
-        ForcedUpdateScope::Minor => number.minor,
-        ForcedUpdateScope::Major => number.major,
-    };
-    let higher = |candidate: &UpdateCandidate<'_>| {
+    let group = |number: &Version<'_>| next.component(number);
+    let is_higher = |candidate: &UpdateCandidate<'_>| {
         let reachable =
             next == ForcedUpdateScope::Major || candidate.number.major == current.number.major;
         reachable && group(&candidate.number) > group(&current.number)
     };
-    let counts = |candidate: &UpdateCandidate<'_>, expired: bool| {
+    let is_eligible = |candidate: &UpdateCandidate<'_>, expired: bool| {
         candidate.qualifies()
             && (expired || !candidate.is(Classification::Expired))
-            && higher(candidate)
+            && is_higher(candidate)
     };
-    let take = |expired: bool| {
+    let select = |expired: bool| {
         let lowest = candidates
             .iter()
-            .filter(|candidate| counts(candidate, expired))
+            .filter(|candidate| is_eligible(candidate, expired))
             .map(|candidate| group(&candidate.number))
             .min()?;
-        let in_lowest = candidates
-            .iter()
-            .filter(|candidate| counts(candidate, expired) && group(&candidate.number) == lowest);
+        let in_lowest = candidates.iter().filter(|candidate| {
+            is_eligible(candidate, expired) && group(&candidate.number) == lowest
+        });
         // The last entry wins a tie.
         in_lowest.max_by(|a, b| a.number.cmp_precedence(&b.number))
     };
-    let skips = |taken: &UpdateCandidate<'_>| {
+    let skips_a_group = |target: &UpdateCandidate<'_>| {
         let mut ascending: Vec<&UpdateCandidate<'_>> = candidates.iter().collect();
         ascending.sort_by(|a, b| a.number.cmp_precedence(&b.number));
-        let below = ascending
-            .into_iter()
-            .take_while(|met| !(counts(met, false) && group(&met.number) > group(&taken.number)));
-        let between = |met: &UpdateCandidate<'_>| {
-            (group(&current.number) + 1..group(&taken.number)).contains(&group(&met.number))
+        let below = ascending.into_iter().take_while(|candidate| {
+            !(is_eligible(candidate, false) && group(&candidate.number) > group(&target.number))
+        });
+        let between = |candidate: &UpdateCandidate<'_>| {
+            (group(&current.number) + 1..group(&target.number)).contains(&group(&candidate.number))
         };
         below.into_iter().any(between)
     };
-    take(false)
-        .filter(|taken| !skips(taken))
-        .or_else(|| take(true))
+    select(false)
+        .filter(|target| !skips_a_group(target))
+        .or_else(|| select(true))
 }
 
 /// Selects the forced Kubernetes upgrade target: the highest version of the consecutive minor. An

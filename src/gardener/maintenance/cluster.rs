@@ -3,9 +3,8 @@
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::{AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, PoolImage};
-
-/// The architecture used when neither the pool nor its machine type specifies one.
-const DEFAULT_ARCHITECTURE: &str = "amd64";
+use crate::gardener::matching::IndexedMachineType;
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 impl<'t> Cluster<'t> {
     /// Converts a stored Shoot. Fields that are still unset get their static defaults
@@ -60,5 +59,30 @@ fn pool<'t>(worker: &Worker<'t>, provider_type: &str) -> MaintainedPool<'t> {
             .as_ref()
             .and_then(|kubernetes| *kubernetes.version),
         demand: WorkerRequirements::of(worker, provider_type),
+    }
+}
+
+impl<'t> MaintainedPool<'t> {
+    /// A hypothetical pool without an image, for questions about the profile alone. Returns `None`
+    /// if the machine type's architecture is unknown.
+    pub(super) fn for_machine_type(
+        machine: &IndexedMachineType<'_, 't>,
+        cri: &'t str,
+        in_place: bool,
+    ) -> Option<Self> {
+        Some(Self {
+            name: "",
+            machine_type: *machine.machine_type.name,
+            architecture: machine.architecture?,
+            image: None,
+            cri,
+            container_runtimes: Vec::new(),
+            in_place,
+            kubernetes: None,
+            demand: WorkerRequirements {
+                in_place,
+                ..WorkerRequirements::default()
+            },
+        })
     }
 }

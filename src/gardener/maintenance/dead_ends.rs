@@ -2,21 +2,21 @@
 
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
+use serde::Serialize;
+
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::constraint::Operator;
-use crate::gardener::capability::WorkerRequirements;
+use crate::base::model::lifecycle::CurrentClassification;
+use crate::base::model::normalised::NormalisedComparison;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
 use crate::gardener::maintenance::sweep::{ExpirationOutcome, VersionTimeline};
 use crate::gardener::maintenance::{
     AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, Maintenance, Outcome, PoolImage,
     UpdateFailure,
 };
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::normalised::NormalisedComparison;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
+use crate::gardener::matching::IndexedImageVersion;
 
 /// A change in a version's classification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -78,12 +78,12 @@ impl<'t> Maintenance<'_, '_, 't> {
     #[must_use]
     pub fn transitions(&self, from: Time, until: Time) -> Vec<Transition<'t>> {
         let profile = self.matcher.profile();
-        let mut all = Vec::new();
+        let mut transitions = Vec::new();
         let mut add = |image: Option<&'t str>, version: &ExpirableVersion<'t>| {
             let mut before = version.classification_at(Time::MIN);
             for (date, to) in version.transitions() {
                 if (from..until).contains(&date) {
-                    all.push(Transition {
+                    transitions.push(Transition {
                         date,
                         image,
                         version: *version.version,
@@ -102,19 +102,19 @@ impl<'t> Maintenance<'_, '_, 't> {
                 add(Some(*image.name), &version.expirable);
             }
         }
-        all.sort_by_key(|transition| transition.date);
-        all
+        transitions.sort_by_key(|transition| transition.date);
+        transitions
     }
 
     /// Returns the expired or expiring versions that leave some pools without an upgrade path,
     /// sorted by date and then in profile order.
     #[must_use]
     pub fn dead_ends(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
-        let mut dead_end = Vec::new();
-        let line = self.kubernetes_line(now, until);
-        for (expiring, end) in self.kubernetes_ends(&line) {
-            if let ExpirationOutcome::Fails(fault) = end {
-                dead_end.push(DeadEndVersion {
+        let mut dead_ends = Vec::new();
+        let timeline = self.kubernetes_line(now, until);
+        for (expiring, outcome) in self.kubernetes_ends(&timeline) {
+            if let ExpirationOutcome::Fails(fault) = outcome {
+                dead_ends.push(DeadEndVersion {
                     on: StuckOn::Kubernetes(expiring.entry),
                     date: expiring.date,
                     fault,
@@ -122,10 +122,10 @@ impl<'t> Maintenance<'_, '_, 't> {
             }
         }
         for image in 0..self.matcher.profile().machine_images.len() {
-            self.image_dead_ends(image, now, until, &mut dead_end);
+            self.image_dead_ends(image, now, until, &mut dead_ends);
         }
-        dead_end.sort_by_key(|dead_end| dead_end.date);
-        dead_end
+        dead_ends.sort_by_key(|dead_end| dead_end.date);
+        dead_ends
     }
 
     fn image_dead_ends(
@@ -133,37 +133,41 @@ impl<'t> Maintenance<'_, '_, 't> {
         image: usize,
         now: Time,
         until: Time,
-        dead_end: &mut Vec<DeadEndVersion<'t>>,
+        dead_ends: &mut Vec<DeadEndVersion<'t>>,
     ) {
-        let line = self.image_line(image, now, until);
-        if line.expiring.is_empty() {
+        let timeline = self.image_line(image, now, until);
+        if timeline.expiring.is_empty() {
             return;
         }
         let first = self.matcher.range_of(image).start;
-        let versions = line.expiring.iter().map(|expiring| first + expiring.entry);
+        let versions = timeline
+            .expiring
+            .iter()
+            .map(|expiring| first + expiring.entry);
         let in_places = self.in_places(&versions.collect::<Vec<_>>());
         let kubelets = self.kubelets(image);
         // The affected machine types and Kubernetes versions, per version and failure.
-        let mut found: Vec<MachineTypeGroups<'t>> = vec![BTreeMap::new(); line.expiring.len()];
-        for kind in self.machine_kinds(image) {
+        let mut groups: Vec<MachineTypeGroups<'t>> = vec![BTreeMap::new(); timeline.expiring.len()];
+        for machine_group in self.machine_kinds(image) {
             for in_place in in_places.iter().copied() {
-                let ends = self.ends_of_all(image, &line, kind[0], &kubelets, in_place);
-                let fault = |end| match end {
+                let outcomes =
+                    self.ends_of_all(image, &timeline, machine_group[0], &kubelets, in_place);
+                let fault = |outcome| match outcome {
                     ExpirationOutcome::Fails(fault) => Some(fault),
                     ExpirationOutcome::Stays
                     | ExpirationOutcome::Moves(_)
                     | ExpirationOutcome::Forced => None,
                 };
-                for (number, found) in found.iter_mut().enumerate() {
-                    let faults = by_kubernetes(&kubelets, &ends, number, fault);
-                    meet(found, &kind, in_place, faults);
+                for (number, groups) in groups.iter_mut().enumerate() {
+                    let faults = by_kubernetes(&kubelets, &outcomes, number, fault);
+                    meet(groups, &machine_group, in_place, faults);
                 }
             }
         }
-        for (expiring, found) in line.expiring.iter().zip(found) {
-            for ((in_place, fault, kubernetes), mut machines) in found {
+        for (expiring, groups) in timeline.expiring.iter().zip(groups) {
+            for ((in_place, fault, kubernetes), mut machines) in groups {
                 machines.sort_unstable();
-                dead_end.push(DeadEndVersion {
+                dead_ends.push(DeadEndVersion {
                     on: StuckOn::Image {
                         version: first + expiring.entry,
                         machines,
@@ -181,25 +185,24 @@ impl<'t> Maintenance<'_, '_, 't> {
     pub(super) fn ends_of_all(
         &self,
         image: usize,
-        line: &VersionTimeline<'t>,
+        timeline: &VersionTimeline<'t>,
         machine: usize,
         kubelets: &[KubeletGroup<'t>],
         in_place: bool,
     ) -> Vec<Vec<Option<ExpirationOutcome>>> {
-        let all = (line, line.expiring.as_slice());
+        let requests = (timeline, timeline.expiring.as_slice());
         kubelets
             .iter()
-            .map(|group| self.image_ends(image, all, machine, group.one, in_place))
+            .map(|group| self.image_ends(image, requests, machine, group.one, in_place))
             .collect()
     }
 
     /// Returns the update modes to simulate for the given versions (`true` means in place).
     pub(super) fn in_places(&self, versions: &[usize]) -> &'static [bool] {
-        let supports = versions.iter().any(|version| {
-            let listed = self.matcher.versions()[*version].version;
-            let updates = listed.in_place_updates.as_ref();
-            updates.is_some_and(|updates| updates.supported.value == Some(true))
-        });
+        let mut versions = versions
+            .iter()
+            .map(|index| &self.matcher.versions()[*index]);
+        let supports = versions.any(IndexedImageVersion::supports_in_place_updates);
         if supports { &[false, true] } else { &[false] }
     }
 
@@ -211,13 +214,12 @@ impl<'t> Maintenance<'_, '_, 't> {
         machine: usize,
         kubelet: Option<&'t str>,
         in_place: bool,
-        at: Time,
+        time: Time,
     ) -> Option<Outcome<'t>> {
         let (listed, machine) = (
             &self.matcher.versions()[version],
             &self.matcher.machines()[machine],
         );
-        let architecture = machine.architecture?;
         let cri = listed
             .version
             .cri
@@ -228,18 +230,8 @@ impl<'t> Maintenance<'_, '_, 't> {
             version: listed.version.version().value,
         };
         let pool = MaintainedPool {
-            name: "",
-            machine_type: *machine.machine_type.name,
-            architecture,
             image: Some(image),
-            cri,
-            container_runtimes: Vec::new(),
-            in_place,
-            kubernetes: None,
-            demand: WorkerRequirements {
-                in_place,
-                ..WorkerRequirements::default()
-            },
+            ..MaintainedPool::for_machine_type(machine, cri, in_place)?
         };
         let auto_update = AutoUpdate {
             kubernetes: true,
@@ -258,7 +250,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             auto_update,
             pools: Vec::new(),
         };
-        self.image(0, &pool, &cluster, at)
+        self.image(0, &pool, &cluster, time)
             .ok()
             .map(|step| step.outcome)
     }
@@ -267,19 +259,12 @@ impl<'t> Maintenance<'_, '_, 't> {
     pub(super) fn machine_kinds(&self, image: usize) -> Vec<Vec<usize>> {
         let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
         for (index, machine) in self.matcher.machines().iter().enumerate() {
-            if machine.machine_type.usable.value != Some(false) {
-                let compatible = |version| {
-                    self.matcher
-                        .answer(machine, &self.matcher.versions()[version])
-                        .compatible
-                };
-                kinds
-                    .entry((
-                        machine.architecture,
-                        self.matcher.range_of(image).map(compatible).collect(),
-                    ))
-                    .or_default()
-                    .push(index);
+            if machine.is_usable() {
+                let versions = self.matcher.versions()[self.matcher.range_of(image)].iter();
+                let compatible =
+                    versions.map(|version| self.matcher.answer(machine, version).compatible);
+                let key = (machine.architecture, compatible.collect());
+                kinds.entry(key).or_default().push(index);
             }
         }
         kinds.into_values().collect()
@@ -320,50 +305,52 @@ type MachineTypeGroups<'t> = BTreeMap<(bool, UpdateFailure, Vec<&'t str>), Vec<u
 
 /// Records the failures of one machine type group, by Kubernetes version.
 fn meet<'t>(
-    found: &mut MachineTypeGroups<'t>,
-    kind: &[usize],
+    groups: &mut MachineTypeGroups<'t>,
+    machine_group: &[usize],
     in_place: bool,
     faults: BTreeMap<UpdateFailure, Vec<&'t str>>,
 ) {
     for (fault, kubernetes) in faults {
         let known = in_place
-            && found
-                .iter()
-                .any(|((_, known, _), machines)| *known == fault && machines.contains(&kind[0]));
+            && groups.iter().any(|((_, known, _), machines)| {
+                *known == fault && machines.contains(&machine_group[0])
+            });
         if !known {
-            let machines = found.entry((in_place, fault, kubernetes)).or_default();
-            machines.extend(kind);
+            let machines = groups.entry((in_place, fault, kubernetes)).or_default();
+            machines.extend(machine_group);
         }
     }
 }
 
 /// Groups Kubernetes versions by the outcome of one expiration. The version list is empty if the
-/// outcome applies to every possible pool. `ends` has a list of outcomes per Kubernetes version
+/// outcome applies to every possible pool. `outcomes` has a list of outcomes per Kubernetes version
 /// group, and `number` is the index of the expiring version in those lists.
 pub(super) fn by_kubernetes<'t, K: Ord>(
     kubelets: &[KubeletGroup<'t>],
-    ends: &[Vec<Option<ExpirationOutcome>>],
+    outcomes: &[Vec<Option<ExpirationOutcome>>],
     number: usize,
-    what: impl Fn(ExpirationOutcome) -> Option<K>,
+    key: impl Fn(ExpirationOutcome) -> Option<K>,
 ) -> BTreeMap<K, Vec<&'t str>> {
-    let mut found: BTreeMap<K, Vec<&KubeletGroup<'t>>> = BTreeMap::new();
+    let mut groups: BTreeMap<K, Vec<&KubeletGroup<'t>>> = BTreeMap::new();
     let mut count = 0;
-    for (kubelets, ends) in kubelets.iter().zip(ends) {
-        let Some(end) = ends[number] else { continue };
+    for (kubelets, outcomes) in kubelets.iter().zip(outcomes) {
+        let Some(outcome) = outcomes[number] else {
+            continue;
+        };
         count += 1;
-        if let Some(what) = what(end) {
-            found.entry(what).or_default().push(kubelets);
+        if let Some(key) = key(outcome) {
+            groups.entry(key).or_default().push(kubelets);
         }
     }
     let versions = |groups: Vec<&KubeletGroup<'t>>| {
-        let all = groups.len() == count;
-        let groups = groups.into_iter().filter(|_| !all);
+        let is_universal = groups.len() == count;
+        let groups = groups.into_iter().filter(|_| !is_universal);
         groups
             .flat_map(|kubelets| kubelets.all.iter().copied())
             .collect()
     };
-    found
+    groups
         .into_iter()
-        .map(|(what, groups)| (what, versions(groups)))
+        .map(|(key, groups)| (key, versions(groups)))
         .collect()
 }

@@ -42,24 +42,19 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Returns the automatic updates from supported to deprecated versions, in profile order.
     #[must_use]
     pub fn withdrawn(&self, now: Time) -> Vec<DeprecatedTarget<'t>> {
-        let mut found = self.withdrawn_kubernetes(now);
+        let mut targets = self.withdrawn_kubernetes(now);
         for image in 0..self.matcher.profile().machine_images.len() {
-            self.withdrawn_of_image(image, now, &mut found);
+            self.withdrawn_of_image(image, now, &mut targets);
         }
-        found
+        targets
     }
 
     fn withdrawn_kubernetes(&self, now: Time) -> Vec<DeprecatedTarget<'t>> {
         let mut moves: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-        let line = self.kubernetes_line(now, now);
-        let candidates = self.kubernetes_candidate_index(&line);
-        for (from, version) in self
-            .matcher
-            .profile()
-            .kubernetes_versions
-            .iter()
-            .enumerate()
-        {
+        let timeline = self.kubernetes_line(now, now);
+        let candidates = self.kubernetes_candidate_index(&timeline);
+        let versions = &self.matcher.profile().kubernetes_versions;
+        for (from, version) in versions.iter().enumerate() {
             if version.classification_at(now) != Classification::Supported {
                 continue;
             }
@@ -80,7 +75,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .collect()
     }
 
-    fn withdrawn_of_image(&self, image: usize, now: Time, found: &mut Vec<DeprecatedTarget<'t>>) {
+    fn withdrawn_of_image(&self, image: usize, now: Time, targets: &mut Vec<DeprecatedTarget<'t>>) {
         let range = self.matcher.range_of(image);
         let state = |index: usize| self.matcher.current(index, now);
         let highest = range
@@ -98,7 +93,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         if supported.is_empty() {
             return;
         }
-        let line = self.image_line(image, now, now);
+        let timeline = self.image_line(image, now, now);
         let requested: Vec<ExpiringVersion> = supported
             .iter()
             .map(|from| ExpiringVersion {
@@ -111,19 +106,22 @@ impl<'t> Maintenance<'_, '_, 't> {
         counts.resize_with(requested.len(), Default::default);
         let kubelets = self.kubelets(image);
         let in_places = self.in_places(&supported);
-        for kind in self.machine_kinds(image) {
+        for machine_group in self.machine_kinds(image) {
             for (kubelet, in_place) in kubelets
                 .iter()
                 .flat_map(|group| in_places.iter().map(move |in_place| (group, *in_place)))
             {
-                let all = (&line, requested.as_slice());
-                let ends = self.image_ends(image, all, kind[0], kubelet.one, in_place);
-                for ((from, end), (all, moving)) in supported.iter().zip(ends).zip(&mut counts) {
-                    let Some(end) = end else { continue };
-                    let to = match end {
+                let requests = (&timeline, requested.as_slice());
+                let outcomes =
+                    self.image_ends(image, requests, machine_group[0], kubelet.one, in_place);
+                for ((from, outcome), (possible, moving)) in
+                    supported.iter().zip(outcomes).zip(&mut counts)
+                {
+                    let Some(outcome) = outcome else { continue };
+                    let to = match outcome {
                         ExpirationOutcome::Moves(to) => Some(to),
                         ExpirationOutcome::Forced => self
-                            .ask(*from, kind[0], kubelet.one, in_place, now)
+                            .ask(*from, machine_group[0], kubelet.one, in_place, now)
                             .and_then(|outcome| outcome.moves()?.index),
                         ExpirationOutcome::Stays | ExpirationOutcome::Fails(_) => None,
                     };
@@ -132,11 +130,11 @@ impl<'t> Maintenance<'_, '_, 't> {
                     let to = to.filter(|to| {
                         range.contains(to) && state(*to) == Classification::Deprecated
                     });
-                    for count in [Some(all), to.map(|to| moving.entry(to).or_default())]
+                    for count in [Some(possible), to.map(|to| moving.entry(to).or_default())]
                         .into_iter()
                         .flatten()
                     {
-                        count.machines.extend(&kind);
+                        count.machines.extend(&machine_group);
                         count.kubernetes.extend(&kubelet.all);
                         count.rolling |= !in_place;
                     }
@@ -145,9 +143,9 @@ impl<'t> Maintenance<'_, '_, 't> {
         }
         // Group the source versions that affect the same worker pools.
         let mut moves: BTreeMap<usize, Vec<(AffectedPoolFilter<'t>, Vec<usize>)>> = BTreeMap::new();
-        for (from, (all, moving)) in supported.into_iter().zip(counts) {
+        for (from, (possible, moving)) in supported.into_iter().zip(counts) {
             for (to, count) in moving {
-                let (only, groups) = (count.out_of(&all), moves.entry(to).or_default());
+                let (only, groups) = (count.out_of(&possible), moves.entry(to).or_default());
                 match groups.iter_mut().find(|(known, _)| *known == only) {
                     Some((_, sources)) => sources.push(from - range.start),
                     None => groups.push((only, vec![from - range.start])),
@@ -156,7 +154,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         }
         for (to, groups) in moves {
             let to = to - range.start;
-            found.extend(groups.into_iter().map(|(only, from)| DeprecatedTarget {
+            targets.extend(groups.into_iter().map(|(only, from)| DeprecatedTarget {
                 image: Some(image),
                 to,
                 from,
@@ -167,19 +165,19 @@ impl<'t> Maintenance<'_, '_, 't> {
 }
 
 impl<'t> PoolCount<'t> {
-    fn out_of(self, all: &Self) -> AffectedPoolFilter<'t> {
+    fn out_of(self, possible: &Self) -> AffectedPoolFilter<'t> {
         AffectedPoolFilter {
-            machines: if self.machines == all.machines {
+            machines: if self.machines == possible.machines {
                 Vec::new()
             } else {
                 self.machines.into_iter().collect()
             },
-            kubernetes: if self.kubernetes == all.kubernetes {
+            kubernetes: if self.kubernetes == possible.kubernetes {
                 Vec::new()
             } else {
                 self.kubernetes.into_iter().collect()
             },
-            in_place: all.rolling && !self.rolling,
+            in_place: possible.rolling && !self.rolling,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Plans a worker pool's machine image update by filtering versions and selecting a target.
 
+use crate::base::model::cloudprofile::Cri;
 use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::normalised::NormalisedComparison;
@@ -9,9 +10,8 @@ use crate::gardener::maintenance::choose::{self, InUse, UpdateCandidate};
 use crate::gardener::maintenance::{
     Absence, CandidateSkipReason, Cluster, KubeletConstraint, MaintainedPool, Maintenance,
     NoUpdateReason, Outcome, PoolImage, Strategy, UpdateCause, UpdateFailure, UpdateMethod,
-    VersionUpdate,
 };
-use crate::gardener::matching::{self, IndexedMachineType};
+use crate::gardener::matching::IndexedMachineType;
 
 /// The planned image update of a worker pool.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,17 +64,17 @@ pub enum InPlaceFault<'t> {
 }
 
 impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
-    /// Plans the image update of the pool at index `at`.
+    /// Plans the image update of the pool at index `pool_index`.
     pub(super) fn image(
         &self,
-        at: usize,
+        pool_index: usize,
         pool: &MaintainedPool<'t>,
         cluster: &Cluster<'t>,
         now: Time,
     ) -> Result<ImageStep<'t>, ImagesFault> {
         let machine = self
             .machine(pool.machine_type)
-            .ok_or(ImagesFault::UnknownMachineType(at))?;
+            .ok_or(ImagesFault::UnknownMachineType(pool_index))?;
         let Some(in_use) = pool.image else {
             return Ok(ImageStep {
                 image: None,
@@ -87,7 +87,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let image = images
             .iter()
             .position(|image| same_name(*image.name, in_use.name))
-            .ok_or(ImagesFault::UnknownImage(at))?;
+            .ok_or(ImagesFault::UnknownImage(pool_index))?;
         let strategy = Strategy::of(*images[image].update_strategy);
         let current = self
             .matcher
@@ -112,7 +112,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             None if cluster.auto_update.images => Some(UpdateCause::Automatic),
             None => None,
         };
-        let passed = |above: Option<&Version<'_>>| -> Vec<UpdateCandidate<'t>> {
+        let list_candidates = |above: Option<&Version<'_>>| -> Vec<UpdateCandidate<'t>> {
             let range = self.matcher.range_of(image);
             let higher = |index: &usize| {
                 above.is_none_or(|above| self.numbers[*index].is_some_and(|number| number > *above))
@@ -128,7 +128,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 cause,
                 fault: UpdateFailure::NotAVersion,
             },
-            (Some(cause), Some(in_use)) => choose(passed, &in_use, strategy, cause),
+            (Some(cause), Some(in_use)) => choose(list_candidates, &in_use, strategy, cause),
         };
         Ok(ImageStep {
             image: Some(image),
@@ -165,7 +165,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         (in_use, at_most): (PoolImage<'_>, &NormalisedComparison),
         kubelet: Option<&Version<'_>>,
     ) -> Option<ImageFilter<'t>> {
-        let listed: &matching::IndexedImageVersion<'a, 't> = &self.matcher.versions()[index];
+        let listed = &self.matcher.versions()[index];
         let version = listed.version;
         if !listed.architectures.contains(&pool.architecture) {
             return Some(ImageFilter::Architecture(listed.architectures.clone()));
@@ -178,26 +178,18 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         {
             return Some(ImageFilter::Capabilities);
         }
-        let lacks = |cri: &crate::base::model::cloudprofile::Cri<'t>| -> Vec<&'t str> {
-            let has = |wanted: &&'t str| {
+        let missing_runtimes = |cri: &Cri<'t>| -> Vec<&'t str> {
+            let is_missing = |name: &&'t str| {
                 cri.container_runtimes
                     .iter()
-                    .any(|listed| listed.value == *wanted)
+                    .all(|listed| listed.value != *name)
             };
-            pool.container_runtimes
-                .iter()
-                .copied()
-                .filter(|wanted| !has(wanted))
-                .collect()
+            let required = pool.container_runtimes.iter().copied();
+            required.filter(is_missing).collect()
         };
         // If several entries match, use the one with the fewest missing runtimes.
-        match version
-            .cri
-            .iter()
-            .filter(|cri| *cri.name == pool.cri)
-            .map(lacks)
-            .min_by_key(Vec::len)
-        {
+        let entries = version.cri.iter().filter(|cri| *cri.name == pool.cri);
+        match entries.map(missing_runtimes).min_by_key(Vec::len) {
             None => return Some(ImageFilter::Cri),
             Some(lacking) if !lacking.is_empty() => {
                 return Some(ImageFilter::ContainerRuntimes(lacking));
@@ -271,7 +263,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let kubelet = Version::parse(pool.kubernetes.unwrap_or(cluster.kubernetes));
         let number = InUse::parse(in_use.version);
         let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
-        let removed = |index: usize| {
+        let exclusion = |index: usize| {
             if let Some(filter) =
                 self.filter(index, machine, pool, (in_use, &at_most), kubelet.as_ref())
             {
@@ -283,7 +275,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         };
         self.matcher
             .range_of(image)
-            .map(|index| (index, removed(index)))
+            .map(|index| (index, exclusion(index)))
             .collect()
     }
 }
@@ -300,42 +292,36 @@ pub(super) fn same_name(a: &str, b: &str) -> bool {
     a == b || a.to_lowercase() == b.to_lowercase()
 }
 
-/// `passed` contains the versions that pass the filters. It may omit versions that are too low to
-/// be automatic update targets.
+/// `list_candidates` returns the versions that pass the filters. It may omit versions that are too
+/// low to be automatic update targets.
 fn choose<'t>(
-    passed: impl Fn(Option<&Version<'_>>) -> Vec<UpdateCandidate<'t>>,
+    list_candidates: impl Fn(Option<&Version<'_>>) -> Vec<UpdateCandidate<'t>>,
     in_use: &InUse<'_>,
     strategy: Strategy,
     cause: UpdateCause<'t>,
 ) -> Outcome<'t> {
     let automatic = || {
-        let above = passed(Some(&in_use.number));
-        strategy.reaches().find_map(|reach| {
+        let above = list_candidates(Some(&in_use.number));
+        strategy.reaches().find_map(|scope| {
             Some((
-                *choose::automatic_target(&above, in_use, reach)?,
-                UpdateMethod::Automatic(reach),
+                *choose::automatic_target(&above, in_use, scope)?,
+                UpdateMethod::Automatic(scope),
             ))
         })
     };
     let forced = || {
         let (next, fault) = strategy.forces()?;
-        choose::forced_target(&passed(None), in_use, next)
+        choose::forced_target(&list_candidates(None), in_use, next)
             .map(|to| (*to, UpdateMethod::Forced(next)))
             .ok_or(fault)
     };
-    let found = match automatic() {
-        Some(found) => Ok(found),
+    let target = match automatic() {
+        Some(target) => Ok(target),
         None if !cause.forces() => return Outcome::Stays(NoUpdateReason::UpToDate),
         None => forced(),
     };
-    match found {
-        Ok((to, how)) => Outcome::Moves(VersionUpdate {
-            to: to.text,
-            state: Some(to.state),
-            index: Some(to.index),
-            cause,
-            how,
-        }),
+    match target {
+        Ok((to, method)) => to.to_outcome(cause, method),
         Err(fault) => Outcome::Fails { cause, fault },
     }
 }

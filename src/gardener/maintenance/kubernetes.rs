@@ -8,7 +8,7 @@ use crate::base::model::version::Version;
 use crate::gardener::maintenance::choose::{InUse, UpdateCandidate, automatic_target, next_minor};
 use crate::gardener::maintenance::{
     Absence, ForcedUpdateScope, Maintenance, NoUpdateReason, Outcome, UpdateCause, UpdateFailure,
-    UpdateMethod, UpdateScope, VersionUpdate,
+    UpdateMethod, UpdateScope,
 };
 
 /// The planned update of a Kubernetes version.
@@ -100,9 +100,9 @@ impl<'t> Maintenance<'_, '_, 't> {
         };
         let mut step = self.kubernetes(version, auto_update, now);
         if let Outcome::Moves(to) = &mut step.outcome
-            && let (Some(wanted), Some(limit)) =
+            && let (Some(target), Some(limit)) =
                 (Version::parse(to.to), Version::parse(control_plane))
-            && wanted > limit
+            && target > limit
         {
             let listed = &self.matcher.profile().kubernetes_versions;
             to.index = listed
@@ -124,23 +124,14 @@ fn choose<'t>(
     in_use: &InUse<'_>,
     cause: UpdateCause<'t>,
 ) -> Outcome<'t> {
-    let chosen = |to: &UpdateCandidate<'t>, cause, how| {
-        Outcome::Moves(VersionUpdate {
-            to: to.text,
-            state: Some(to.state),
-            index: Some(to.index),
-            cause,
-            how,
-        })
-    };
     if let Some(to) = automatic_target(candidates, in_use, UpdateScope::Minor) {
-        return chosen(to, cause, UpdateMethod::Automatic(UpdateScope::Minor));
+        return to.to_outcome(cause, UpdateMethod::Automatic(UpdateScope::Minor));
     }
     if !cause.forces() {
         return Outcome::Stays(NoUpdateReason::UpToDate);
     }
     match next_minor(candidates, in_use) {
-        Some(to) => chosen(to, cause, UpdateMethod::Forced(ForcedUpdateScope::Minor)),
+        Some(to) => to.to_outcome(cause, UpdateMethod::Forced(ForcedUpdateScope::Minor)),
         None => Outcome::Fails {
             cause,
             fault: UpdateFailure::NoNextMinor,

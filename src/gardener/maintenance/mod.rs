@@ -236,6 +236,16 @@ enum KubeletConstraint {
     Unreadable,
 }
 
+impl ForcedUpdateScope {
+    /// The version component that a forced update must not skip.
+    fn component(self, version: &Version<'_>) -> u64 {
+        match self {
+            Self::Minor => version.minor,
+            Self::Major => version.major,
+        }
+    }
+}
+
 impl Strategy {
     /// Parses an `updateStrategy` value.
     #[must_use]
@@ -333,17 +343,13 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             normalised::number(updates.min_version_for_update.value?)
         };
         let minimums = matcher.versions().iter().map(minimum).collect();
-        let kubernetes = matcher
-            .profile()
-            .kubernetes_versions
-            .iter()
-            .map(|listed| normalised::number(*listed.version))
-            .collect();
-        let kubernetes: Vec<Option<Version<'static>>> = kubernetes;
+        let listed = matcher.profile().kubernetes_versions.iter();
+        let listed = listed.map(|listed| *listed.version);
+        let kubernetes: Vec<_> = listed.clone().map(normalised::number).collect();
         let mut kubernetes_by_number = BTreeMap::new();
-        for (at, number) in kubernetes.iter().enumerate() {
+        for (index, number) in kubernetes.iter().enumerate() {
             if let Some(number) = number {
-                kubernetes_by_number.entry(*number).or_insert(at);
+                kubernetes_by_number.entry(*number).or_insert(index);
             }
         }
         let constraint = |text: &str| {
@@ -364,18 +370,12 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         for (index, machine) in matcher.machines().iter().enumerate() {
             machines.entry(*machine.machine_type.name).or_insert(index);
         }
-        let kubernetes_numbers = matcher
-            .profile()
-            .kubernetes_versions
-            .iter()
-            .map(|listed| Version::parse(*listed.version))
-            .collect();
         Self {
             matcher,
             numbers,
             minimums,
             kubernetes,
-            kubernetes_numbers,
+            kubernetes_numbers: listed.map(Version::parse).collect(),
             kubernetes_by_number,
             constraints,
             machines,
@@ -408,7 +408,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .pools
             .iter()
             .enumerate()
-            .map(|(at, pool)| self.image(at, pool, cluster, now))
+            .map(|(index, pool)| self.image(index, pool, cluster, now))
             .collect()
     }
 

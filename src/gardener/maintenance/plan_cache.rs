@@ -37,11 +37,11 @@ impl<'t> PlanCache<'t> {
     /// The plan for a Shoot.
     pub fn of(&self, cluster: &Cluster<'t>) -> Arc<MaintenancePlan<'t>> {
         // Pool names do not affect the plan.
-        let mut kind = cluster.clone();
-        for pool in &mut kind.pools {
+        let mut anonymous = cluster.clone();
+        for pool in &mut anonymous.pools {
             pool.name = "";
         }
-        self.known.get_or_compute(kind, || {
+        self.known.get_or_compute(anonymous, || {
             let key @ (version, automatic) = (cluster.kubernetes, cluster.auto_update.kubernetes);
             let kubernetes = self.control_planes.get_or_compute(key, || {
                 self.maintenance.kubernetes(version, automatic, self.now)

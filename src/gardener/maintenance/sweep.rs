@@ -11,7 +11,6 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::choose::InUse;
 use crate::gardener::maintenance::timeline::{expiry, just_after};
 use crate::gardener::maintenance::{
@@ -61,7 +60,7 @@ impl<'t> VersionTimeline<'t> {
     where
         't: 'v,
     {
-        let mut line = Self {
+        let mut timeline = Self {
             order: Vec::new(),
             places: Vec::new(),
             start: Vec::new(),
@@ -69,29 +68,31 @@ impl<'t> VersionTimeline<'t> {
             expiring: Vec::new(),
         };
         for (entry, (version, number)) in versions.enumerate() {
-            line.order.extend(number.map(|number| (number, entry)));
-            line.places.push(None);
-            line.start.push(version.classification_at(now));
+            timeline.order.extend(number.map(|number| (number, entry)));
+            timeline.places.push(None);
+            timeline.start.push(version.classification_at(now));
             let later = version.transitions().into_iter();
             for at in later
                 .map(|(date, _)| just_after(date))
                 .filter(|at| *at > now)
             {
-                line.changes
+                timeline
+                    .changes
                     .push((at, entry, version.classification_at(at)));
             }
             if let Some((date, at)) = expiry(version, now, until) {
-                line.expiring.push(ExpiringVersion { entry, date, at });
+                timeline.expiring.push(ExpiringVersion { entry, date, at });
             }
         }
-        line.order
+        timeline
+            .order
             .sort_by_key(|(number, entry)| (*number, Reverse(*entry)));
-        for (place, (_, entry)) in line.order.iter().enumerate() {
-            line.places[*entry] = Some(place);
+        for (place, (_, entry)) in timeline.order.iter().enumerate() {
+            timeline.places[*entry] = Some(place);
         }
-        line.changes.sort_by_key(|(at, entry, _)| (*at, *entry));
-        line.expiring.sort_by_key(|expiring| expiring.at);
-        line
+        timeline.changes.sort_by_key(|(at, entry, _)| (*at, *entry));
+        timeline.expiring.sort_by_key(|expiring| expiring.at);
+        timeline
     }
 
     /// Returns the range of `order` that starts at a lower bound and extends while the predicate is
@@ -120,22 +121,6 @@ pub(super) struct CandidateIndex<'l, 't> {
     /// The lowest sorted index of an eligible version per minor. The next field is per major.
     lowest_of_minor: BTreeMap<u64, usize>,
     lowest_of_major: BTreeMap<u64, usize>,
-}
-
-/// The version component that a forced update must not skip.
-#[derive(Clone, Copy)]
-enum UpgradeGroup {
-    Minor,
-    Major,
-}
-
-impl UpgradeGroup {
-    fn of(self, number: &Version<'_>) -> u64 {
-        match self {
-            Self::Minor => number.minor,
-            Self::Major => number.major,
-        }
-    }
 }
 
 impl<'l, 't> CandidateIndex<'l, 't> {
@@ -211,17 +196,17 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         self.is(entry, Classification::Expired)
     }
 
-    /// Equivalent to `choose::automatic_target`. `takes` tests whether an entry is a valid target
-    /// for the current version.
+    /// Equivalent to `choose::automatic_target`. `is_target` tests whether an entry is a valid
+    /// target for the current version.
     pub(crate) fn automatic(
         &self,
         in_use: &InUse<'_>,
-        reach: UpdateScope,
-        takes: impl Fn(usize) -> bool,
+        scope: UpdateScope,
+        is_target: impl Fn(usize) -> bool,
     ) -> Option<usize> {
         let places = self.line.places(
             |number| *number <= in_use.number,
-            |number| match reach {
+            |number| match scope {
                 UpdateScope::Minor => in_use.is_same_minor(number),
                 UpdateScope::Major => number.major == in_use.number.major,
                 UpdateScope::Everything => true,
@@ -230,7 +215,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         let entry = |place: &usize| self.line.order[*place].1;
         [&self.fresh, &self.deprecated].into_iter().find_map(|set| {
             let mut from_above = set.range(places.clone()).rev().map(entry);
-            from_above.find(|entry| takes(*entry))
+            from_above.find(|entry| is_target(*entry))
         })
     }
 
@@ -239,14 +224,16 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         &self,
         in_use: &InUse<'_>,
         next: ForcedUpdateScope,
-        takes: impl Fn(usize) -> bool,
+        is_target: impl Fn(usize) -> bool,
     ) -> bool {
         let places = self.forceable(in_use, next);
         [&self.fresh, &self.deprecated, &self.expired]
             .into_iter()
             .any(|set| {
-                let mut entries = set.range(places.clone()).map(|at| self.line.order[*at].1);
-                entries.any(&takes)
+                let mut entries = set
+                    .range(places.clone())
+                    .map(|place| self.line.order[*place].1);
+                entries.any(&is_target)
             })
     }
 
@@ -265,24 +252,24 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     /// Equivalent to `choose::forced_target`.
     pub(crate) fn forced(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Option<usize> {
         let places = self.forceable(in_use, next);
-        let (group, lowest) = match next {
-            ForcedUpdateScope::Minor => (UpgradeGroup::Minor, &self.lowest_of_minor),
-            ForcedUpdateScope::Major => (UpgradeGroup::Major, &self.lowest_of_major),
+        let lowest = match next {
+            ForcedUpdateScope::Minor => &self.lowest_of_minor,
+            ForcedUpdateScope::Major => &self.lowest_of_major,
         };
-        let at = |place: usize| group.of(&self.line.order[place].0);
-        let take = |sets: &[&BTreeSet<usize>]| {
+        let group_at = |place: usize| next.component(&self.line.order[place].0);
+        let select = |sets: &[&BTreeSet<usize>]| {
             let first = |set: &&BTreeSet<usize>| set.range(places.clone()).next().copied();
-            let lowest_group = at(sets.iter().filter_map(first).min()?);
+            let lowest_group = group_at(sets.iter().filter_map(first).min()?);
             let rest = &self.line.order[places.clone()];
-            let end =
-                places.start + rest.partition_point(|(number, _)| group.of(number) <= lowest_group);
+            let end = places.start
+                + rest.partition_point(|(number, _)| next.component(number) <= lowest_group);
             self.highest(sets, places.start..end)
         };
-        let skips = |taken: usize| {
-            let taken = at(taken);
+        let skips_a_group = |target: usize| {
+            let target = group_at(target);
             let rest = &self.line.order[places.clone()];
             let above =
-                places.start + rest.partition_point(|(number, _)| group.of(number) <= taken);
+                places.start + rest.partition_point(|(number, _)| next.component(number) <= target);
             let stops = [&self.fresh, &self.deprecated]
                 .into_iter()
                 .filter_map(|set| {
@@ -290,13 +277,14 @@ impl<'l, 't> CandidateIndex<'l, 't> {
                     from.next().copied()
                 });
             let stop = stops.min().unwrap_or(self.line.order.len());
-            let between = group.of(&in_use.number) + 1..taken;
+            let between = next.component(&in_use.number) + 1..target;
             // The check for skipped minors also considers versions of other majors.
             !between.is_empty() && lowest.range(between).any(|(_, place)| *place < stop)
         };
-        let taken = take(&[&self.fresh, &self.deprecated]).filter(|taken| !skips(*taken));
-        let taken = taken.or_else(|| take(&[&self.fresh, &self.deprecated, &self.expired]));
-        Some(self.line.order[taken?].1)
+        let target =
+            select(&[&self.fresh, &self.deprecated]).filter(|target| !skips_a_group(*target));
+        let target = target.or_else(|| select(&[&self.fresh, &self.deprecated, &self.expired]));
+        Some(self.line.order[target?].1)
     }
 
     /// Returns the sorted index of the highest version in `sets` within `range`. The last list
@@ -338,14 +326,14 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// updates include their target.
     pub(super) fn kubernetes_ends(
         &self,
-        line: &VersionTimeline<'t>,
+        timeline: &VersionTimeline<'t>,
     ) -> Vec<(ExpiringVersion, ExpirationOutcome)> {
-        let mut candidates = self.kubernetes_candidate_index(line);
-        let end = |expiring: &ExpiringVersion| {
+        let mut candidates = self.kubernetes_candidate_index(timeline);
+        let outcome = |expiring: &ExpiringVersion| {
             candidates.advance(expiring.at);
             (*expiring, self.kubernetes_end(&candidates, expiring.entry))
         };
-        line.expiring.iter().map(end).collect()
+        timeline.expiring.iter().map(outcome).collect()
     }
 
     pub(super) fn kubernetes_candidate_index<'l>(
@@ -390,12 +378,12 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     }
 
     /// Returns the outcomes for pools of a machine type with automatic updates enabled, or `None`
-    /// where such a pool cannot exist. `requested` lists the image versions and times in chronological
-    /// order.
+    /// where such a pool cannot exist. `requested` lists the image versions and times in
+    /// chronological order.
     pub(super) fn image_ends(
         &self,
         image: usize,
-        (line, requested): (&VersionTimeline<'t>, &[ExpiringVersion]),
+        (timeline, requested): (&VersionTimeline<'t>, &[ExpiringVersion]),
         machine: usize,
         kubelet: Option<&'t str>,
         in_place: bool,
@@ -421,36 +409,25 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 .iter()
                 .position(|other| super::image::same_name(*other.name, name))
                 == Some(image);
-        let Some(architecture) = machine_type.architecture.filter(|_| is_first) else {
+        let pool = MaintainedPool::for_machine_type(machine_type, DEFAULT_CRI, in_place);
+        let Some(pool) = pool.filter(|_| is_first) else {
             return requested.iter().map(one_by_one).collect();
         };
         let number = Version::parse(kubelet.unwrap_or_default());
         let text = |entry: usize| self.text(range.start + entry);
-        let mut firsts: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut first_entries: BTreeMap<&str, usize> = BTreeMap::new();
         for entry in 0..range.len() {
-            firsts.entry(text(entry)).or_insert(entry);
+            first_entries.entry(text(entry)).or_insert(entry);
         }
-        let updates = |entry: usize| {
-            let version = self.matcher.versions()[range.start + entry].version;
-            let updates = version.in_place_updates.as_ref()?;
-            (updates.supported.value == Some(true)).then_some(updates)
+        let supports = |entry: usize| {
+            !in_place || self.matcher.versions()[range.start + entry].supports_in_place_updates()
         };
-        let supports = |entry: usize| !in_place || updates(entry).is_some();
         let candidates = |cri: &'t str| {
             let pool = MaintainedPool {
-                name: "",
-                machine_type: *machine_type.machine_type.name,
-                architecture,
-                image: None,
                 cri,
-                container_runtimes: Vec::new(),
                 // In-place eligibility depends on the current version, so it is checked separately.
                 in_place: false,
-                kubernetes: None,
-                demand: WorkerRequirements {
-                    in_place,
-                    ..WorkerRequirements::default()
-                },
+                ..pool.clone()
             };
             let any = PoolImage { name, version: "" };
             let at_most = NormalisedComparison::new(Operator::LessEqual, "");
@@ -459,15 +436,15 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                     self.filter(index, machine_type, &pool, (any, &at_most), number.as_ref());
                 filter.is_none()
             });
-            CandidateIndex::new(line, compatible.collect())
+            CandidateIndex::new(timeline, compatible.collect())
         };
-        let mut crowds: BTreeMap<&str, CandidateIndex<'_, 't>> = BTreeMap::new();
+        let mut by_cri: BTreeMap<&str, CandidateIndex<'_, 't>> = BTreeMap::new();
         let strategy = Strategy::of(*images[image].update_strategy);
-        let end = |expiring: &ExpiringVersion| {
+        let outcome = |expiring: &ExpiringVersion| {
             let entry = expiring.entry;
             let listed = self.matcher.versions()[range.start + entry].version;
             let cri = listed.cri.first().map_or(DEFAULT_CRI, |cri| *cri.name);
-            let candidates = crowds.entry(cri).or_insert_with(|| candidates(cri));
+            let candidates = by_cri.entry(cri).or_insert_with(|| candidates(cri));
             candidates.advance(expiring.at);
             if !candidates.fits(entry) || !supports(entry) {
                 return None;
@@ -477,22 +454,24 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             };
             let at_most =
                 in_place.then(|| NormalisedComparison::new(Operator::LessEqual, text(entry)));
-            let takes = |to: usize| {
+            let is_target = |to: usize| {
                 at_most.as_ref().is_none_or(|at_most| {
                     let minimum = self.minimums[range.start + to];
                     supports(to) && minimum.is_some_and(|minimum| at_most.admits(&minimum))
                 })
             };
-            let current = firsts.get(text(entry)).copied().unwrap_or(entry);
+            let current = first_entries.get(text(entry)).copied().unwrap_or(entry);
             let forces =
                 !candidates.fits(current) || !supports(current) || candidates.is_expired(current);
-            let end = strategy
+            let target = strategy
                 .reaches()
-                .find_map(|reach| candidates.automatic(&in_use, reach, takes));
-            Some(match (end, strategy.forces()) {
+                .find_map(|scope| candidates.automatic(&in_use, scope, is_target));
+            Some(match (target, strategy.forces()) {
                 (Some(to), _) => ExpirationOutcome::Moves(range.start + to),
                 (None, _) if !forces => ExpirationOutcome::Stays,
-                (None, Ok((next, _))) if in_place && candidates.can_force(&in_use, next, takes) => {
+                (None, Ok((next, _)))
+                    if in_place && candidates.can_force(&in_use, next, is_target) =>
+                {
                     ExpirationOutcome::Forced
                 }
                 (None, Ok((next, fault))) if !in_place => candidates
@@ -503,6 +482,6 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 (None, Ok((_, fault)) | Err(fault)) => ExpirationOutcome::Fails(fault),
             })
         };
-        requested.iter().map(end).collect()
+        requested.iter().map(outcome).collect()
     }
 }

@@ -34,12 +34,13 @@ impl<'t> Maintenance<'_, '_, 't> {
             .filter(|image| used.contains(&image.name.to_lowercase()));
         let versions =
             images.flat_map(|image| image.versions.iter().map(|version| &version.expirable));
-        let all = profile
+        let transitions = profile
             .kubernetes_versions
             .iter()
             .chain(versions)
             .flat_map(ExpirableVersion::transitions);
-        all.map(|(date, _)| date)
+        transitions
+            .map(|(date, _)| date)
             .filter(|date| (from..until).contains(date))
             .collect()
     }

@@ -27,12 +27,12 @@ impl<'t> Maintenance<'_, '_, 't> {
     #[must_use]
     pub fn ways_of_kubernetes(&self, now: Time, until: Time) -> Vec<Option<UpgradePath<'t>>> {
         let listed = &self.matcher.profile().kubernetes_versions;
-        let mut ways = vec![None; listed.len()];
-        for (expiring, end) in self.kubernetes_ends(&self.kubernetes_line(now, until)) {
-            if let ExpirationOutcome::Moves(to) = end
+        let mut paths = vec![None; listed.len()];
+        for (expiring, outcome) in self.kubernetes_ends(&self.kubernetes_line(now, until)) {
+            if let ExpirationOutcome::Moves(to) = outcome
                 && let Some(to) = listed.get(to)
             {
-                ways[expiring.entry] = Some(UpgradePath {
+                paths[expiring.entry] = Some(UpgradePath {
                     date: expiring.date,
                     to: *to.version,
                     machines: Vec::new(),
@@ -40,7 +40,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                 });
             }
         }
-        ways
+        paths
     }
 
     /// Returns the upgrade paths of an image's versions in profile order, ignoring in-place
@@ -48,39 +48,40 @@ impl<'t> Maintenance<'_, '_, 't> {
     #[must_use]
     pub fn ways_of_image(&self, image: usize, now: Time, until: Time) -> Vec<Vec<UpgradePath<'t>>> {
         let range = self.matcher.range_of(image);
-        let mut ways = vec![Vec::new(); range.len()];
-        let line = self.image_line(image, now, until);
-        if line.expiring.is_empty() {
-            return ways;
+        let mut paths = vec![Vec::new(); range.len()];
+        let timeline = self.image_line(image, now, until);
+        if timeline.expiring.is_empty() {
+            return paths;
         }
         let kubelets = self.kubelets(image);
-        let mut found: Vec<MachineTypesByTarget<'t>> = vec![BTreeMap::new(); line.expiring.len()];
-        for kind in self.machine_kinds(image) {
-            let ends = self.ends_of_all(image, &line, kind[0], &kubelets, false);
-            let target = |end| match end {
+        let mut by_target: Vec<MachineTypesByTarget<'t>> =
+            vec![BTreeMap::new(); timeline.expiring.len()];
+        for machine_group in self.machine_kinds(image) {
+            let outcomes = self.ends_of_all(image, &timeline, machine_group[0], &kubelets, false);
+            let target = |outcome| match outcome {
                 ExpirationOutcome::Moves(to) => Some(to),
                 ExpirationOutcome::Forced
                 | ExpirationOutcome::Stays
                 | ExpirationOutcome::Fails(_) => None,
             };
-            for (number, found) in found.iter_mut().enumerate() {
-                for way in by_kubernetes(&kubelets, &ends, number, target) {
-                    found.entry(way).or_default().extend(&kind);
+            for (number, by_target) in by_target.iter_mut().enumerate() {
+                for path in by_kubernetes(&kubelets, &outcomes, number, target) {
+                    by_target.entry(path).or_default().extend(&machine_group);
                 }
             }
         }
-        for (expiring, found) in line.expiring.iter().zip(found) {
-            ways[expiring.entry] = self.in_order(found, expiring.date);
+        for (expiring, by_target) in timeline.expiring.iter().zip(by_target) {
+            paths[expiring.entry] = self.in_order(by_target, expiring.date);
         }
-        ways
+        paths
     }
 
     fn in_order(
         &self,
-        found: MachineTypesByTarget<'t>,
+        by_target: MachineTypesByTarget<'t>,
         date: Option<Time>,
     ) -> Vec<UpgradePath<'t>> {
-        let way = |((to, kubernetes), mut machines): ((usize, Vec<&'t str>), Vec<usize>)| {
+        let path = |((to, kubernetes), mut machines): ((usize, Vec<&'t str>), Vec<usize>)| {
             machines.sort_unstable();
             UpgradePath {
                 date,
@@ -89,6 +90,6 @@ impl<'t> Maintenance<'_, '_, 't> {
                 kubernetes,
             }
         };
-        found.into_iter().map(way).collect()
+        by_target.into_iter().map(path).collect()
     }
 }

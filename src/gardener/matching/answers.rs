@@ -1,6 +1,6 @@
 //! Evaluates a compatibility query, grouping equivalent machine types and image versions.
 
-use std::cmp::Ordering;
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::lifecycle::CurrentClassification;
@@ -12,9 +12,7 @@ use crate::gardener::matching::{
     Matcher, PairCompatibility, ValueOrigins, ValuesOrigin, default_image,
     regions_without_machine_type,
 };
-
-/// The worker architecture used when the machine type's architecture is unknown.
-const DEFAULT_ARCHITECTURE: &str = "amd64";
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// A compatibility query resolved against a profile.
 #[derive(Clone, Debug)]
@@ -139,21 +137,15 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     fn verdict_of(
-        answer: &PairCompatibility,
+        compatibility: &PairCompatibility,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
     ) -> PairVerdict {
-        let supported = |name: &str| version.architectures.contains(&name);
-        if !answer.compatible {
-            PairVerdict::Incompatible
-        } else if let Some(architecture) = machine.architecture {
-            if supported(architecture) {
-                PairVerdict::Fits
-            } else {
-                PairVerdict::OtherArchitecture
-            }
-        } else {
-            PairVerdict::UnknownArchitecture
+        match machine.architecture {
+            _ if !compatibility.compatible => PairVerdict::Incompatible,
+            None => PairVerdict::UnknownArchitecture,
+            Some(name) if version.architectures.contains(&name) => PairVerdict::Fits,
+            Some(_) => PairVerdict::OtherArchitecture,
         }
     }
 }
@@ -195,19 +187,19 @@ impl<'a, 't> Matcher<'a, 't> {
 pub fn ask<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
     origins: ValueOrigins<'a, 't>,
-    question: &MatchRequest<'_>,
+    request: &MatchRequest<'_>,
 ) -> MatchResults<'m, 'a, 't> {
-    let versions = version_groups(matcher, origins, &question.images, &question.versions);
-    let active = |version: &usize| matcher.current(*version, question.now).is_active();
-    let active: BTreeSet<usize> = question.versions.iter().copied().filter(active).collect();
-    let machines = machine_groups(matcher, origins, question);
+    let versions = version_groups(matcher, origins, &request.images, &request.versions);
+    let active = |version: &usize| matcher.current(*version, request.now).is_active();
+    let active: BTreeSet<usize> = request.versions.iter().copied().filter(active).collect();
+    let machines = machine_groups(matcher, origins, request);
     let machines = machines
         .into_iter()
-        .map(|machines| machine_group(matcher, machines, (&versions, &active), question))
+        .map(|machines| machine_group(matcher, machines, (&versions, &active), request))
         .collect();
     MatchResults {
-        asked: question.asked,
-        now: question.now,
+        asked: request.asked,
+        now: request.now,
         machines,
     }
 }
@@ -216,21 +208,21 @@ fn machine_group<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
     machines: Vec<usize>,
     (versions, active): (&BTreeMap<usize, ImageVersions>, &BTreeSet<usize>),
-    question: &MatchRequest<'_>,
+    request: &MatchRequest<'_>,
 ) -> MachineGroup<'m, 'a, 't> {
     let machine = &matcher.machines()[machines[0]];
     let default = |image: Option<&str>| {
         let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-        let wanted = ImageRequest {
+        let image_request = ImageRequest {
             image,
-            version: question.version,
+            version: request.version,
             architecture,
             in_place: matcher.demand().is_some_and(|demand| demand.in_place),
             demand: None,
         };
-        default_image(matcher, Some(machine), wanted, question.now)
+        default_image(matcher, Some(machine), image_request, request.now)
     };
-    let usable = machine.machine_type.usable.value != Some(false);
+    let usable = machine.is_usable();
     let images = versions.iter().map(|(image, versions)| {
         let group = |versions: &Vec<usize>| {
             let verdict = matcher.verdict(machine, &matcher.versions()[versions[0]]);
@@ -240,19 +232,13 @@ fn machine_group<'m, 'a, 't>(
             }
         };
         let groups: Vec<VersionGroup> = versions.groups.iter().map(group).collect();
-        let compatible = |version: &(&usize, usize)| {
-            usable && groups[version.1].verdict == PairVerdict::Fits && active.contains(version.0)
-        };
-        let compatible_indices = versions
-            .all
-            .iter()
-            .zip(versions.group_of.iter().copied())
-            .filter(compatible)
-            .map(|(version, _)| *version);
+        let available = versions.all.iter().filter(|(version, group)| {
+            usable && groups[*group].verdict == PairVerdict::Fits && active.contains(version)
+        });
         let name = *matcher.profile().machine_images[*image].name;
         ImageAnswer {
             image: *image,
-            fitting: compatible_indices.collect(),
+            fitting: available.map(|(version, _)| *version).collect(),
             groups,
             default: default(Some(name)),
         }
@@ -269,7 +255,7 @@ fn machine_group<'m, 'a, 't>(
 fn machine_groups<'a, 't>(
     matcher: &Matcher<'a, 't>,
     origins: ValueOrigins<'a, 't>,
-    question: &MatchRequest<'_>,
+    request: &MatchRequest<'_>,
 ) -> Vec<Vec<usize>> {
     let key = |index: usize| {
         let machine = &matcher.machines()[index];
@@ -281,22 +267,20 @@ fn machine_groups<'a, 't>(
         let lacking: Vec<&str> =
             regions_without_machine_type(matcher.profile(), *machine.machine_type.name)
                 .map(|region| *region.name)
-                .filter(|region| question.regions.contains(region))
+                .filter(|region| request.regions.contains(region))
                 .collect();
         let usable = machine.machine_type.usable.value;
         (machine.class, usable, origins, lacking)
     };
-    grouped(&question.machines, key)
+    grouped(&request.machines, key)
 }
 
 /// The versions of an image.
 struct ImageVersions {
-    /// All versions, newest first.
-    all: Vec<usize>,
+    /// All versions, newest first, each with the index of its group.
+    all: Vec<(usize, usize)>,
     /// Groups of equivalent versions, ordered by their newest member.
     groups: Vec<Vec<usize>>,
-    /// The group index of each entry in `all`.
-    group_of: Vec<usize>,
 }
 
 fn version_groups<'a, 't>(
@@ -324,34 +308,25 @@ fn version_groups<'a, 't>(
     let sorted = by_image.into_iter().map(|(image, mut all)| {
         newest_first(matcher, &mut all);
         let groups = grouped(&all, key);
-        let group_of: BTreeMap<usize, usize> = groups
+        let group_indices: BTreeMap<usize, usize> = groups
             .iter()
             .enumerate()
             .flat_map(|(group, members)| members.iter().map(move |version| (*version, group)))
             .collect();
-        let group_of = all
-            .iter()
-            .filter_map(|version| group_of.get(version).copied())
-            .collect();
-        (
-            image,
-            ImageVersions {
-                all,
-                groups,
-                group_of,
-            },
-        )
+        let with_group = |index| (index, group_indices[&index]);
+        let all = all.into_iter().map(with_group).collect();
+        (image, ImageVersions { all, groups })
     });
     sorted.collect()
 }
 
 fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
-    let mut known: BTreeMap<K, usize> = BTreeMap::new();
+    let mut positions: BTreeMap<K, usize> = BTreeMap::new();
     let mut groups: Vec<Vec<usize>> = Vec::new();
     let mut seen = BTreeSet::new();
     for index in indices.iter().copied().filter(|index| seen.insert(*index)) {
         let next = groups.len();
-        match groups.get_mut(*known.entry(key(index)).or_insert(next)) {
+        match groups.get_mut(*positions.entry(key(index)).or_insert(next)) {
             Some(group) => group.push(index),
             None => groups.push(vec![index]),
         }
@@ -361,12 +336,9 @@ fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize
 
 /// Sorts an image's version indices newest first, with invalid versions last.
 fn newest_first(matcher: &Matcher<'_, '_>, versions: &mut [usize]) {
-    let number =
-        |index: &usize| version::Version::parse(matcher.versions()[*index].version.version().value);
-    versions.sort_by(|a, b| match (number(a), number(b)) {
-        (Some(a), Some(b)) => b.cmp(&a),
-        (Some(_), None) => Ordering::Less,
-        (None, Some(_)) => Ordering::Greater,
-        (None, None) => Ordering::Equal,
+    // An invalid version is `None`, which is less than any other.
+    versions.sort_by_cached_key(|index| {
+        let text = *matcher.versions()[*index].version.version();
+        Reverse(version::Version::parse(text))
     });
 }

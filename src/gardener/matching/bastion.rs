@@ -1,7 +1,7 @@
 //! Models how a provider extension selects the machine type, image and version of a bastion host.
 //! The provider lookup then resolves the regional image reference.
 
-use std::cmp::Ordering;
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -130,15 +130,16 @@ fn fill<'t>(
     bastion.wanted = wanted(matcher, now);
 
     let machines = matcher.machines();
+    let by_name = |index| BastionChoice {
+        index,
+        by: BastionChoiceReason::Name,
+    };
     let machine = match written.and_then(|bastion| bastion.machine_type) {
         Some(name) => {
             let index = machines
                 .iter()
                 .position(|machine| *machine.machine_type.name == *name);
-            BastionChoice {
-                index: index.ok_or(NoBastion::UnknownMachineType(*name))?,
-                by: BastionChoiceReason::Name,
-            }
+            by_name(index.ok_or(NoBastion::UnknownMachineType(*name))?)
         }
         None => smallest(machines, &bastion.wanted).ok_or(NoBastion::NoMachineType)?,
     };
@@ -151,14 +152,9 @@ fn fill<'t>(
     let compatible = |index: usize| version_exclusion(matcher, machine, index, now).is_none();
     let image = match named_image {
         Some((name, _)) => {
-            let index = profile
-                .machine_images
-                .iter()
-                .position(|image| *image.name == *name);
-            BastionChoice {
-                index: index.ok_or(NoBastion::UnknownImage(*name))?,
-                by: BastionChoiceReason::Name,
-            }
+            let mut images = profile.machine_images.iter();
+            let index = images.position(|image| *image.name == *name);
+            by_name(index.ok_or(NoBastion::UnknownImage(*name))?)
         }
         None => {
             let index = (0..profile.machine_images.len())
@@ -184,10 +180,7 @@ fn fill<'t>(
             {
                 return Err(NoBastion::UnsupportedVersion(index));
             }
-            BastionChoice {
-                index,
-                by: BastionChoiceReason::Name,
-            }
+            by_name(index)
         }
         None => BastionChoice {
             index: highest(matcher, versions, compatible).ok_or(NoBastion::NoVersion)?,
@@ -224,47 +217,41 @@ pub fn version_exclusion<'t>(
 #[must_use]
 pub fn machine_exclusions(
     machines: &[IndexedMachineType<'_, '_>],
-    wanted: &BTreeSet<&str>,
+    architectures: &BTreeSet<&str>,
 ) -> Vec<Option<MachineExclusion>> {
     let mut best: Option<(usize, i128)> = None;
-    let mut passed: Vec<Option<MachineExclusion>> = Vec::with_capacity(machines.len());
+    let mut exclusions: Vec<Option<MachineExclusion>> = Vec::with_capacity(machines.len());
     for (index, machine) in machines.iter().enumerate() {
-        let cpus = machine
-            .machine_type
-            .cpu
-            .as_ref()
-            .and_then(Quantity::whole_units)
-            .unwrap_or_default();
-        let why = match (machine.architecture, best) {
-            _ if machine.machine_type.usable.value == Some(false) => {
-                Some(MachineExclusion::Unusable)
-            }
+        let cpu = machine.machine_type.cpu.as_ref();
+        let cpus = cpu.and_then(Quantity::whole_units).unwrap_or_default();
+        let exclusion = match (machine.architecture, best) {
+            _ if !machine.is_usable() => Some(MachineExclusion::Unusable),
             (None, _) => Some(MachineExclusion::NoArchitecture),
             (Some(_), Some((_, fewest))) if cpus >= fewest => Some(MachineExclusion::NotSmaller),
             (Some(architecture), Some(_))
-                if !wanted.is_empty() && !wanted.contains(architecture) =>
+                if !architectures.is_empty() && !architectures.contains(architecture) =>
             {
                 Some(MachineExclusion::NotWanted)
             }
             _ => None,
         };
-        if why.is_none()
+        if exclusion.is_none()
             && let Some((before, _)) = best.replace((index, cpus))
         {
-            passed[before] = Some(MachineExclusion::Replaced);
+            exclusions[before] = Some(MachineExclusion::Replaced);
         }
-        passed.push(why);
+        exclusions.push(exclusion);
     }
-    passed
+    exclusions
 }
 
 fn smallest(
     machines: &[IndexedMachineType<'_, '_>],
-    wanted: &BTreeSet<&str>,
+    architectures: &BTreeSet<&str>,
 ) -> Option<BastionChoice> {
-    let passed = machine_exclusions(machines, wanted);
-    let index = passed.iter().position(Option::is_none)?;
-    let by = if passed.contains(&Some(MachineExclusion::Replaced)) {
+    let exclusions = machine_exclusions(machines, architectures);
+    let index = exclusions.iter().position(Option::is_none)?;
+    let by = if exclusions.contains(&Some(MachineExclusion::Replaced)) {
         BastionChoiceReason::FewestCpus
     } else {
         BastionChoiceReason::FirstUsable
@@ -313,8 +300,5 @@ fn highest(
         |index: usize| version::Version::parse(*matcher.versions()[index].version.version());
     versions
         .filter(|index| compatible(*index))
-        .reduce(|best, next| match number(next).cmp(&number(best)) {
-            Ordering::Greater => next,
-            Ordering::Less | Ordering::Equal => best,
-        })
+        .min_by_key(|index| Reverse(number(*index)))
 }

@@ -2,11 +2,9 @@
 
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::capability::{
-    ARCHITECTURE, FlavorSelection, WorkerRequirements, documented_steps,
+    ARCHITECTURE, EliminationStep, FlavorSelection, WorkerRequirements, documented_steps,
 };
-use crate::gardener::matching::{
-    CapabilityValues, IndexedImageVersion, IndexedMachineType, Matcher, ValuesOrigin,
-};
+use crate::gardener::matching::{CapabilityValues, Matcher, ValuesOrigin};
 
 /// A side-by-side comparison of a machine type and an image version.
 #[derive(Clone, Debug)]
@@ -160,11 +158,8 @@ impl<'a, 't> Matcher<'a, 't> {
         } else {
             self.vocabulary().names().collect()
         };
-        let (machine_type, per_version): (
-            &IndexedMachineType<'a, 't>,
-            &IndexedImageVersion<'a, 't>,
-        ) = (&self.machines()[machine], &self.versions()[version]);
-        let reasons = self.reasons(machine_type, per_version);
+        let (machine_type, image_version) = (&self.machines()[machine], &self.versions()[version]);
+        let reasons = self.reasons(machine_type, image_version);
         let flavor =
             |(values, clashes): (Vec<ComparedValues<'t>>, &Vec<super::CapabilityConflict<'t>>)| {
                 let clashes = capabilities
@@ -179,9 +174,9 @@ impl<'a, 't> Matcher<'a, 't> {
             .zip(&reasons.flavors)
             .map(flavor)
             .collect();
-        let answer = self.answer(machine_type, per_version);
-        let documented = (answer.documented != answer.selected)
-            .then(|| documented_steps(self.layout(), &machine_type.row, &per_version.flavors));
+        let compatibility = self.answer(machine_type, image_version);
+        let documented = (compatibility.documented != compatibility.selected)
+            .then(|| documented_steps(self.layout(), &machine_type.row, &image_version.flavors));
         let requested = |demand: WorkerRequirements| {
             capabilities.iter().map(|name| demand.value(name)).collect()
         };
@@ -197,11 +192,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Classifies an elimination step of a version's flavor selection.
     #[must_use]
-    pub fn tie_break(
-        &self,
-        version: usize,
-        step: &crate::gardener::capability::EliminationStep<'t>,
-    ) -> TieBreak {
+    pub fn tie_break(&self, version: usize, step: &EliminationStep<'t>) -> TieBreak {
         let Some(kept) = step
             .kept
             .first()
@@ -215,7 +206,7 @@ impl<'a, 't> Matcher<'a, 't> {
             .bits()
             .take_while(|(_, bit)| *bit != step.bit)
             .filter(|(_, bit)| bit.capability == step.bit.capability);
-        let has_better = better.into_iter().any(|(at, _)| kept.has(at));
+        let has_better = better.into_iter().any(|(position, _)| kept.has(position));
         if has_better {
             TieBreak::Breadth
         } else {

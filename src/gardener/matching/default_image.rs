@@ -1,6 +1,8 @@
 //! Defaults the image and version of a worker pool (`docs/gardener/shoot.md#default-image`).
 
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use std::cmp::Reverse;
+
+use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version;
 use crate::base::release::{Behavior, GardenerRelease};
@@ -113,10 +115,10 @@ impl VersionPrefix {
 pub fn default_image<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
     machine: Option<&IndexedMachineType<'a, 't>>,
-    wanted: ImageRequest<'_>,
+    request: ImageRequest<'_>,
     now: Time,
 ) -> Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault> {
-    default_image_in(GardenerRelease::NEWEST, matcher, machine, wanted, now)
+    default_image_in(GardenerRelease::NEWEST, matcher, machine, request, now)
 }
 
 /// Like [`default_image`], for a given Gardener release.
@@ -124,7 +126,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
     release: GardenerRelease,
     matcher: &'m Matcher<'a, 't>,
     machine: Option<&IndexedMachineType<'a, 't>>,
-    wanted: ImageRequest<'_>,
+    request: ImageRequest<'_>,
     now: Time,
 ) -> Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault> {
     let images = &matcher.profile().machine_images;
@@ -132,27 +134,27 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         return Err(DefaultFault::NoImages);
     }
     let supports = |version: &IndexedImageVersion<'_, '_>| {
-        version.architectures.contains(&wanted.architecture)
+        version.architectures.contains(&request.architecture)
     };
     let compatible = |version: &IndexedImageVersion<'a, 't>| {
         // Legacy profiles have no capabilities to compare.
         matcher.vocabulary().is_empty()
             || machine.is_none_or(|machine| {
-                let answer = wanted.demand.map_or_else(
+                let compatibility = request.demand.map_or_else(
                     || matcher.answer(machine, version),
                     |demand| matcher.answer_for(machine, version, demand),
                 );
-                answer.compatible
+                compatibility.compatible
             })
     };
     let image_versions = |index: usize| matcher.versions()[matcher.range_of(index)].iter();
-    let image = match wanted.image.filter(|name| !name.is_empty()) {
+    let image = match request.image.filter(|name| !name.is_empty()) {
         Some(name) => {
             let index = images
                 .iter()
                 .position(|image| *image.name == name)
                 .ok_or(DefaultFault::NoSuchImage)?;
-            if let Some(written) = wanted.version
+            if let Some(written) = request.version
                 && release.has(Behavior::ExactShortImageVersion)
                 && image_versions(index).any(|version| *version.version.version() == written)
             {
@@ -168,19 +170,14 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
             index.ok_or(DefaultFault::NoImageFits)?
         }
     };
-    let written = wanted.version.unwrap_or_default();
+    let written = request.version.unwrap_or_default();
     let written = written.strip_prefix('v').unwrap_or(written);
     if written.split('.').count() == 3 {
         return Ok(DefaultImageVersion::Kept);
     }
     let prefix = VersionPrefix::parse(written).ok_or(DefaultFault::NotAVersion)?;
     let in_place = |version: &IndexedImageVersion<'_, '_>| {
-        !wanted.in_place
-            || version
-                .version
-                .in_place_updates
-                .as_ref()
-                .is_some_and(|updates| updates.supported.value == Some(true))
+        !request.in_place || version.supports_in_place_updates()
     };
     let candidates: Vec<(version::Version<'_>, &IndexedImageVersion<'a, 't>)> =
         image_versions(image)
@@ -193,35 +190,23 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
             })
             .filter(|(number, _)| prefix.matches(number))
             .collect();
-    let highest = |deprecated: bool| {
-        let mut best: Option<&(version::Version<'_>, &'m IndexedImageVersion<'a, 't>)> = None;
-        for candidate in &candidates {
-            let state = candidate.1.version.expirable.classification_at(now);
-            if state == CurrentClassification::Known(Classification::Preview)
-                || (!deprecated
-                    && state == CurrentClassification::Known(Classification::Deprecated))
-            {
-                continue;
-            }
-            // The first entry wins a tie.
-            if best.is_none_or(|best| candidate.0 > best.0) {
-                best = Some(candidate);
-            }
-        }
-        best.map(|(_, version)| *version)
-    };
-    let chosen = highest(false)
-        .map(|version| (version, false))
-        .or_else(|| highest(true).map(|version| (version, true)));
-    match chosen {
-        Some((version, only_deprecated)) => Ok(DefaultImageVersion::Chosen {
+    let highest = |only_deprecated: bool| {
+        let eligible = candidates.iter().filter(|(_, version)| {
+            let classification = version.version.expirable.classification_at(now);
+            classification != Classification::Preview
+                && (only_deprecated || classification != Classification::Deprecated)
+        });
+        // The first entry wins a tie.
+        let &(_, version) = eligible.min_by_key(|(number, _)| Reverse(*number))?;
+        Some(DefaultImageVersion::Chosen {
             version,
             only_deprecated,
             candidates: candidates.len(),
-        }),
-        None => Err(DefaultFault::NoCandidate {
-            image: (*images[image].name).to_owned(),
-            preview: candidates.len(),
-        }),
-    }
+        })
+    };
+    let chosen = highest(false).or_else(|| highest(true));
+    chosen.ok_or_else(|| DefaultFault::NoCandidate {
+        image: (*images[image].name).to_owned(),
+        preview: candidates.len(),
+    })
 }

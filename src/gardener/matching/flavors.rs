@@ -34,41 +34,41 @@ impl<'a, 't> Matcher<'a, 't> {
         version: &IndexedImageVersion<'a, 't>,
         flavor: usize,
     ) -> FlavorUse<'t> {
-        let mut found = FlavorUse::default();
+        let mut usage = FlavorUse::default();
         let Some(own) = version.flavors.get(flavor) else {
-            return found;
+            return usage;
         };
-        for (at, machine) in self.machines().iter().enumerate() {
-            let is_usable = *machine.machine_type.usable != Some(false);
+        for (index, machine) in self.machines().iter().enumerate() {
+            let is_usable = machine.is_usable();
             let compatible = || self.layout().compatible(&machine.row, own);
             if !is_usable || self.verdict(machine, version) != PairVerdict::Fits || !compatible() {
                 continue;
             }
             match &self.answer(machine, version).selected {
                 SelectionOutcome::Nothing => {}
-                SelectionOutcome::One(winner) if *winner == flavor => found.wins.push(at),
+                SelectionOutcome::One(winner) if *winner == flavor => usage.wins.push(index),
                 SelectionOutcome::One(winner) => {
-                    match found.loses.iter_mut().find(|loss| loss.winner == *winner) {
-                        Some(known) => known.machines.push(at),
-                        None => found.loses.push(OutrankedFlavor {
+                    match usage.loses.iter_mut().find(|loss| loss.winner == *winner) {
+                        Some(known) => known.machines.push(index),
+                        None => usage.loses.push(OutrankedFlavor {
                             winner: *winner,
                             deciding: version
                                 .flavors
                                 .get(*winner)
                                 .and_then(|winner| self.layout().deciding(winner, own)),
-                            machines: vec![at],
+                            machines: vec![index],
                         }),
                     }
                 }
                 SelectionOutcome::Ambiguous(tied) => {
-                    match found.ties.iter_mut().find(|(flavors, _)| flavors == tied) {
-                        Some((_, machines)) => machines.push(at),
-                        None => found.ties.push((tied.clone(), vec![at])),
+                    match usage.ties.iter_mut().find(|(flavors, _)| flavors == tied) {
+                        Some((_, machines)) => machines.push(index),
+                        None => usage.ties.push((tied.clone(), vec![index])),
                     }
                 }
             }
         }
-        found
+        usage
     }
 
     /// Finds the index of a flavor with the given row, preferring the one at `near`.
@@ -79,9 +79,9 @@ impl<'a, 't> Matcher<'a, 't> {
         row: &CapabilityRow<'t>,
         near: usize,
     ) -> Option<usize> {
-        let has = |at: &usize| version.flavors.get(*at) == Some(row);
+        let has_row = |index: &usize| version.flavors.get(*index) == Some(row);
         Some(near)
-            .filter(has)
-            .or_else(|| (0..version.flavors.len()).find(|at| has(at)))
+            .filter(has_row)
+            .or_else(|| (0..version.flavors.len()).find(|index| has_row(index)))
     }
 }

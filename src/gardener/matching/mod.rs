@@ -17,7 +17,6 @@ use std::sync::OnceLock;
 use crate::base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion, MachineType,
 };
-use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
 use crate::gardener::capability::{
     ARCHITECTURE, BitLayout, CapabilityRow, FlavorSelection, SelectionOutcome, Vocabulary,
@@ -79,6 +78,13 @@ pub struct IndexedMachineType<'a, 't> {
     pub class: usize,
 }
 
+impl IndexedMachineType<'_, '_> {
+    /// Whether Shoots may use the machine type.
+    pub(crate) fn is_usable(&self) -> bool {
+        self.machine_type.usable.value != Some(false)
+    }
+}
+
 /// A version of an image.
 #[derive(Debug)]
 pub struct IndexedImageVersion<'a, 't> {
@@ -99,6 +105,13 @@ pub struct IndexedImageVersion<'a, 't> {
     /// The equivalence class. Versions in one class have the same flavors in the same order, or the
     /// same architectures in the legacy format.
     pub class: usize,
+}
+
+impl IndexedImageVersion<'_, '_> {
+    pub(crate) fn supports_in_place_updates(&self) -> bool {
+        let updates = self.version.in_place_updates.as_ref();
+        updates.is_some_and(|updates| updates.supported.value == Some(true))
+    }
 }
 
 /// The match result for a machine type and an image version.
@@ -158,8 +171,8 @@ pub enum ValuesOrigin {
 }
 
 /// Records an occurrence of `name` and returns the updated count.
-pub(crate) fn nth<K: Ord>(known: &mut BTreeMap<K, usize>, name: K) -> usize {
-    let number = known.entry(name).or_default();
+pub(crate) fn nth<K: Ord>(counts: &mut BTreeMap<K, usize>, name: K) -> usize {
+    let number = counts.entry(name).or_default();
     *number += 1;
     *number
 }
@@ -250,9 +263,9 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn with_requirements(mut self, demand: Option<WorkerRequirements>) -> Self {
         if let Some(demand) = demand {
-            let wanted = self.layout.machine_row(&demand.capabilities());
+            let required = self.layout.machine_row(&demand.capabilities());
             for machine in &mut self.machines {
-                machine.row = machine.row.common(&wanted);
+                machine.row = machine.row.common(&required);
             }
             self.demand = Some(demand);
         }
@@ -332,14 +345,17 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Matches a machine type class against a version class.
     #[must_use]
     pub fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
-        let answers = self.answers[version].get_or_init(|| {
+        let results = self.answers[version].get_or_init(|| {
             let version = &self.versions[self.version_classes[version]];
-            self.machine_classes
+            let machines = self
+                .machine_classes
                 .iter()
-                .map(|machine| self.work_out(&self.machines[*machine], version))
+                .map(|index| &self.machines[*index]);
+            machines
+                .map(|machine| self.work_out_for(&machine.row, machine, version, self.demand))
                 .collect()
         });
-        &answers[machine]
+        &results[machine]
     }
 
     /// Matches a pair for a worker pool. Pool requirements apply only in the worker capabilities
@@ -354,16 +370,21 @@ impl<'a, 't> Matcher<'a, 't> {
         let Some(cached) = self.for_workers.get(demand.number()) else {
             return self.answer(machine, version);
         };
-        let answers = cached[version.class].get_or_init(|| {
-            let wanted = self.layout.machine_row(&demand.capabilities());
+        let results = cached[version.class].get_or_init(|| {
+            let required = self.layout.machine_row(&demand.capabilities());
             let version = &self.versions[self.version_classes[version.class]];
             let narrowed = |machine: &usize| {
                 let machine = &self.machines[*machine];
-                self.work_out_for(&machine.row.common(&wanted), machine, version, Some(demand))
+                self.work_out_for(
+                    &machine.row.common(&required),
+                    machine,
+                    version,
+                    Some(demand),
+                )
             };
             self.machine_classes.iter().map(narrowed).collect()
         });
-        &answers[machine.class]
+        &results[machine.class]
     }
 
     /// Explains a match result.
@@ -401,55 +422,35 @@ impl<'a, 't> Matcher<'a, 't> {
         demand: Option<WorkerRequirements>,
     ) -> MatchExplanation<'t> {
         let selection = select(&self.layout, row, &version.flavors);
-        let clash = |index: usize, flavor: &Capabilities<'t>| {
-            let capability = self.layout.name(index);
-            CapabilityConflict {
-                capability,
-                machine: self.values(&machine.machine_type.capabilities, capability),
-                flavor: self.flavor_values(flavor, capability),
-                worker: demand.and_then(|demand| demand.value(capability)),
-            }
-        };
-        if let (Some(_), true, false) = (
-            demand,
-            version.flavors.is_empty(),
-            self.vocabulary.is_empty(),
-        ) {
-            let nothing = Capabilities::new();
-            let clashes = self.layout.clashes(&[row, &self.layout.row(&nothing)]);
-            return MatchExplanation {
-                flavors: vec![
-                    clashes
-                        .into_iter()
-                        .map(|index| clash(index, &nothing))
-                        .collect(),
-                ],
-                selection,
-            };
-        }
-        if self.vocabulary.is_empty() || version.flavors.is_empty() {
-            let clash = (!self.answer(machine, version).compatible)
-                .then(|| self.legacy_clash(machine, version));
-            return MatchExplanation {
-                flavors: vec![clash.into_iter().collect()],
-                selection,
-            };
-        }
-        let flavors = version
-            .flavors
-            .iter()
-            .zip(version.version.capability_flavors.iter())
-            .map(|(flavor_index, flavor)| {
-                let clashes = self.layout.clashes(&[row, flavor_index]);
-                clashes
-                    .into_iter()
-                    .map(|index| clash(index, &flavor.capabilities))
+        let list_conflicts =
+            |flavor_row: &CapabilityRow<'t>, flavor: &Capabilities<'t>| -> Vec<_> {
+                let indices = self.layout.clashes(&[row, flavor_row]).into_iter();
+                indices
+                    .map(|index| self.layout.name(index))
+                    .map(|capability| CapabilityConflict {
+                        capability,
+                        machine: self.values(&machine.machine_type.capabilities, capability),
+                        flavor: self.flavor_values(flavor, capability),
+                        worker: demand.and_then(|demand| demand.value(capability)),
+                    })
                     .collect()
-            });
-        MatchExplanation {
-            flavors: flavors.collect(),
-            selection,
-        }
+            };
+        let flavors =
+            if self.vocabulary.is_empty() || version.flavors.is_empty() && demand.is_none() {
+                let conflict = (!self.answer(machine, version).compatible)
+                    .then(|| self.legacy_clash(machine, version));
+                vec![conflict.into_iter().collect()]
+            } else if version.flavors.is_empty() {
+                let defaults = Capabilities::new();
+                vec![list_conflicts(&self.layout.row(&defaults), &defaults)]
+            } else {
+                let flavors = version.version.capability_flavors.iter();
+                flavors
+                    .zip(&version.flavors)
+                    .map(|(flavor, row)| list_conflicts(row, &flavor.capabilities))
+                    .collect()
+            };
+        MatchExplanation { flavors, selection }
     }
 
     /// Returns a capability's defaulted values and their origin.
@@ -459,37 +460,26 @@ impl<'a, 't> Matcher<'a, 't> {
         capabilities: &Capabilities<'t>,
         capability: &str,
     ) -> CapabilityValues<'t> {
-        let plain = |values: &[Spanned<&'t str>]| values.iter().map(|value| value.value).collect();
-        match capabilities
-            .iter()
-            .find(|written| *written.name == capability)
-        {
+        let mut written = capabilities.iter();
+        let (values, origin, span) = match written.find(|written| *written.name == capability) {
             Some(written) => {
-                let span = written
-                    .values
-                    .first()
-                    .map_or(written.name.span, |first| first.span);
-                let span = written
-                    .values
-                    .last()
-                    .map_or(span, |last| span.to(last.span));
-                CapabilityValues {
-                    values: plain(&written.values),
-                    origin: ValuesOrigin::Written,
-                    span,
-                }
+                let span = match written.values.first().zip(written.values.last()) {
+                    Some((first, last)) => first.span.to(last.span),
+                    None => written.name.span,
+                };
+                (written.values.as_slice(), ValuesOrigin::Written, span)
             }
             None => {
                 let definition = self.vocabulary.get(capability);
-                let values =
-                    definition.map_or_else(Vec::new, |definition| plain(&definition.values));
+                let values = definition.map_or(&[][..], |definition| &definition.values);
                 let span = definition.map_or_else(Span::default, |definition| definition.name.span);
-                CapabilityValues {
-                    values,
-                    origin: ValuesOrigin::Defaulted,
-                    span,
-                }
+                (values, ValuesOrigin::Defaulted, span)
             }
+        };
+        CapabilityValues {
+            values: values.iter().map(|value| value.value).collect(),
+            origin,
+            span,
         }
     }
 
@@ -540,14 +530,6 @@ impl<'a, 't> Matcher<'a, 't> {
         }
     }
 
-    fn work_out(
-        &self,
-        machine: &IndexedMachineType<'a, 't>,
-        version: &IndexedImageVersion<'a, 't>,
-    ) -> PairCompatibility {
-        self.work_out_for(&machine.row, machine, version, self.demand)
-    }
-
     /// `row` is the intersection of the machine type's and the worker pool's capabilities.
     fn work_out_for(
         &self,
@@ -570,7 +552,7 @@ impl<'a, 't> Matcher<'a, 't> {
         let selected = choose_flavor(&self.layout, row, flavors);
         // A version without flavors is compatible with every machine type, but offers only the
         // default worker capabilities.
-        let bare = || {
+        let fits_defaults = || {
             demand.is_none()
                 || self
                     .layout
@@ -578,7 +560,7 @@ impl<'a, 't> Matcher<'a, 't> {
         };
         PairCompatibility {
             compatible: if flavors.is_empty() {
-                bare()
+                fits_defaults()
             } else {
                 selected != SelectionOutcome::Nothing
             },

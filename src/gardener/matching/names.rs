@@ -1,9 +1,26 @@
 //! User-supplied patterns: exact names, globs, versions and version prefixes.
 
-use glob::Pattern;
+use std::fmt;
+
+use glob::{Pattern, PatternError};
 
 use crate::base::model::version::Version;
 use crate::gardener::matching::VersionPrefix;
+
+/// A pattern that contains glob metacharacters but is not a valid glob.
+#[derive(Debug)]
+pub(crate) struct InvalidGlob {
+    text: String,
+    reason: &'static str,
+}
+
+impl fmt::Display for InvalidGlob {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "`{}` is not a glob: {}", self.text, self.reason)
+    }
+}
+
+impl std::error::Error for InvalidGlob {}
 
 /// An exact name or a glob.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,18 +35,17 @@ impl NamePattern {
     /// # Errors
     /// Fails if the text contains glob metacharacters but is not a valid glob.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let glob = if text.contains(['*', '?', '[']) {
-            Some(
-                Pattern::new(text)
-                    .map_err(|error| format!("`{text}` is not a glob: {}", error.msg))?,
-            )
-        } else {
-            None
-        };
-        Ok(Self {
-            text: text.to_owned(),
-            glob,
-        })
+        Self::new(text).map_err(|error| error.to_string())
+    }
+
+    /// Like [`Self::parse`], with a typed error.
+    pub(crate) fn new(text: &str) -> Result<Self, InvalidGlob> {
+        let text = text.to_owned();
+        let glob = text.contains(['*', '?', '[']).then(|| Pattern::new(&text));
+        match glob.transpose() {
+            Ok(glob) => Ok(Self { text, glob }),
+            Err(PatternError { msg: reason, .. }) => Err(InvalidGlob { text, reason }),
+        }
     }
 
     /// The pattern as the user wrote it.
@@ -65,7 +81,12 @@ impl VersionPattern {
     /// # Errors
     /// Fails if the text contains glob metacharacters but is not a valid glob.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let name = NamePattern::parse(text)?;
+        Self::new(text).map_err(|error| error.to_string())
+    }
+
+    /// Like [`Self::parse`], with a typed error.
+    pub(crate) fn new(text: &str) -> Result<Self, InvalidGlob> {
+        let name = NamePattern::new(text)?;
         let bare = text.strip_prefix('v').unwrap_or(text);
         // Three components form a full version, not a prefix.
         let prefix = if name.is_glob() || bare.split('.').count() == 3 {

@@ -64,7 +64,7 @@ impl Query {
     #[must_use]
     pub fn version(&self) -> Option<&str> {
         match &self.versions[..] {
-            [one] if !one.is_glob() => Some(one.text()),
+            [pattern] if !pattern.is_glob() => Some(pattern.text()),
             _ => None,
         }
     }
@@ -72,7 +72,7 @@ impl Query {
     /// Whether the query specifies a single machine type by its exact name.
     #[must_use]
     pub fn names_one_machine_type(&self) -> bool {
-        matches!(&self.machine_types[..], [one] if !one.is_glob())
+        matches!(&self.machine_types[..], [pattern] if !pattern.is_glob())
     }
 
     /// Resolves the patterns against a profile.
@@ -92,63 +92,56 @@ impl Query {
             QueriedKind::Image,
             &mut missing,
         );
-        let mut named = ResolvedQuery {
+        let mut resolved = ResolvedQuery {
             machines,
             images,
             versions: Vec::new(),
             missing,
         };
-        self.look_up_versions(matcher, &mut named);
-        named
+        self.look_up_versions(matcher, &mut resolved);
+        resolved
     }
 
-    fn look_up_versions(&self, matcher: &Matcher<'_, '_>, named: &mut ResolvedQuery) {
-        let image_versions = |image: usize| {
-            (0..matcher.versions().len())
-                .filter(move |index| matcher.versions()[*index].image_index == image)
-        };
+    fn look_up_versions(&self, matcher: &Matcher<'_, '_>, resolved: &mut ResolvedQuery) {
         if self.versions.is_empty() {
-            named.versions = named
+            resolved.versions = resolved
                 .images
                 .iter()
-                .flat_map(|image| image_versions(*image))
+                .flat_map(|image| matcher.range_of(*image))
                 .collect();
             return;
         }
-        let mut found = vec![false; self.versions.len()];
+        let mut is_matched = vec![false; self.versions.len()];
         let mut versions = BTreeSet::new();
-        for image in &named.images {
-            let positions: Vec<usize> = image_versions(*image).collect();
-            let texts: Vec<&str> = positions
+        for image in &resolved.images {
+            let range = matcher.range_of(*image);
+            let texts: Vec<&str> = matcher.versions()[range.clone()]
                 .iter()
-                .map(|index| *matcher.versions()[*index].version.version())
+                .map(|version| *version.version.version())
                 .collect();
-            for (pattern, found) in self.versions.iter().zip(&mut found) {
+            for (pattern, is_matched) in self.versions.iter().zip(&mut is_matched) {
                 if !pattern.applies_to(*matcher.profile().machine_images[*image].name) {
                     continue;
                 }
                 let hits = pattern.among(&texts);
-                *found |= !hits.is_empty();
-                versions.extend(hits.into_iter().map(|hit| positions[hit]));
+                *is_matched |= !hits.is_empty();
+                versions.extend(hits.into_iter().map(|hit| range.start + hit));
             }
         }
-        named.versions = versions.into_iter().collect();
         // Drop images without a matching version.
-        named.images.retain(|image| {
-            named
-                .versions
-                .iter()
-                .any(|version| matcher.versions()[*version].image_index == *image)
-        });
-        let lost = self
-            .versions
-            .iter()
-            .zip(found)
-            .filter_map(|(pattern, found)| (!found).then_some(pattern));
-        named.missing.extend(lost.map(|pattern| UnmatchedName {
-            what: QueriedKind::Version,
-            text: pattern.text().to_owned(),
-        }));
+        resolved
+            .images
+            .retain(|image| versions.range(matcher.range_of(*image)).next().is_some());
+        resolved.versions = versions.into_iter().collect();
+        let patterns = self.versions.iter().zip(is_matched);
+        let unmatched =
+            patterns.filter_map(|(pattern, is_matched)| (!is_matched).then_some(pattern));
+        resolved
+            .missing
+            .extend(unmatched.map(|pattern| UnmatchedName {
+                what: QueriedKind::Version,
+                text: pattern.text().to_owned(),
+            }));
     }
 }
 
@@ -180,25 +173,18 @@ fn among(
 impl<'t> Matcher<'_, 't> {
     /// Returns the names of all entries of one kind, in profile order.
     #[must_use]
-    pub fn names(&self, what: QueriedKind) -> Vec<&'t str> {
-        match what {
-            QueriedKind::MachineType => self
-                .profile()
-                .machine_types
-                .iter()
-                .map(|machine_type| *machine_type.name)
-                .collect(),
-            QueriedKind::Image => self
-                .profile()
-                .machine_images
-                .iter()
-                .map(|image| *image.name)
-                .collect(),
-            QueriedKind::Version => self
-                .versions()
-                .iter()
-                .map(|version| *version.version.version())
-                .collect(),
+    pub fn names(&self, kind: QueriedKind) -> Vec<&'t str> {
+        let (profile, versions) = (self.profile(), self.versions().iter());
+        match kind {
+            QueriedKind::MachineType => {
+                let machine_types = profile.machine_types.iter();
+                machine_types.map(|entry| *entry.name).collect()
+            }
+            QueriedKind::Image => {
+                let images = profile.machine_images.iter();
+                images.map(|image| *image.name).collect()
+            }
+            QueriedKind::Version => versions.map(|entry| *entry.version.version()).collect(),
         }
     }
 }

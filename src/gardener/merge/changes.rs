@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
 
-use crate::gardener::merge::{EntryProvenance, MergeProvenance};
+use crate::gardener::merge::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OverrideKind {
@@ -78,48 +78,30 @@ impl ProfileOverrides {
         sources: &MergeProvenance,
         kubernetes: impl Iterator<Item = &'n str>,
     ) -> Self {
-        let versions = |spec| list(spec, "kubernetes", Some("versions"));
-        let known = by_key(versions(alone), "version");
+        let kubernetes_versions = |spec| list(spec, "kubernetes", Some("versions"));
+        let known = by_key(kubernetes_versions(alone), "version");
         let ignored = kubernetes
             .filter(|version| !known.contains_key(version))
             .map(str::to_owned)
             .collect();
-        let entries = |entries: &[super::MergedEntry]| {
-            entries.iter().map(|entry| entry.source).collect::<Vec<_>>()
-        };
-        let named = |name, sources: Vec<EntryProvenance>| {
-            compare(
-                list(alone, name, None),
-                list(merged, name, None),
-                &sources,
-                "name",
-            )
-        };
+        let both = |name| [alone, merged].map(|spec| list(spec, name, None));
+        let versions = [alone, merged].map(kubernetes_versions);
         let lists = [
             (
                 "kubernetes.versions",
-                compare(
-                    versions(alone),
-                    versions(merged),
-                    &entries(&sources.kubernetes),
-                    "version",
-                ),
+                compare(versions, &sources.kubernetes, "version"),
             ),
             (
                 "machineImages",
-                images(
-                    list(alone, "machineImages", None),
-                    list(merged, "machineImages", None),
-                    sources,
-                ),
+                images(both("machineImages"), &sources.machine_images),
             ),
             (
                 "machineTypes",
-                named("machineTypes", entries(&sources.machine_types)),
+                compare(both("machineTypes"), &sources.machine_types, "name"),
             ),
             (
                 "volumeTypes",
-                named("volumeTypes", entries(&sources.volume_types)),
+                compare(both("volumeTypes"), &sources.volume_types, "name"),
             ),
         ];
         let mut limits = Vec::new();
@@ -145,10 +127,10 @@ impl ProfileOverrides {
 }
 
 fn list<'m>(spec: &'m Map<String, Json>, name: &str, inner: Option<&str>) -> &'m [Json] {
-    let found = spec
+    let value = spec
         .get(name)
         .and_then(|value| inner.map_or(Some(value), |inner| value.get(inner)));
-    found.and_then(Json::as_array).map_or(&[], Vec::as_slice)
+    value.and_then(Json::as_array).map_or(&[], Vec::as_slice)
 }
 
 fn key<'j>(entry: &'j Json, key: &str) -> &'j str {
@@ -172,14 +154,13 @@ fn how(source: EntryProvenance) -> Option<OverrideKind> {
 }
 
 fn compare(
-    before: &[Json],
-    after: &[Json],
-    sources: &[EntryProvenance],
+    [before, after]: [&[Json]; 2],
+    sources: &[MergedEntry],
     name: &str,
 ) -> Vec<EntryOverride> {
     let known = by_key(before, name);
     let changes = after.iter().zip(sources).filter_map(|(entry, source)| {
-        let how = how(*source)?;
+        let how = how(source.source)?;
         let mut fields = Vec::new();
         if let Some(before) = known
             .get(key(entry, name))
@@ -197,46 +178,27 @@ fn compare(
     changes.collect()
 }
 
-fn images(before: &[Json], after: &[Json], sources: &MergeProvenance) -> Vec<EntryOverride> {
+fn images([before, after]: [&[Json]; 2], sources: &[ImageEntry]) -> Vec<EntryOverride> {
     let known = by_key(before, "name");
-    let versions = |image: &Json| {
-        image
-            .get("versions")
-            .and_then(Json::as_array)
-            .cloned()
-            .unwrap_or_default()
-    };
-    let changes = after
-        .iter()
-        .zip(&sources.machine_images)
-        .filter_map(|(image, entry)| {
-            let how = how(entry.source)?;
-            let before = known
-                .get(key(image, "name"))
-                .filter(|_| how != OverrideKind::Added);
-            let mut fields = Vec::new();
-            if let Some(before) = before {
-                differences(
-                    "",
-                    Some(&without_versions(before)),
-                    Some(&without_versions(image)),
-                    &mut fields,
-                );
-            }
-            let version_entries: Vec<EntryProvenance> = entry
-                .versions
-                .iter()
-                .map(|version| version.source)
-                .collect();
-            let before = before.map(|image| versions(image)).unwrap_or_default();
-            let versions = compare(&before, &versions(image), &version_entries, "version");
-            Some(EntryOverride {
-                name: key(image, "name").to_owned(),
-                how,
-                fields,
-                versions,
-            })
+    let changes = after.iter().zip(sources).filter_map(|(image, entry)| {
+        let (name, how) = (key(image, "name"), how(entry.source)?);
+        let before = known.get(name).filter(|_| how != OverrideKind::Added);
+        let mut fields = Vec::new();
+        if let Some(before) = before {
+            let [before, after] = [*before, image].map(without_versions);
+            differences("", Some(&before), Some(&after), &mut fields);
+        }
+        let versions = [before.copied(), Some(image)].map(|image| {
+            let versions = image.and_then(|image| image["versions"].as_array());
+            versions.map_or(&[][..], Vec::as_slice)
         });
+        Some(EntryOverride {
+            name: name.to_owned(),
+            how,
+            fields,
+            versions: compare(versions, &entry.versions, "version"),
+        })
+    });
     changes.collect()
 }
 
@@ -253,7 +215,7 @@ fn differences(
     path: &str,
     before: Option<&Json>,
     after: Option<&Json>,
-    out: &mut Vec<FieldChange>,
+    changes: &mut Vec<FieldChange>,
 ) {
     if before == after {
         return;
@@ -272,11 +234,11 @@ fn differences(
             } else {
                 format!("{path}.{name}")
             };
-            differences(&inner, old.get(name), new.get(name), out);
+            differences(&inner, old.get(name), new.get(name), changes);
         }
         return;
     }
-    out.push(FieldChange {
+    changes.push(FieldChange {
         field: path.to_owned(),
         from: before.cloned(),
         to: after.cloned(),
@@ -292,10 +254,10 @@ fn bundle(alone: &Map<String, Json>, merged: &Map<String, Json>) -> Option<CaBun
     };
     let (before, after) = (text(alone), text(merged));
     let certificates = |text: &str| text.matches("-----BEGIN CERTIFICATE-----").count();
-    let (parent, all) = (certificates(&before), certificates(&after));
+    let (parent, total) = (certificates(&before), certificates(&after));
     let added = after.strip_prefix(before.as_str()).unwrap_or_default();
     (before != after).then(|| CaBundleAddition {
-        added: all.saturating_sub(parent),
+        added: total.saturating_sub(parent),
         parent,
         torn: run_together(&before, added),
     })

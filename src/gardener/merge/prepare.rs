@@ -52,16 +52,16 @@ impl DroppedVersions {
     ) -> Self {
         let stored = StoredVersionIndex::new(before);
         let mut dropped = Self::unless(profile, |image, version| stored.keeps(image, version, now));
-        for (at, image) in profile.machine_images.iter().enumerate() {
+        for (position, image) in profile.machine_images.iter().enumerate() {
             let until = |last: usize| {
                 dropped
                     .versions
                     .partition_point(|(image_index, _)| *image_index < last)
             };
-            let is_empty = image.versions.len() == until(at + 1) - until(at);
+            let is_empty = image.versions.len() == until(position + 1) - until(position);
             let strategy = image.update_strategy;
             if is_empty && strategy.is_none_or(str::is_empty) {
-                dropped.images.push(at);
+                dropped.images.push(position);
             }
         }
         dropped
@@ -79,10 +79,10 @@ impl DroppedVersions {
                 dropped.kubernetes.push(index);
             }
         }
-        for (at, image) in profile.machine_images.iter().enumerate() {
+        for (position, image) in profile.machine_images.iter().enumerate() {
             for (index, version) in image.versions.iter().enumerate() {
                 if !keeps(Some(*image.name), &version.expirable) {
-                    dropped.versions.push((at, index));
+                    dropped.versions.push((position, index));
                 }
             }
         }
@@ -116,7 +116,11 @@ impl DroppedVersions {
     /// Returns the (image, version) index pairs. The image is `None` for Kubernetes.
     pub fn positions(&self) -> impl Iterator<Item = (Option<usize>, usize)> {
         let kubernetes = self.kubernetes.iter().map(|index| (None, *index));
-        kubernetes.chain(self.versions.iter().map(|(at, index)| (Some(*at), *index)))
+        kubernetes.chain(
+            self.versions
+                .iter()
+                .map(|(position, index)| (Some(*position), *index)),
+        )
     }
 
     /// Returns the dropped versions of the original profile, in source order.
@@ -124,9 +128,9 @@ impl DroppedVersions {
         &self,
         written: &'p CloudProfile<'t>,
     ) -> impl Iterator<Item = DroppedVersion<'p, 't>> {
-        self.positions().filter_map(|(at, index)| {
-            let image = match at {
-                Some(at) => Some((at, written.machine_images.get(at)?)),
+        self.positions().filter_map(|(position, index)| {
+            let image = match position {
+                Some(position) => Some((position, written.machine_images.get(position)?)),
                 None => None,
             };
             let version = match image {
@@ -134,7 +138,7 @@ impl DroppedVersions {
                 None => written.kubernetes_versions.get(index)?,
             };
             Some(DroppedVersion {
-                image: image.map(|(at, image)| (at, *image.name)),
+                image: image.map(|(position, image)| (position, *image.name)),
                 index,
                 version,
             })
@@ -145,8 +149,12 @@ impl DroppedVersions {
 /// Removes the elements at the given indices.
 pub(super) fn remove<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize>) {
     let removed: BTreeSet<usize> = positions.collect();
-    let mut at = 0..;
-    list.retain(|_| at.next().is_none_or(|at| !removed.contains(&at)));
+    let mut position = 0..;
+    list.retain(|_| {
+        position
+            .next()
+            .is_none_or(|position| !removed.contains(&position))
+    });
 }
 
 /// A version that preparation drops.
@@ -163,7 +171,7 @@ impl DroppedVersion<'_, '_> {
     /// Returns the field path of the version list.
     #[must_use]
     pub fn list(&self) -> FieldPath {
-        version_list(self.image.map(|(at, _)| at))
+        version_list(self.image.map(|(position, _)| position))
     }
 }
 
@@ -172,29 +180,19 @@ impl DroppedVersion<'_, '_> {
 pub fn version_list(image: Option<usize>) -> FieldPath {
     match image {
         None => FieldPath::from("spec.kubernetes.versions"),
-        Some(at) => FieldPath::from("spec.machineImages")
-            .index(at)
+        Some(position) => FieldPath::from("spec.machineImages")
+            .index(position)
             .field("versions"),
     }
 }
 
 /// Defaults `usable` to true for machine types and volume types, as the API server does.
 pub fn apply_defaults(profile: &mut CloudProfile<'_>) {
-    for usable in profile
-        .machine_types
-        .value
-        .iter_mut()
-        .map(|machine_type| &mut machine_type.usable)
-    {
-        usable.value.get_or_insert(true);
+    for machine_type in &mut profile.machine_types.value {
+        machine_type.usable.value.get_or_insert(true);
     }
-    for usable in profile
-        .volume_types
-        .value
-        .iter_mut()
-        .map(|volume_type| &mut volume_type.usable)
-    {
-        usable.value.get_or_insert(true);
+    for volume_type in &mut profile.volume_types.value {
+        volume_type.usable.value.get_or_insert(true);
     }
 }
 
@@ -208,19 +206,13 @@ impl<'a> StoredVersionIndex<'a> {
     fn new(before: PreviousState<'a, '_>) -> Self {
         let mut versions = BTreeSet::new();
         if let PreviousState::Stored(profile) = before {
-            versions.extend(
-                profile
-                    .kubernetes_versions
-                    .iter()
-                    .map(|version| (None, *version.version)),
-            );
+            for version in profile.kubernetes_versions.iter() {
+                versions.insert((None, *version.version));
+            }
             for image in profile.machine_images.iter() {
-                versions.extend(
-                    image
-                        .versions
-                        .iter()
-                        .map(|version| (Some(*image.name), *version.version())),
-                );
+                for version in image.versions.iter() {
+                    versions.insert((Some(*image.name), *version.version()));
+                }
             }
         }
         Self {

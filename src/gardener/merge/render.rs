@@ -141,8 +141,8 @@ impl SpecRenderer<'_> {
 
     /// Renders an entry as written in its source manifest. Callers restore the merge key, because
     /// strict decoding may reject it, as with an unquoted `version: 1.30`.
-    fn written(&self, at: Span, node: Option<NodeId>, path: &[&str]) -> Map<String, Json> {
-        let raw = if at.is_elsewhere() {
+    fn written(&self, span: Span, node: Option<NodeId>, path: &[&str]) -> Map<String, Json> {
+        let raw = if span.is_elsewhere() {
             self.parent
         } else {
             self.child

@@ -1,6 +1,6 @@
 //! Renders a NamespacedCloudProfile as the API server stores it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
 
@@ -55,9 +55,9 @@ fn prepare(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
     let Some(images) = list_of(spec, "machineImages") else {
         return;
     };
-    let mut removed: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
+    let mut removed: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     for (image, version) in &dropped.versions {
-        removed.entry(*image).or_default().insert(*version);
+        removed.entry(*image).or_default().push(*version);
     }
     for (index, image) in images
         .iter_mut()

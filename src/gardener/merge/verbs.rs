@@ -73,12 +73,10 @@ pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
 
 /// Returns the spec as decoded by the API server.
 fn spec(object: RawObject<'_>) -> Map<String, Json> {
-    let node = object
-        .tree
-        .get(object.node, "spec")
-        .map(|entry| entry.value);
     let schema_type = schema::root("NamespacedCloudProfile").and_then(|root| root.at(&["spec"]));
-    node.zip(schema_type)
+    object
+        .spec()
+        .zip(schema_type)
         .map_or_else(Map::new, |(node, schema_type)| {
             canonical::object_to_json(
                 object.tree,

@@ -3,11 +3,12 @@
 use serde_json::Value as Json;
 
 use super::change::{CauseKind, NodeCause, NodeEffect, NodeTiming};
-use super::state::{FAULT_DOMAINS, PoolView, descend};
+use super::state::{FAULT_DOMAINS, PoolView};
 use super::triggers::{PoolPair, Section, TRIGGERS, Trigger};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::version::Version;
 use crate::base::source::Place;
+use crate::gardener::apply::field_at;
 
 /// Longer values, such as certificates, are not quoted.
 const MAX_VALUE_LENGTH: usize = 60;
@@ -31,13 +32,19 @@ pub(super) struct CauseCollector<'s, 'a> {
 }
 
 impl<'a> CauseCollector<'_, 'a> {
-    pub(crate) fn add(&mut self, effect: NodeEffect, field: &str, at: Cursor<'_>, kind: CauseKind) {
+    pub(crate) fn add(
+        &mut self,
+        effect: NodeEffect,
+        field: &str,
+        cursor: Cursor<'_>,
+        kind: CauseKind,
+    ) {
         let cause = NodeCause {
             effect,
             is_in_profile: matches!(kind, CauseKind::Resolved { .. }),
             kind,
             field: field.to_owned(),
-            place: self.pair.new.shoot.place(at),
+            place: self.pair.new.shoot.place(cursor),
             timing: self.timing,
         };
         // Several differences within one kubelet setting share a cause.
@@ -48,7 +55,8 @@ impl<'a> CauseCollector<'_, 'a> {
 
     pub(crate) fn compare_versions(&mut self) {
         let PoolPair { old, new, .. } = self.pair;
-        let kubernetes = |pool: PoolView<'_, 'a>| match descend(pool.worker, "kubernetes.version") {
+        let kubernetes = |pool: PoolView<'_, 'a>| match field_at(pool.worker, "kubernetes.version")
+        {
             own if own.is_set() => ("kubernetes.version", own),
             _ => (
                 "spec.kubernetes.version",
@@ -61,7 +69,7 @@ impl<'a> CauseCollector<'_, 'a> {
             let effect = kubernetes_effect(versions[0], versions[1]);
             self.add_version(effect, field, [kubernetes(old).1, written], versions);
         }
-        let image = |path: &str| [old, new].map(|pool| descend(pool.worker, path));
+        let image = |path: &str| [old, new].map(|pool| field_at(pool.worker, path));
         let names = [old.state.image_name, new.state.image_name];
         if names[0] != names[1] && !new.state.is_in_place() {
             let field = "machine.image.name";
@@ -121,7 +129,7 @@ impl<'a> CauseCollector<'_, 'a> {
                 };
                 match trigger.path {
                     "" => section,
-                    path => descend(section, path),
+                    path => field_at(section, path),
                 }
             });
             // Most fields are unset, and their defaults depend only on the kubelet section in use.
@@ -184,7 +192,7 @@ impl<'a> CauseCollector<'_, 'a> {
         let switches_section =
             trigger.section == Section::Kubelet && old.has_own_kubelet() != new.has_own_kubelet();
         if switches_section && !(new.has_own_kubelet() && fields[1].is_set()) {
-            let section = descend(new.worker, "kubernetes.kubelet");
+            let section = field_at(new.worker, "kubernetes.kubelet");
             let setting = path.split('.').next().unwrap_or(path);
             let (path, kind) = match new.has_own_kubelet() {
                 true if section.field(setting).is_set() => (path, CauseKind::DropsClusterKubelet),

@@ -7,9 +7,10 @@ use super::change::{
     CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange, ZoneChange,
 };
 use super::operations::RequestedOperations;
-use super::state::{NodeRange, PoolView, ShootState, descend};
+use super::state::{NodeRange, PoolView, ShootState};
 use super::triggers::PoolPair;
 use crate::base::model::shoot::UpdateStrategy;
+use crate::gardener::apply::field_at;
 
 /// What may differ between two states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,7 +96,7 @@ fn whole_shoot(shoot: &ShootState<'_>, action: NodeAction) -> Vec<PoolChange> {
             let mut change = whole_pool(pool, action, NodeTiming::Immediate);
             for cause in &mut change.causes {
                 (cause.kind, cause.field) = (CauseKind::WithShoot, "metadata.name".to_owned());
-                cause.place = shoot.place(descend(shoot.object, "metadata.name"));
+                cause.place = shoot.place(field_at(shoot.object, "metadata.name"));
             }
             change
         })

@@ -12,6 +12,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
 use crate::base::model::version::Version;
 use crate::base::source::{FileId, Place};
+use crate::gardener::apply::field_at;
 
 /// The bounds of a node count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, JsonSchema)]
@@ -154,7 +155,7 @@ pub(crate) struct ShootState<'a> {
 impl<'a> ShootState<'a> {
     /// The field at a dotted path below `spec`.
     pub(super) fn spec(&self, path: &str) -> Cursor<'a> {
-        descend(self.object.field("spec"), path)
+        field_at(self.object.field("spec"), path)
     }
 
     pub(super) fn workers(&self) -> Vec<Cursor<'a>> {
@@ -197,7 +198,7 @@ impl<'a> ShootState<'a> {
     }
 
     pub(super) fn annotation(&self, key: &str) -> Cursor<'a> {
-        descend(self.object, "metadata.annotations").field(key)
+        field_at(self.object, "metadata.annotations").field(key)
     }
 }
 
@@ -214,7 +215,7 @@ impl<'a> ProfileNodeSettings<'a> {
     /// The `count` field for a region.
     pub(super) fn fault_domains(&self, region: &str) -> (FileId, Cursor<'a>) {
         let (file, spec) = self.cloud_profile;
-        let list = descend(spec, FAULT_DOMAINS);
+        let list = field_at(spec, FAULT_DOMAINS);
         let mut entries = list.list(|entry| entry).value.into_iter();
         let entry = entries.find(|entry| *entry.field("region").string() == region);
         (file, entry.unwrap_or(list).field("count"))
@@ -235,7 +236,7 @@ impl<'a> ProfileNodeSettings<'a> {
     /// Whether a Shoot can be affected even though none of its versions changes.
     pub(crate) fn differs_from(&self, other: &Self) -> bool {
         let [own_domains, other_domains] =
-            [self, other].map(|profile| descend(profile.cloud_profile.1, FAULT_DOMAINS));
+            [self, other].map(|profile| field_at(profile.cloud_profile.1, FAULT_DOMAINS));
         let mut bundles = self.ca_bundles().into_iter().zip(other.ca_bundles());
         !own_domains.same_as(other_domains) || bundles.any(|(own, other)| !own.1.same_as(other.1))
     }
@@ -244,12 +245,7 @@ impl<'a> ProfileNodeSettings<'a> {
 pub(super) const FAULT_DOMAINS: &str = "providerConfig.countFaultDomains";
 
 pub(crate) fn is_hibernated(shoot: Cursor<'_>) -> bool {
-    *descend(shoot, "spec.hibernation.enabled").boolean() == Some(true)
-}
-
-/// Follows a dotted path.
-pub(super) fn descend<'a>(cursor: Cursor<'a>, path: &str) -> Cursor<'a> {
-    path.split('.').fold(cursor, Cursor::field)
+    *field_at(shoot, "spec.hibernation.enabled").boolean() == Some(true)
 }
 
 /// A pool with the manifest sections that configure it.
@@ -262,13 +258,13 @@ pub(super) struct PoolView<'s, 'a> {
 
 impl<'a> PoolView<'_, 'a> {
     pub(crate) fn has_own_kubelet(&self) -> bool {
-        descend(self.worker, "kubernetes.kubelet").is_set()
+        field_at(self.worker, "kubernetes.kubelet").is_set()
     }
 
     /// The effective kubelet settings. The pool's section replaces the cluster's as a whole.
     pub(crate) fn kubelet(&self) -> Cursor<'a> {
         if self.has_own_kubelet() {
-            descend(self.worker, "kubernetes.kubelet")
+            field_at(self.worker, "kubernetes.kubelet")
         } else {
             self.shoot.spec("kubernetes.kubelet")
         }

@@ -2,10 +2,11 @@
 
 use serde_json::{Map, Value as Json, json};
 
-use super::state::{PoolView, descend};
+use super::state::PoolView;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::duration::Duration;
 use crate::base::model::quantity::Quantity;
+use crate::gardener::apply::field_at;
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "pid", "ephemeralStorage"];
 const RESERVED_DEFAULTS: [(&str, &str); 3] = [("cpu", "80m"), ("memory", "1Gi"), ("pid", "20k")];
@@ -234,7 +235,7 @@ fn config_values(config: Cursor<'_>, sections: &[&str], adjust: fn(&mut Json)) -
     remove(&mut value, "", "apiVersion");
     remove(&mut value, "", "kind");
     remove(&mut value, "/nodeTemplate", "virtualCapacity");
-    let capacity = descend(config, "nodeTemplate.capacity");
+    let capacity = field_at(config, "nodeTemplate.capacity");
     if let Some(Json::Object(amounts)) = value.pointer_mut("/nodeTemplate/capacity") {
         for (name, amount) in amounts {
             let quantity = capacity.field(name).quantity().value;
@@ -293,7 +294,7 @@ pub(super) fn openstack_config(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json
         .collect();
     labels.sort_unstable();
     json!({
-        "serverGroup": {"policy": to_json(descend(config, "serverGroup.policy"))},
+        "serverGroup": {"policy": to_json(field_at(config, "serverGroup.policy"))},
         "additionalSecurityGroups": groups,
         "machineLabels": labels,
     })

@@ -169,16 +169,18 @@ fn structure<'t>(
     }
 }
 
-/// Validates the image reference fields of the entry or flavor at `at`.
+/// Validates the image reference fields of the entry or flavor at `entry_span`.
 fn references<'t>(
     references: &[ImageReference<'t>],
-    at: Span,
+    entry_span: Span,
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
 ) {
     let count = references.len();
     if count != 1 {
-        let span = references.get(1).map_or(at, |second| second.value.span);
+        let span = references
+            .get(1)
+            .map_or(entry_span, |second| second.value.span);
         let kind = WebhookErrorKind::NotOneReference { fields: IDS, count };
         errors.add(path, span, kind);
     }

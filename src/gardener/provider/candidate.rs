@@ -34,8 +34,8 @@ impl<'a, 't> FlavorCandidate<'a, 't> {
     }
 }
 
-/// Converts an entry's flavors to candidates for a region. If `includes_global` is true, flavors with no
-/// mapping for the region are included.
+/// Converts an entry's flavors to candidates for a region. If `includes_global` is true, flavors
+/// with no mapping for the region are included.
 pub fn flavors<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: Option<&str>,

@@ -441,7 +441,8 @@ impl<'t> WebhookErrors<'t> {
         }
     }
 
-    /// Reports `name` if its `key` is in `seen`, and records it otherwise. Returns whether it is new.
+    /// Reports `name` if its `key` is in `seen`, and records it otherwise. Returns whether it is
+    /// new.
     pub(super) fn require_unique<K: Ord>(
         &mut self,
         path: &Path<'_>,

@@ -25,7 +25,6 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate: gcp::validate,
     validate_child: Some(gcp::validate_child),
     merge: VersionMergeStrategy::ByVersion,
-
     derive: Some(flavors),
     lookup: gcp::LOOKUP,
     ..Provider::BASE

@@ -113,7 +113,7 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut Webh
     child.entries(errors, |_, _, _| {});
 }
 
-/// The webhook does not validate the structure of a child's `providerConfig`, so `convert` can
+/// The webhook does not validate the structure of a child's `providerConfig`, so the conversion can
 /// silently drop image references or apply them more broadly.
 fn unchecked_in_child<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     mapping::validate_structure(mapping.config, &IMAGES, errors, |entry, path, errors| {

@@ -153,13 +153,13 @@ impl Provider {
     pub fn mutate<'t>(
         &self,
         core: &mut CloudProfile<'t>,
-        part: Option<&ProviderConfigSection<'t>>,
+        section: Option<&ProviderConfigSection<'t>>,
     ) -> Result<(), Undecodable> {
-        if let (Some(derive), Some(section)) = (self.derive, part)
+        if let (Some(derive), Some(decoded)) = (self.derive, section)
             && !core.machine_capabilities.is_empty()
         {
-            require_decodable(part, Webhook::Mutator)?;
-            derive::overwrite_flavors(core, &section.config, derive);
+            require_decodable(section, Webhook::Mutator)?;
+            derive::overwrite_flavors(core, &decoded.config, derive);
         }
         Ok(())
     }
@@ -172,10 +172,10 @@ impl Provider {
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: Option<&ProviderConfigSection<'t>>,
+        section: Option<&ProviderConfigSection<'t>>,
     ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
-        require_decodable(part, Webhook::Validator)?;
-        Ok(self.faults(core, vocabulary, part))
+        require_decodable(section, Webhook::Validator)?;
+        Ok(self.faults(core, vocabulary, section))
     }
 
     /// Returns the validation errors, ignoring any decoding failure.
@@ -184,16 +184,21 @@ impl Provider {
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: Option<&ProviderConfigSection<'t>>,
+        section: Option<&ProviderConfigSection<'t>>,
     ) -> Vec<WebhookError<'t>> {
         let mut errors = WebhookErrors::default();
-        if part.is_none() && self.checks.needs_config {
+        if section.is_none() && self.checks.needs_config {
             errors.add_missing(&PROVIDER_CONFIG, core.at, MissingProviderField::Config);
             return errors.into_found();
         }
         let empty = child::no_config(core.at);
-        let config = part.map_or(&empty, |part| &*part.config);
-        let mapping = ImageMapping::new(core, vocabulary, config, part.map(|part| part.cursor));
+        let config = section.map_or(&empty, |section| &*section.config);
+        let mapping = ImageMapping::new(
+            core,
+            vocabulary,
+            config,
+            section.map(|section| section.cursor),
+        );
         (self.validate)(&mapping, &mut errors);
         errors.into_found()
     }
@@ -206,10 +211,10 @@ impl Provider {
     pub fn validate_update<'t>(
         &self,
         old: Option<&ProviderConfigSection<'t>>,
-        part: Option<&ProviderConfigSection<'t>>,
+        section: Option<&ProviderConfigSection<'t>>,
     ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
-        require_decodable(part, Webhook::Validator)?;
-        Ok(self.update_faults(old, part))
+        require_decodable(section, Webhook::Validator)?;
+        Ok(self.update_faults(old, section))
     }
 
     /// Returns the update validation errors, ignoring any decoding failure.
@@ -217,12 +222,12 @@ impl Provider {
     pub fn update_faults<'t>(
         &self,
         old: Option<&ProviderConfigSection<'t>>,
-        part: Option<&ProviderConfigSection<'t>>,
+        section: Option<&ProviderConfigSection<'t>>,
     ) -> Vec<WebhookError<'t>> {
         let mut errors = WebhookErrors::default();
         let old = old.filter(|old| old.undecodable(Webhook::Validator).is_none());
-        if let (Some(validate), Some(old), Some(part)) = (self.checks.update, old, part) {
-            validate(old.cursor, part.cursor, &mut errors);
+        if let (Some(validate), Some(old), Some(section)) = (self.checks.update, old, section) {
+            validate(old.cursor, section.cursor, &mut errors);
         }
         errors.into_found()
     }
@@ -243,12 +248,12 @@ impl Provider {
         &self,
         core: &mut CloudProfile<'t>,
         vocabulary: &Vocabulary<'_>,
-        part: Option<&ProviderConfigSection<'t>>,
+        section: Option<&ProviderConfigSection<'t>>,
     ) -> Result<(), Undecodable> {
-        if let (Some(derive), Some(section)) = (self.derive, part) {
-            require_decodable(part, Webhook::Mutator)?;
+        if let (Some(derive), Some(decoded)) = (self.derive, section) {
+            require_decodable(section, Webhook::Mutator)?;
             if !vocabulary.is_empty() {
-                derive::overwrite_flavors(core, &section.config, derive);
+                derive::overwrite_flavors(core, &decoded.config, derive);
             }
         }
         Ok(())
@@ -263,12 +268,12 @@ impl Provider {
         core: &CloudProfile<'t>,
         parent: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: Option<&ProviderConfigSection<'t>>,
+        section: Option<&ProviderConfigSection<'t>>,
     ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
         if self.validate_child.is_some() {
-            require_decodable(part, Webhook::Validator)?;
+            require_decodable(section, Webhook::Validator)?;
         }
-        Ok(self.child_faults(core, parent, vocabulary, part))
+        Ok(self.child_faults(core, parent, vocabulary, section))
     }
 
     /// Returns the validation errors, ignoring any decoding failure.
@@ -278,20 +283,25 @@ impl Provider {
         core: &CloudProfile<'t>,
         parent: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: Option<&ProviderConfigSection<'t>>,
+        section: Option<&ProviderConfigSection<'t>>,
     ) -> Vec<WebhookError<'t>> {
         let Some(validate) = self.validate_child else {
             return Vec::new();
         };
-        let mut config = part.map_or_else(
+        let mut config = section.map_or_else(
             || child::no_config(core.at),
-            |part| ProviderImages::clone(&part.config),
+            |section| ProviderImages::clone(&section.config),
         );
         if let Some(convert) = self.convert {
             convert(&mut config, !vocabulary.is_empty());
         }
         let mut errors = WebhookErrors::default();
-        let mapping = ImageMapping::new(core, vocabulary, &config, part.map(|part| part.cursor));
+        let mapping = ImageMapping::new(
+            core,
+            vocabulary,
+            &config,
+            section.map(|section| section.cursor),
+        );
         validate(&NamespacedProfileConfig::new(mapping, parent), &mut errors);
         errors.into_found()
     }
@@ -303,11 +313,12 @@ impl Provider {
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: &ProviderConfigSection<'t>,
+        section: &ProviderConfigSection<'t>,
     ) -> Vec<WebhookError<'t>> {
         let mut errors = WebhookErrors::default();
         if let Some(check) = self.checks.unchecked_in_child {
-            let mapping = ImageMapping::new(core, vocabulary, &part.config, Some(part.cursor));
+            let mapping =
+                ImageMapping::new(core, vocabulary, &section.config, Some(section.cursor));
             check(&mapping, &mut errors);
         }
         errors.into_found()

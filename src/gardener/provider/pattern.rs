@@ -107,7 +107,7 @@ mod tests {
         for invalid in [
             "(", "a)", "[a", "*", "a|*b", "a**", "+", r"a\", "(a", "[", "(?=a)", r"(a)\1", "a++",
         ] {
-            assert!(pattern_error(wrong).is_some(), "{invalid}");
+            assert!(pattern_error(invalid).is_some(), "{invalid}");
         }
     }
 }

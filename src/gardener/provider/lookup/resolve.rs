@@ -64,8 +64,8 @@ impl<'a, 't> Catalog<'a, 't> {
         self.resolve(image, version, region, architecture, row)
     }
 
-    /// Implements all lookups. `machine_row` encodes the machine type, or returns `None` if it is not
-    /// in the profile.
+    /// Implements all lookups. `machine_row` encodes the machine type, or returns `None` if it is
+    /// not in the profile.
     fn resolve(
         &self,
         image: &str,
@@ -218,7 +218,6 @@ impl<'a, 't> Catalog<'a, 't> {
         candidate: &FlavorCandidate<'_, 't>,
     ) -> Vec<(&'static str, Spanned<&'t str>)> {
         let fields = &self.provider.fields;
-
         match (candidate.region, fields.in_region, fields.references) {
             // An empty reference is ignored if there is a fallback.
             (Some(region), Some(field), references)

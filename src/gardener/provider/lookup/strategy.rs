@@ -110,8 +110,8 @@ impl ArtifactLookup {
         }
     }
 
-    /// Builds the usual configuration of a provider with capability support, which selects among the
-    /// flavors of all entries even for legacy profiles.
+    /// Builds the usual configuration of a provider with capability support, which selects among
+    /// the flavors of all entries even for legacy profiles.
     pub(crate) const fn by_flavor(candidates: ListCandidates) -> Self {
         Self {
             vocabulary: ARCHITECTURE_ONLY,
