@@ -1,8 +1,7 @@
-use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
-use super::mapping_index::MappingIndex;
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -15,49 +14,36 @@ rule!(
     Part
 );
 
-pub(super) fn version(
-    view: &ProviderConfigView<'_>,
-    compared: &MappingIndex<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> FindingBuilder {
-    let message = format!(
-        "the parent {} already defines {}: a NamespacedCloudProfile can map only the versions \
-         it adds",
-        names::parent(view),
-        names::version(key),
-    );
-    let help = "remove this `providerConfig` entry. You do not need one to override the version's \
-                expiration date";
-    let other = compared.parent(key).map(|version| version.version().span);
-    also(names::report(view, fault, message).help(help), other)
-}
-
-pub(super) fn machine_type(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    name: &str,
-) -> FindingBuilder {
-    let message = format!(
-        "the parent {} has machine type {}",
-        names::parent(view),
-        messages::quoted(name),
-    );
-    let help = "remove the entry: only added machine types can be configured here";
-    let mut types = view
-        .parent
-        .into_iter()
-        .flat_map(|parent| parent.profile.machine_types.iter());
-    let other = types.find(|machine_type| *machine_type.name == name);
-    also(
-        names::report(view, fault, message).help(help),
-        other.map(|machine_type| machine_type.name.span),
-    )
-}
-
-fn also(report: FindingBuilder, other: Option<Span>) -> FindingBuilder {
-    match other {
-        Some(span) => report.also(span, "the parent defines it here"),
-        None => report,
-    }
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let (message, help, span) = match context.error.what {
+        WebhookErrorKind::InParent(key) => (
+            format!(
+                "the parent {} already defines {}: a NamespacedCloudProfile can map only the \
+                 versions it adds",
+                names::parent(context.view),
+                names::version(key),
+            ),
+            "remove this `providerConfig` entry. You do not need one to override the version's \
+             expiration date",
+            context
+                .index()
+                .parent(key)
+                .map(|entry| entry.version().span),
+        ),
+        WebhookErrorKind::MachineTypeInParent(name) => (
+            format!(
+                "the parent {} has machine type {}",
+                names::parent(context.view),
+                messages::quoted(name)
+            ),
+            "remove the entry: only added machine types can be configured here",
+            context.view.parent.and_then(|parent| {
+                let mut machine_types = parent.profile.machine_types.iter();
+                Some(machine_types.find(|entry| *entry.name == name)?.name.span)
+            }),
+        ),
+        _ => return None,
+    };
+    let report = context.report(message).help(help);
+    Some(report.maybe_also(span, "the parent defines it here"))
 }

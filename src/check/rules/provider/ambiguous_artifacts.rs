@@ -7,6 +7,8 @@ use crate::gardener::capability::{BitLayout, RowCache, Vocabulary};
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::gardener::provider::lookup::FlavorCandidate;
 
+use super::names;
+
 rule!(
     "provider/ambiguous-artifacts",
     Selection,
@@ -19,139 +21,92 @@ rule!(
 const MORE: usize = 3;
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(part) = &view.provided.part else {
+    if view.config().is_none() {
         return;
-    };
+    }
     let catalog = view.artifacts.catalog(view.whole);
     if catalog.is_direct() || !catalog.is_by_flavor() {
         return;
     }
     // `selection/ambiguous-flavors` already reports flavors that the webhook copies into
     // `spec.machineImages`.
-    let core: BTreeSet<Span> = view
-        .core
-        .machine_images
-        .iter()
-        .flat_map(|image| image.versions.iter())
-        .flat_map(|version| version.capability_flavors.iter().map(|flavor| flavor.at))
-        .collect();
+    let copied = view.flavor_spans();
     // Entries that the parent already has are rejected, so they are never selected.
-    let in_parent: BTreeSet<(&str, &str)> = view
-        .faults
-        .iter()
-        .filter_map(|fault| match fault.what {
-            WebhookErrorKind::InParent(key) => Some((key.image, key.version)),
-            _ => None,
-        })
-        .collect();
+    let in_parent = view.faults.iter().filter_map(|error| match error.what {
+        WebhookErrorKind::InParent(key) => Some(key.key()),
+        _ => None,
+    });
+    let mut skipped: BTreeSet<(&str, &str)> = in_parent.collect();
     let layout = BitLayout::new(catalog.vocabulary());
-    let mut left = COMPARISONS;
-    let mut done: BTreeSet<(&str, &str)> = BTreeSet::new();
-    for (at, image) in part.config.images.iter().enumerate() {
-        for (index, version) in image.versions.iter().enumerate() {
-            let key = (*image.name, *version.version);
-            if in_parent.contains(&key) || !done.insert(key) {
-                continue;
-            }
-            let mut rows = RowCache::new(&layout);
-            if catalog.all_differ(key.0, key.1, &mut rows) {
-                continue;
-            }
-            let mut found: BTreeMap<(Span, Span), Vec<&str>> = BTreeMap::new();
-            for region in regions(view, catalog.is_regional()) {
-                left = left.saturating_sub(
-                    version.regions.len()
-                        + version
-                            .flavors
-                            .iter()
-                            .map(|f| f.regions.len() + 1)
-                            .sum::<usize>(),
-                );
-                if left == 0 {
-                    return;
-                }
-                let Ok(candidates) = catalog.candidates(*image.name, *version.version, region)
-                else {
-                    continue;
-                };
-                for pair in equal(&candidates, &mut rows)
-                    .into_iter()
-                    .filter(|(a, b)| !(core.contains(a) && core.contains(b)))
-                {
-                    found.entry(pair).or_default().push(region);
-                }
-            }
-            let Some((&(first, second), _)) = found.first_key_value() else {
-                continue;
-            };
-            let several = found.len() > 1;
-            let regions: BTreeSet<&str> = found.values().flatten().copied().collect();
-            let place = if catalog.is_regional() {
-                format!(
-                    " in region{} {}",
-                    if regions.len() == 1 { "" } else { "s" },
-                    messages::quoted_short_list(regions, 3)
-                )
-            } else {
-                String::new()
-            };
-            let effect = match view.provided.provider.lookup.judges_shoots {
-                true => {
-                    "Its webhook accepts the profile but rejects every Shoot that uses the version"
-                }
-                false => "Shoots that use the version are admitted, but machine creation fails",
-            };
-            let message = format!(
-                "version {} of image {} has {} provider images for the same machine types{place}. \
-                 The {} extension cannot choose between the images. {effect}",
-                messages::quoted(*version.version),
-                messages::quoted(*image.name),
-                if several { "several" } else { "two" },
-                view.title()
-            );
-            let mut report = FindingBuilder::new(second, entry_path(at, index), message).also(
-                first,
-                "this provider image has the same capabilities after defaulting",
-            );
-            for (_, other) in found.keys().skip(1).take(MORE) {
-                report = report.also(*other, "this provider image matches equally well");
-            }
-            reporter.report(report.help(unregistered(catalog.vocabulary(), view)));
+    let mut budget = COMPARISONS;
+    for (position, image, version) in view.entries() {
+        let (image, name) = (*image.name, *version.version);
+        let mut rows = RowCache::new(&layout);
+        if !skipped.insert((image, name)) || catalog.all_differ(image, name, &mut rows) {
+            continue;
         }
+        let cost = version.flavors.len() + version.mappings().count();
+        let mut regions_by_pair: BTreeMap<(Span, Span), Vec<&str>> = BTreeMap::new();
+        for region in view.lookup_regions(&catalog) {
+            budget = budget.saturating_sub(cost);
+            if budget == 0 {
+                return;
+            }
+            let candidates = catalog.candidates(image, name, region).unwrap_or_default();
+            for pair in equal(&candidates, &mut rows) {
+                if !(copied.contains(&pair.0) && copied.contains(&pair.1)) {
+                    regions_by_pair.entry(pair).or_default().push(region);
+                }
+            }
+        }
+        let Some(&(first, second)) = regions_by_pair.keys().next() else {
+            continue;
+        };
+        let place = if catalog.is_regional() {
+            let regions: BTreeSet<&str> = regions_by_pair.values().flatten().copied().collect();
+            format!(" in {}", names::describe_names("region", regions, 3))
+        } else {
+            String::new()
+        };
+        let effect = match view.provided.provider.lookup.judges_shoots {
+            true => "Its webhook accepts the profile but rejects every Shoot that uses the version",
+            false => "Shoots that use the version are admitted, but machine creation fails",
+        };
+        let count = match regions_by_pair.len() {
+            1 => "two",
+            _ => "several",
+        };
+        let message = format!(
+            "version {} of image {} has {count} provider images for the same machine types{place}. \
+             The {} extension cannot choose between the images. {effect}",
+            messages::quoted(name),
+            messages::quoted(image),
+            view.title()
+        );
+        let mut report = FindingBuilder::new(second, entry_path(position), message).also(
+            first,
+            "this provider image has the same capabilities after defaulting",
+        );
+        for (_, other) in regions_by_pair.keys().skip(1).take(MORE) {
+            report = report.also(*other, "this provider image matches equally well");
+        }
+        reporter.report(report.help(unregistered(catalog.vocabulary(), view)));
     }
 }
 
 fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProviderConfigView<'_>) -> String {
     let general = "add the capability that distinguishes the provider images, or keep only one \
                    image";
-    let provider = view.provided.provider;
-    match provider
-        .lookup
-        .vocabulary
-        .iter()
-        .find(|(name, _)| vocabulary.get(name).is_none())
-    {
+    let mut builtin = view.provided.provider.lookup.vocabulary.iter();
+    match builtin.find(|(name, _)| vocabulary.get(name).is_none()) {
         Some((name, values)) if !view.vocabulary.is_empty() => {
             format!(
                 "{general}. If the images differ in `{name}`, define that capability in \
-                 `spec.machineCapabilities` \
-                 with {}",
+                 `spec.machineCapabilities` with {}",
                 messages::quoted_list(values.iter().copied())
             )
         }
         _ => general.to_owned(),
-    }
-}
-
-fn regions<'a>(view: &ProviderConfigView<'a>, regional: bool) -> Vec<&'a str> {
-    if regional {
-        view.whole
-            .regions
-            .iter()
-            .map(|region| *region.name)
-            .collect()
-    } else {
-        vec![""]
     }
 }
 
@@ -166,7 +121,7 @@ fn equal<'a, 't>(
         let row = candidate.number(rows);
         match first.iter().find(|(known, _)| *known == row) {
             None => first.push((row, candidate.at)),
-            Some((_, at)) => pairs.push((*at, candidate.at)),
+            Some((_, span)) => pairs.push((*span, candidate.at)),
         }
     }
     pairs

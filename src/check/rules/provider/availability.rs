@@ -15,33 +15,24 @@ impl<'a> RegionAvailability<'a> {
     /// Reads the zones of a profile.
     pub(super) fn new(view: &ProviderConfigView<'a>) -> Self {
         let mut nowhere = BTreeMap::new();
-        for region in view
-            .whole
-            .regions
-            .iter()
-            .filter(|region| !region.zones.is_empty())
-        {
-            let lists = || {
-                region
-                    .zones
-                    .iter()
-                    .map(|zone| &zone.unavailable_machine_types)
-            };
-            if lists().any(|list| list.is_empty()) {
+        for region in view.whole.regions.iter() {
+            let lists = region
+                .zones
+                .iter()
+                .map(|zone| &zone.unavailable_machine_types);
+            if region.zones.is_empty() || lists.clone().any(|list| list.is_empty()) {
                 continue;
             }
-            let sets: Vec<BTreeSet<&str>> = lists()
+            let sets: Vec<BTreeSet<&str>> = lists
                 .map(|list| list.iter().map(|name| name.value).collect())
                 .collect();
-            let available = |name: &str| sets.iter().any(|set| !set.contains(name));
             let machines = view.matcher.machines();
-            let mut classes: BTreeSet<usize> =
-                machines.iter().map(|machine| machine.class).collect();
-            for machine in machines
-                .iter()
-                .filter(|machine| available(*machine.machine_type.name))
-            {
-                classes.remove(&machine.class);
+            let mut classes: BTreeSet<_> = machines.iter().map(|machine| machine.class).collect();
+            for machine in machines {
+                let name = *machine.machine_type.name;
+                if sets.iter().any(|unavailable| !unavailable.contains(name)) {
+                    classes.remove(&machine.class);
+                }
             }
             nowhere.insert(*region.name, classes);
         }

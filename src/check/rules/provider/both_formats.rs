@@ -1,7 +1,8 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -14,92 +15,70 @@ rule!(
 );
 
 /// Legacy fields that errors report under their real name.
-const ALSO: &[&str] = &["architecture", "acceleratedNetworking"];
+const CORRECTLY_NAMED: &[&str] = &["architecture", "acceleratedNetworking"];
 
-pub(super) fn both(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> FindingBuilder {
-    let LegacyFields { fields, misnomer } = legacy(view, fault);
-    let message = format!(
-        "{} has both {fields} and `capabilityFlavors`: a version must use either the legacy fields \
-         or flavors{misnomer}",
-        names::version(key)
-    );
-    let help = format!("move {fields} into a flavor");
-    let report = names::report(view, fault, message).help(help);
-    with_flavors(report, names::enclosing_entries(view, &fault.field).version)
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let (WebhookErrorKind::BothFormats(key)
+    | WebhookErrorKind::ArtifactOutsideFlavors(key)
+    | WebhookErrorKind::ArchitectureOutsideCapabilities(key)) = context.error.what
+    else {
+        return None;
+    };
+    let version = names::version(key);
+    let (fields, note) = describe_legacy_fields(context);
+    let flavors = context.entries().version.map(|entry| &entry.flavors);
+    let (message, help, flavors) = match context.error.what {
+        WebhookErrorKind::BothFormats(_) => (
+            format!(
+                "{version} has both {fields} and `capabilityFlavors`: a version must use either \
+                 the legacy fields or flavors{note}"
+            ),
+            format!("move {fields} into a flavor"),
+            flavors,
+        ),
+        WebhookErrorKind::ArtifactOutsideFlavors(_) => (
+            format!(
+                "{version} sets its provider image in {fields}, but the profile defines \
+                 capabilities: {} reads provider images only from flavors{note}",
+                context.extension()
+            ),
+            format!(
+                "write `capabilityFlavors: [{{capabilities: {{…}}, {}: …}}]`, with an entry for \
+                 each provider image",
+                context.error.field.last_name()
+            ),
+            flavors.filter(|flavors| !flavors.is_empty()),
+        ),
+        _ => (
+            format!(
+                "a flavor of {version} sets {fields}, but its architecture belongs in \
+                 `capabilities`{note}"
+            ),
+            format!("remove {fields}, and use `capabilities.architecture`"),
+            None,
+        ),
+    };
+    let report = context.report(message).help(help);
+    Some(report.maybe_also(flavors.map(|list| list.span), "the flavors are listed here"))
 }
 
-pub(super) fn artifact(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> FindingBuilder {
-    let LegacyFields { fields, misnomer } = legacy(view, fault);
-    let message = format!(
-        "{} sets its provider image in {fields}, but the profile defines capabilities: {} reads \
-         provider images only from flavors{misnomer}",
-        names::version(key),
-        names::extension(view)
-    );
-    let help = format!(
-        "write `capabilityFlavors: [{{capabilities: {{…}}, {}: …}}]`, with an entry for each \
-         provider image",
-        fault.field.last_name()
-    );
-    let version = names::enclosing_entries(view, &fault.field).version;
-    with_flavors(
-        names::report(view, fault, message).help(help),
-        version.filter(|version| !version.flavors.is_empty()),
-    )
-}
-
-pub(super) fn architecture(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> FindingBuilder {
-    let LegacyFields { fields, misnomer } = legacy(view, fault);
-    let message = format!(
-        "a flavor of {} sets {fields}, but its architecture belongs in `capabilities`{misnomer}",
-        names::version(key)
-    );
-    let help = format!("remove {fields}, and use `capabilities.architecture`");
-    names::report(view, fault, message).help(help)
-}
-
-fn with_flavors(report: FindingBuilder, version: Option<&ProviderVersion<'_>>) -> FindingBuilder {
-    match version {
-        Some(version) => report.also(version.flavors.span, "the flavors are listed here"),
-        None => report,
-    }
-}
-
-/// The legacy fields that an error refers to.
-struct LegacyFields {
-    fields: String,
-    /// A message suffix, if the error path uses a different field name.
-    misnomer: String,
-}
-
-fn legacy(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> LegacyFields {
-    let version = names::enclosing_entries(view, &fault.field).version;
-    let legacy = version.map(legacy_fields).unwrap_or_default();
-    let misnomer = if legacy.is_empty() {
+/// Returns the legacy fields that an error refers to, and a message suffix if its path uses a
+/// different field name.
+fn describe_legacy_fields(context: &ErrorContext<'_, '_>) -> (String, String) {
+    let version = context.entries().version;
+    let fields = version.map(legacy_fields).unwrap_or_default();
+    let note = if fields.is_empty() {
         String::new()
     } else {
-        names::field_name_note(&fault.field, &[legacy.as_slice(), ALSO].concat())
+        context.field_name_note(&[fields.as_slice(), CORRECTLY_NAMED].concat())
     };
+    let path = &context.error.field;
     // Some paths end at the version.
-    let is_real = misnomer.is_empty() && !fault.field.is_element();
-    let fields = if is_real {
-        messages::quoted_list([fault.field.last_name()])
+    if note.is_empty() && !path.is_element() {
+        (messages::quoted(path.last_name()), note)
     } else {
-        messages::quoted_list(legacy)
-    };
-    LegacyFields { fields, misnomer }
+        (messages::quoted_list(fields), note)
+    }
 }
 
 /// The legacy image fields of a version: `regions`, or its own reference fields even if they are

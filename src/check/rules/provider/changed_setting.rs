@@ -1,7 +1,7 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::fault::WebhookError;
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
-use super::names;
+use super::error_context::ErrorContext;
 
 rule!(
     "provider/changed-setting",
@@ -12,46 +12,33 @@ rule!(
     Part
 );
 
-pub(super) fn isolation(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    partition: &str,
-) -> FindingBuilder {
-    let message = format!(
-        "the update removes the network isolation of partition {}, which clusters there may need",
-        messages::quoted(partition)
-    );
-    names::report(view, fault, message)
-        .value(partition)
-        .help("restore the partition's `networkIsolation`")
-}
-
-pub(super) fn count(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    list: &str,
-    old: usize,
-    new: usize,
-) -> FindingBuilder {
-    let message =
-        format!("`{list}` changes from {old} to {new} entries, but its length is immutable");
-    names::report(view, fault, message)
-        .value(new)
-        .help("keep the stored number of entries")
-}
-
-pub(super) fn value(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    old: &str,
-    new: &str,
-) -> FindingBuilder {
-    let message = format!(
-        "this value must not change, but the update sets {} instead of the stored {}",
-        messages::quoted(new),
-        messages::quoted(old)
-    );
-    names::report(view, fault, message)
-        .value(new)
-        .help(format!("keep {}", messages::quoted(old)))
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    Some(match context.error.what {
+        WebhookErrorKind::IsolationRemoved { partition } => {
+            let message = format!(
+                "the update removes the network isolation of partition {}, which clusters there \
+                 may need",
+                messages::quoted(partition)
+            );
+            let report = context.report(message).value(partition);
+            report.help("restore the partition's `networkIsolation`")
+        }
+        WebhookErrorKind::CountChanged { list, old, new } => {
+            let message = format!(
+                "`{list}` changes from {old} to {new} entries, but its length is immutable"
+            );
+            let report = context.report(message).value(new);
+            report.help("keep the stored number of entries")
+        }
+        WebhookErrorKind::Changed { old, new } => {
+            let message = format!(
+                "this value must not change, but the update sets {} instead of the stored {}",
+                messages::quoted(new),
+                messages::quoted(old)
+            );
+            let report = context.report(message).value(new);
+            report.help(format!("keep {}", messages::quoted(old)))
+        }
+        _ => return None,
+    })
 }

@@ -1,7 +1,7 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::fault::WebhookError;
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
-use super::names;
+use super::error_context::ErrorContext;
 
 rule!(
     "provider/conflicting-settings",
@@ -12,15 +12,18 @@ rule!(
     Part
 );
 
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    fields: &[&str],
-) -> FindingBuilder {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::Exclusive { fields } = context.error.what else {
+        return None;
+    };
     let message = format!(
         "{} are mutually exclusive: {} accepts only one of them",
         messages::quoted_list(fields.iter().copied()),
-        names::extension(view)
+        context.extension()
     );
-    names::report(view, fault, message).help("keep one, and remove the rest")
+    Some(
+        context
+            .report(message)
+            .help("keep one, and remove the rest"),
+    )
 }

@@ -20,14 +20,14 @@ const ALLOWS: &str = "allowed values";
 
 pub(in crate::check::rules) fn value(
     view: &ShootView<'_>,
-    fault: &ShootError<'_>,
-    what: &str,
+    error: &ShootError<'_>,
+    noun: &str,
     allowed: &[&str],
     in_region: bool,
-    at: Span,
+    span: Span,
 ) -> FindingBuilder {
-    let pool_suffix = if fault.worker.is_some() {
-        format!(" of {}", view.describe_pool(fault))
+    let pool_suffix = if error.worker.is_some() {
+        format!(" of {}", view.describe_pool(error))
     } else {
         String::new()
     };
@@ -36,49 +36,49 @@ pub(in crate::check::rules) fn value(
     } else {
         String::new()
     };
-    let why = format!(
-        "{} does not allow {what} {}{pool_suffix}{region}",
+    let problem = format!(
+        "{} does not allow {noun} {}{pool_suffix}{region}",
         view.profile_name(),
-        messages::quoted(fault.value)
+        messages::quoted(error.value)
     );
     // A list entry is compared by its settings, so another name would not help.
-    if fault.path.is_element() {
+    if error.path.is_element() {
         let help = format!(
             "use the settings of one of these: {}",
             messages::quoted_short_list(allowed.iter().copied(), NAMED)
         );
-        return view.label_in_profile(report(fault, &why).help(help), at, ALLOWS);
+        return view.label_in_profile(report(error, &problem).help(help), span, ALLOWS);
     }
     // A pattern is not a value that a Shoot could use.
     let names = || allowed.iter().copied().filter(|name| !name.contains('*'));
-    let near = messages::did_you_mean(messages::closest_match(fault.value, names()));
-    let report = report(fault, &why).help(format!("{near}{}", allows(allowed)));
-    let report = view.suggest_closest(report, fault, names());
-    view.label_in_profile(report, at, ALLOWS)
+    let near = messages::did_you_mean(messages::closest_match(error.value, names()));
+    let report = report(error, &problem).help(format!("{near}{}", allows(allowed)));
+    let report = view.suggest_closest(report, error, names());
+    view.label_in_profile(report, span, ALLOWS)
 }
 
 pub(in crate::check::rules) fn no_policy(
     view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+    error: &ShootError<'_>,
     allowed: &[&str],
-    at: Span,
+    span: Span,
 ) -> FindingBuilder {
-    let why = format!(
+    let problem = format!(
         "the server group of {} has no policy",
-        view.describe_pool(fault)
+        view.describe_pool(error)
     );
-    view.label_in_profile(report(fault, &why).help(allows(allowed)), at, ALLOWS)
+    view.label_in_profile(report(error, &problem).help(allows(allowed)), span, ALLOWS)
 }
 
 pub(in crate::check::rules) fn lost_image(
     view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+    error: &ShootError<'_>,
     image: &str,
 ) -> FindingBuilder {
-    let why = format!(
+    let problem = format!(
         "{} keeps version {} of image {}, which {} no longer has",
-        view.describe_pool(fault),
-        messages::quoted(fault.value),
+        view.describe_pool(error),
+        messages::quoted(error.value),
         messages::quoted(image),
         view.profile_name()
     );
@@ -86,16 +86,16 @@ pub(in crate::check::rules) fn lost_image(
         catalog.profile().machine_images.span
     });
     view.label_in_profile(
-        report(fault, &why).help("use a version listed in the profile"),
+        report(error, &problem).help("use a version listed in the profile"),
         images,
         "the images of the profile",
     )
 }
 
-fn report(fault: &ShootError<'_>, why: &str) -> FindingBuilder {
+fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
     ShootView::report(
-        fault,
-        format!("{why}; the extension's webhook rejects the Shoot"),
+        error,
+        format!("{problem}; the extension's webhook rejects the Shoot"),
     )
 }
 

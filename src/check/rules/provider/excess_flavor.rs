@@ -1,8 +1,8 @@
 use crate::base::model::cloudprofile::Capabilities;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 
-use super::mapping_index::MappingIndex;
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -14,10 +14,23 @@ rule!(
      `spec.machineImages` does not list."
 );
 
-pub(super) fn flavor<'a>(
-    view: &ProviderConfigView<'a>,
-    compared: &MappingIndex<'a>,
-    fault: &WebhookError<'a>,
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    Some(match context.error.what {
+        WebhookErrorKind::ExcessFlavor {
+            of,
+            flavor: ref capabilities,
+        } => flavor(context, of, capabilities),
+        WebhookErrorKind::ExcessArchitecture {
+            of,
+            architecture: name,
+            region,
+        } => architecture(context, of, name, region),
+        _ => return None,
+    })
+}
+
+fn flavor<'a>(
+    context: &ErrorContext<'_, 'a>,
     key: ImageVersionName<'a>,
     flavor: &Capabilities<'a>,
 ) -> FindingBuilder {
@@ -26,12 +39,13 @@ pub(super) fn flavor<'a>(
          the {}",
         names::flavor(flavor),
         names::version(key),
-        names::extension(view),
-        names::kind(view)
+        context.extension(),
+        names::kind(context.view)
     );
-    let report = names::report(view, fault, message)
+    let report = context
+        .report(message)
         .help("add an identical flavor to `spec.machineImages`, or remove this flavor");
-    match compared.nearest_core(key, flavor) {
+    match context.index().nearest_core(key, flavor) {
         Some((nearest, difference)) => {
             report.also(nearest.at, format!("closest match: {difference}"))
         }
@@ -39,24 +53,22 @@ pub(super) fn flavor<'a>(
     }
 }
 
-pub(super) fn architecture<'a>(
-    view: &ProviderConfigView<'a>,
-    compared: &MappingIndex<'a>,
-    fault: &WebhookError<'a>,
+fn architecture<'a>(
+    context: &ErrorContext<'_, 'a>,
     key: ImageVersionName<'a>,
     architecture: &str,
     region: Option<&str>,
 ) -> FindingBuilder {
     let name = messages::quoted(architecture);
-    let place = region.map_or_else(String::new, |region| {
+    let region_suffix = region.map_or_else(String::new, |region| {
         format!(" in region {}", messages::quoted(region))
     });
     let message = format!(
-        "`providerConfig` has a provider image with architecture {name} for {}{place}",
+        "`providerConfig` has a provider image with architecture {name} for {}{region_suffix}",
         names::version(key)
     );
-    let core = compared.core(key);
-    let report = |message: String| names::report(view, fault, message).value(architecture);
+    let core = context.index().core(key);
+    let report = |message: String| context.report(message).value(architecture);
     let Some(version) = core else {
         return report(format!(
             "{message}, but `spec.machineImages` does not list this version"
@@ -64,10 +76,10 @@ pub(super) fn architecture<'a>(
         .help("add the version to `spec.machineImages`, or remove the entry");
     };
     // `architectures` defaults to `amd64` only in CloudProfiles.
-    if view.vocabulary.is_empty() && version.architectures.is_empty() {
+    if context.view.vocabulary.is_empty() && version.architectures.is_empty() {
         return report(format!(
-            "{message}, but `spec.machineImages` lists no architectures for that version. In a NamespacedCloudProfile, \
-             `architectures` has no default"
+            "{message}, but `spec.machineImages` lists no architectures for that version. \
+             In a NamespacedCloudProfile, `architectures` has no default"
         ))
         .also(
             version.version().span,
@@ -77,7 +89,7 @@ pub(super) fn architecture<'a>(
             "set `architectures: [{architecture}]` on the version in `spec.machineImages`"
         ));
     }
-    let (span, list) = if view.vocabulary.is_empty() {
+    let (span, list) = if context.view.vocabulary.is_empty() {
         (version.architectures.span, "its `architectures`")
     } else {
         (
@@ -87,8 +99,8 @@ pub(super) fn architecture<'a>(
     };
     report(format!(
         "{message}, which {list} do not include: {} rejects the {}",
-        names::extension(view),
-        names::kind(view)
+        context.extension(),
+        names::kind(context.view)
     ))
     .also(span, "listed here")
     .help(format!(

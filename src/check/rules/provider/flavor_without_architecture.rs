@@ -12,9 +12,6 @@ rule!(
 );
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(part) = &view.provided.part else {
-        return;
-    };
     // With several architectures the webhook itself rejects such flavors.
     let [single] = view.vocabulary.architectures() else {
         return;
@@ -22,35 +19,33 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if !view.provided.provider.lookup.needs_architecture {
         return;
     }
-    for (at, image) in part.config.images.iter().enumerate() {
-        for (index, version) in image.versions.iter().enumerate() {
-            for (flavor, listed) in version.flavors.iter().enumerate() {
-                if !declared_values(&listed.capabilities, ARCHITECTURE).is_empty() {
-                    continue;
-                }
-                let message = format!(
-                    "a flavor of version {} of image {} has no architecture: the webhooks accept \
-                     this, but the {} extension then fails to create machines",
-                    messages::quoted(*version.version),
-                    messages::quoted(*image.name),
-                    view.title()
-                );
-                let path = entry_path(at, index)
-                    .field("capabilityFlavors")
-                    .index(flavor)
-                    .field("capabilities");
-                let report = FindingBuilder::new(listed.capabilities.span, path, message)
-                    .help(format!(
-                        "add `architecture: [{}]` to the flavor's `capabilities`",
-                        single.value
-                    ))
-                    .also(
-                        single.span,
-                        "the profile has only this architecture, but the extension does not use it \
-                         as a default",
-                    );
-                reporter.report(report);
+    for (position, image, version) in view.entries() {
+        for (index, flavor) in version.flavors.iter().enumerate() {
+            if !declared_values(&flavor.capabilities, ARCHITECTURE).is_empty() {
+                continue;
             }
+            let message = format!(
+                "a flavor of version {} of image {} has no architecture: the webhooks accept \
+                     this, but the {} extension then fails to create machines",
+                messages::quoted(*version.version),
+                messages::quoted(*image.name),
+                view.title()
+            );
+            let path = entry_path(position)
+                .field("capabilityFlavors")
+                .index(index)
+                .field("capabilities");
+            let report = FindingBuilder::new(flavor.capabilities.span, path, message)
+                .help(format!(
+                    "add `architecture: [{}]` to the flavor's `capabilities`",
+                    single.value
+                ))
+                .also(
+                    single.span,
+                    "the profile has only this architecture, but the extension does not use it as \
+                     a default",
+                );
+            reporter.report(report);
         }
     }
 }

@@ -1,6 +1,7 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::check::rules::FindingBuilder;
+use crate::gardener::provider::fault::WebhookErrorKind;
 
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -11,32 +12,30 @@ rule!(
     "`providerConfig` has flavors, but the profile defines no capabilities."
 );
 
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> FindingBuilder {
-    let legacy = match view.provided.provider.fields.in_region {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::FlavorsWithoutVocabulary(key) = context.error.what else {
+        return None;
+    };
+    let legacy = match context.view.provided.provider.fields.in_region {
         Some(_) => "`regions`",
         None => "the provider image",
     };
-    let report = |definer: String| {
-        let message = format!(
-            "{} has `capabilityFlavors` in `providerConfig`, but {definer} no capabilities, so no \
-             flavor can be selected",
+    let report = |definer: &str| {
+        context.report(format!(
+            "{} has `capabilityFlavors` in `providerConfig`, but {definer} defines no \
+             capabilities, so no flavor can be selected",
             names::version(key)
-        );
-        names::report(view, fault, message)
+        ))
     };
-    match view.parent {
-        Some(_) => report(format!("the parent {} defines", names::parent(view))).help(format!(
+    Some(match context.view.parent {
+        Some(_) => report(&format!("the parent {}", names::parent(context.view))).help(format!(
             "write {legacy} directly on the version: the parent is in the legacy format"
         )),
-        None => report("`spec.machineCapabilities` defines".to_owned())
+        None => report("`spec.machineCapabilities`")
             .help(format!(
                 "define every capability in `spec.machineCapabilities`, or write {legacy} \
                  directly on the version"
             ))
             .needs("spec.machineCapabilities"),
-    }
+    })
 }

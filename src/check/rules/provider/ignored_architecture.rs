@@ -22,48 +22,37 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     {
         versions(view, reporter);
     }
-    let Some(part) = view
-        .provided
-        .part
-        .as_ref()
-        .filter(|_| provider.adjust.is_some())
-    else {
-        return;
-    };
-    if provider.fields.architecture != ArchitectureAt::Region {
+    if provider.adjust.is_none() || provider.fields.architecture != ArchitectureAt::Region {
         return;
     }
-    for (at, image) in part.config.images.iter().enumerate() {
-        for (index, version) in image.versions.iter().enumerate() {
-            for (place, region) in region_mapping::all(version) {
-                // Decoding drops this value, so read it from the source.
-                let text = view
-                    .item
-                    .text
-                    .get(region.architecture.span.range())
-                    .unwrap_or_default();
-                if region.architecture.is_some() || text.trim_matches(['"', '\'']) != "ignore" {
-                    continue;
-                }
-                let (message, help) = if place.flavor.is_some() {
-                    (
-                        "`ignore` is treated as unset; a flavor's architecture comes from its \
-                         capabilities",
-                        "leave the field out",
-                    )
-                } else {
-                    (
-                        "`ignore` is treated as unset, so this provider image is used for amd64",
-                        "set a real architecture, or omit the field",
-                    )
-                };
-                let report = FindingBuilder::new(
-                    region.architecture.span,
-                    place.below(entry_path(at, index)).field("architecture"),
-                    message,
-                );
-                reporter.report(report.value("ignore").help(help));
+    for (position, _, version) in view.entries() {
+        for (mapping_position, region) in region_mapping::all(version) {
+            // Decoding drops this value, so read it from the source.
+            let range = region.architecture.span.range();
+            let text = view.item.text.get(range).unwrap_or_default();
+            if region.architecture.is_some() || text.trim_matches(['"', '\'']) != "ignore" {
+                continue;
             }
+            let (message, help) = if mapping_position.flavor.is_some() {
+                (
+                    "`ignore` is treated as unset; a flavor's architecture comes from its \
+                         capabilities",
+                    "leave the field out",
+                )
+            } else {
+                (
+                    "`ignore` is treated as unset, so this provider image is used for amd64",
+                    "set a real architecture, or omit the field",
+                )
+            };
+            let report = FindingBuilder::new(
+                region.architecture.span,
+                mapping_position
+                    .below(entry_path(position))
+                    .field("architecture"),
+                message,
+            );
+            reporter.report(report.value("ignore").help(help));
         }
     }
 }
@@ -72,15 +61,15 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 fn versions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
-    for (at, image) in view.written.machine_images.iter().enumerate() {
-        let path = images.index(at);
+    for (image_index, image) in view.written.machine_images.iter().enumerate() {
+        let path = images.index(image_index);
         let path = path.field("versions");
         for (index, version) in image.versions.iter().enumerate() {
-            let others = |(_, architecture): &(usize, &Spanned<&str>)| {
+            let is_other = |(_, architecture): &(usize, &Spanned<&str>)| {
                 architecture.value != DEFAULT_ARCHITECTURE && !architecture.is_empty()
             };
             let Some((position, architecture)) =
-                version.architectures.iter().enumerate().find(others)
+                version.architectures.iter().enumerate().find(is_other)
             else {
                 continue;
             };

@@ -12,31 +12,21 @@ rule!(
 );
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let (Some(part), Some(list)) = (
-        &view.provided.part,
-        view.provided.provider.settings.patterns,
-    ) else {
+    let patterns = view.provided.provider.settings.patterns;
+    let (Some(section), Some(steps)) = (view.config(), patterns) else {
         return;
     };
-    let pools = list
-        .iter()
-        .fold(part.cursor, |cursor, name| cursor.field(name));
-    let path = list
-        .iter()
-        .fold(FieldPath::from("spec.providerConfig"), |path, name| {
-            path.field(name)
-        });
+    let (mut pools, mut path) = (section.cursor, FieldPath::from("spec.providerConfig"));
+    for name in steps {
+        (pools, path) = (pools.field(name), path.field(name));
+    }
     for (index, pool) in pools.list(|pool| pool).iter().enumerate() {
         let path = path.clone().index(index);
         for field in ["name", "defaultFloatingSubnet"] {
             check_pattern(*pool, &path, field, reporter);
         }
-        for (index, class) in pool
-            .field("loadBalancerClasses")
-            .list(|class| class)
-            .iter()
-            .enumerate()
-        {
+        let classes = pool.field("loadBalancerClasses").list(|class| class);
+        for (index, class) in classes.iter().enumerate() {
             let path = path.clone().field("loadBalancerClasses").index(index);
             check_pattern(*class, &path, "floatingSubnetName", reporter);
         }

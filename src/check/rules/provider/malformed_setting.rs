@@ -1,8 +1,8 @@
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
-use crate::gardener::provider::fault::{ValueFormat, WebhookError};
+use crate::check::rules::{FindingBuilder, edit, messages};
+use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind};
 
-use super::names;
+use super::error_context::ErrorContext;
 
 rule!(
     "provider/malformed-setting",
@@ -13,110 +13,76 @@ rule!(
     Part
 );
 
-/// Reports a value with an invalid format.
-pub(super) fn form(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    form: ValueFormat,
-    value: &str,
-) -> FindingBuilder {
-    let (form, help) = describe_format(form);
-    let message = format!(
-        "{} must be {form}, but is {}",
-        setting(view, fault),
-        messages::quoted(value)
-    );
-    names::report(view, fault, message).value(value).help(help)
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let setting = || {
+        let name = context.error.field.last_name();
+        format!("`{name}`{}", context.owner_suffix())
+    };
+    Some(match context.error.what {
+        WebhookErrorKind::Malformed { what, value } => {
+            let (format, help) = describe_format(what);
+            let actual = messages::quoted(value);
+            let message = format!("{} must be {format}, but is {actual}", setting());
+            context.report(message).value(value).help(help)
+        }
+        WebhookErrorKind::Negative(value) => {
+            let message = format!("{} must not be negative, but is {value}", setting());
+            let report = context.report(message).value(value);
+            report.help("write 0 or a larger number")
+        }
+        WebhookErrorKind::NotPositive(value) => {
+            let message = format!("{} must be greater than 0, but is {value}", setting());
+            let report = context.report(message).value(value);
+            report.help("write 1 or a larger number")
+        }
+        WebhookErrorKind::TooMany { list, limit, count } => {
+            let owner = context.owner_suffix();
+            let message = format!("`{list}`{owner} has {count} entries, but the limit is {limit}");
+            let report = context.report(message).value(count);
+            report.help(format!("keep {limit} of them"))
+        }
+        WebhookErrorKind::TooLong { limit } => {
+            let message = format!("{} has more than {limit} characters", setting());
+            context.report(message).help("shorten it")
+        }
+        WebhookErrorKind::NotAllowed {
+            what,
+            value,
+            allowed: known,
+        }
+        | WebhookErrorKind::NotKnown { what, value, known } => {
+            report_unsupported(context, what, value, known)
+        }
+        _ => return None,
+    })
 }
 
-pub(super) fn negative(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    value: i64,
-) -> FindingBuilder {
-    let message = format!(
-        "{} must not be negative, but is {value}",
-        setting(view, fault)
-    );
-    names::report(view, fault, message)
-        .value(value)
-        .help("write 0 or a larger number")
-}
-
-pub(super) fn not_positive(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    value: i64,
-) -> FindingBuilder {
-    let message = format!(
-        "{} must be greater than 0, but is {value}",
-        setting(view, fault)
-    );
-    names::report(view, fault, message)
-        .value(value)
-        .help("write 1 or a larger number")
-}
-
-pub(super) fn too_many(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    list: &str,
-    limit: usize,
-    count: usize,
-) -> FindingBuilder {
-    let message = format!(
-        "`{list}`{} has {count} entries, but the limit is {limit}",
-        names::enclosing_entries(view, &fault.field).owner_suffix()
-    );
-    names::report(view, fault, message)
-        .value(count)
-        .help(format!("keep {limit} of them"))
-}
-
-pub(super) fn too_long(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    limit: usize,
-) -> FindingBuilder {
-    let message = format!("{} has more than {limit} characters", setting(view, fault));
-    names::report(view, fault, message).help("shorten it")
-}
-
-/// `what` is a noun that describes the value.
-pub(super) fn report_unsupported(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    what: &str,
+/// `noun` describes the value.
+fn report_unsupported(
+    context: &ErrorContext<'_, '_>,
+    noun: &str,
     value: &str,
     known: &[&str],
 ) -> FindingBuilder {
     let near = messages::closest_match(value, known.iter().copied());
     let message = format!(
-        "{1} does not know the {what} {0}{2}",
+        "{} does not know the {noun} {}{}",
+        context.extension(),
         messages::quoted(value),
-        names::extension(view),
-        names::enclosing_entries(view, &fault.field).owner_suffix()
+        context.owner_suffix()
     );
-    let report = names::report(view, fault, message)
-        .value(value)
-        .help(format!(
-            "{}allowed: {}",
-            messages::did_you_mean(near),
-            messages::quoted_list(known.iter().copied())
-        ));
-    let old = Spanned::new(value, fault.span);
-    edit::replace_by(report, view.item.text, old, near)
-}
-
-/// The setting, as the subject of a sentence.
-fn setting(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> String {
-    let owner = names::enclosing_entries(view, &fault.field).owner_suffix();
-    format!("`{}`{owner}", fault.field.last_name())
+    let report = context.report(message).value(value).help(format!(
+        "{}allowed: {}",
+        messages::did_you_mean(near),
+        messages::quoted_list(known.iter().copied())
+    ));
+    let old = Spanned::new(value, context.error.span);
+    edit::replace_by(report, context.view.item.text, old, near)
 }
 
 /// Returns the description of a format, and its help.
-fn describe_format(form: ValueFormat) -> (&'static str, &'static str) {
-    match form {
+fn describe_format(format: ValueFormat) -> (&'static str, &'static str) {
+    match format {
         ValueFormat::Urn => (
             "a marketplace image `publisher:offer:sku:version`",
             "write four non-empty parts separated by three colons",

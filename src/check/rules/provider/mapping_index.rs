@@ -4,9 +4,7 @@
 use std::cell::{Cell, OnceCell};
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::{
-    Capabilities, CloudProfile, Flavor as CoreFlavor, MachineImageVersion,
-};
+use crate::base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor, MachineImageVersion};
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
 use crate::base::model::version::Version as ParsedVersion;
@@ -15,8 +13,9 @@ use crate::check::rules::{ProviderConfigView, messages};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
 use crate::gardener::provider::fault::ImageVersionName;
-use crate::gardener::provider::mapping::{ImageMapping, MappedImage};
-use crate::gardener::provider::part::ProviderConfigSection;
+use crate::gardener::provider::mapping::{
+    ImageMapping, MappedImage, VersionsByName, index_versions,
+};
 
 use super::names;
 
@@ -31,11 +30,11 @@ const MOST_EXPLAINED: usize = 200;
 type Spellings<'a> = BTreeMap<ParsedVersion<'a>, &'a ProviderVersion<'a>>;
 
 pub(super) struct MappingIndex<'a> {
-    part: Option<&'a ProviderConfigSection<'a>>,
+    images: &'a [ProviderImage<'a>],
     vocabulary: &'a Vocabulary<'a>,
     mapping: Option<ImageMapping<'a, 'a>>,
-    core: BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>>,
-    parent: BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>>,
+    core: VersionsByName<'a, 'a>,
+    parent: VersionsByName<'a, 'a>,
     /// The `providerConfig` images with undecodable parts, whose entries may only appear to be
     /// missing.
     unreadable: BTreeSet<&'a str>,
@@ -55,63 +54,56 @@ pub(super) struct MappingIndex<'a> {
 
 impl<'a> MappingIndex<'a> {
     pub(super) fn new(view: &ProviderConfigView<'a>) -> Self {
-        let part = view.provided.part.as_ref();
-        let mut compared = Self {
-            part,
+        let section = view.config();
+        let is_mutated = view.provided.provider.derive.is_some() && !view.vocabulary.is_empty();
+        let problem_paths = || view.item.shape.iter().map(|problem| &problem.field);
+        let parent = view.parent.map(|parent| index_versions(&parent.profile));
+        let mut index = Self {
+            images: view.images(),
             vocabulary: view.vocabulary,
-            mapping: part
-                .map(|part| ImageMapping::new(view.core, view.vocabulary, &part.config, None)),
-            core: versions(view.core),
-            parent: view
-                .parent
-                .map(|parent| versions(&parent.profile))
-                .unwrap_or_default(),
+            mapping: section.map(|section| {
+                ImageMapping::new(view.core, view.vocabulary, &section.config, None)
+            }),
+            core: index_versions(view.core),
+            parent: parent.unwrap_or_default(),
             unreadable: BTreeSet::new(),
             lost_image: false,
-            lost_flavors: BTreeSet::new(),
-            lost_vocabulary: false,
-            copied: copied(view),
+            lost_flavors: problem_paths()
+                .filter_map(|path| lost_flavor(view, path))
+                .collect(),
+            lost_vocabulary: problem_paths()
+                .any(|path| path.after(["spec", "machineCapabilities"]).is_some()),
+            copied: if is_mutated {
+                view.flavor_spans()
+            } else {
+                BTreeSet::new()
+            },
             spellings: OnceCell::new(),
             explained: Cell::new(0),
         };
-        for problem in &view.item.shape {
-            compared.lost_vocabulary |= problem
-                .field
-                .after(["spec", "machineCapabilities"])
-                .is_some();
-            compared
-                .lost_flavors
-                .extend(lost_flavor(view, &problem.field));
-        }
         // A scalar of the wrong type is still readable.
-        let lost = |kind: &ShapeKind| match kind {
-            ShapeKind::WrongType { found, .. } => {
-                matches!(found, ActualValue::List | ActualValue::Map)
+        let hides_content = |problem: &&ShapeProblem| match &problem.kind {
+            ShapeKind::WrongType {
+                found: ActualValue::List | ActualValue::Map,
+                ..
             }
-            _ => matches!(kind, ShapeKind::UnknownField { .. }),
+            | ShapeKind::UnknownField { .. } => true,
+            _ => problem.field == "spec.providerConfig",
         };
-        let whole = |problem: &ShapeProblem| problem.field == "spec.providerConfig";
-        for problem in part
-            .map_or(&[][..], |part| &part.problems)
-            .iter()
-            .filter(|problem| lost(&problem.kind) || whole(problem))
-        {
-            match names::enclosing_entries(view, &problem.field).image {
-                Some(image) if !image.name.is_empty() => {
-                    _ = compared.unreadable.insert(*image.name);
-                }
-                _ => {
-                    // The problem affects `providerConfig` itself, `machineImages`, or a possibly
-                    // misspelled top-level key.
-                    let below = problem.field.after(["spec", "providerConfig"]);
-                    compared.lost_image |= below.is_some_and(|below| {
-                        let names = below.iter().filter_map(PathStep::name);
-                        names.clone().count() < 2 || names.take(1).eq(["machineImages"])
-                    });
-                }
+        let problems = section.map_or(&[][..], |section| &section.problems);
+        for problem in problems.iter().filter(hides_content) {
+            let image = names::enclosing_entries(view, &problem.field).image;
+            if let Some(image) = image.filter(|image| !image.name.is_empty()) {
+                index.unreadable.insert(*image.name);
+            } else if let Some(steps) = problem.field.after(["spec", "providerConfig"]) {
+                // The problem affects `providerConfig` itself, `machineImages`, or a possibly
+                // misspelled top-level key.
+                let names = steps.iter().filter_map(PathStep::name);
+                index.lost_image |=
+                    names.clone().count() < 2 || names.take(1).eq(["machineImages"]);
             }
         }
-        compared
+        index
     }
 
     /// Whether the image was fully decoded, so that a missing entry really is missing.
@@ -122,9 +114,7 @@ impl<'a> MappingIndex<'a> {
     /// Whether the image, its flavors in `spec.machineImages` and the capability definitions were
     /// fully decoded.
     pub(super) fn are_flavors_decoded(&self, key: ImageVersionName<'_>) -> bool {
-        self.is_decoded(key)
-            && !self.lost_vocabulary
-            && !self.lost_flavors.contains(&(key.image, key.version))
+        self.is_decoded(key) && !self.lost_vocabulary && !self.lost_flavors.contains(&key.key())
     }
 
     /// Whether the webhook copied this flavor into `spec.machineImages`, where core validation
@@ -146,11 +136,8 @@ impl<'a> MappingIndex<'a> {
         version: &str,
     ) -> Option<&'a ProviderVersion<'a>> {
         let spellings = self.spellings.get_or_init(|| {
-            let images = self.part.map_or(&[][..], |part| &part.config.images);
-            images
-                .iter()
-                .map(|image| (image.at, spellings(image)))
-                .collect()
+            let images = self.images.iter();
+            images.map(|image| (image.at, spellings(image))).collect()
         });
         spellings
             .get(&image.at)?
@@ -168,15 +155,6 @@ impl<'a> MappingIndex<'a> {
         Some(self.mapped(key)?.image)
     }
 
-    /// All `providerConfig` images with this name.
-    pub(super) fn images(
-        &self,
-        key: ImageVersionName<'_>,
-    ) -> impl Iterator<Item = &'a ProviderImage<'a>> {
-        let images = self.part.map_or(&[][..], |part| &part.config.images);
-        images.iter().filter(move |image| *image.name == key.image)
-    }
-
     /// The entries of a version in the effective image.
     pub(super) fn entries(&self, key: ImageVersionName<'_>) -> Vec<&ProviderVersion<'a>> {
         self.mapped(key)
@@ -185,21 +163,12 @@ impl<'a> MappingIndex<'a> {
 
     /// The version in `spec.machineImages`.
     pub(super) fn core(&self, key: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'a>> {
-        self.core.get(&(key.image, key.version)).copied()
+        self.core.get(&key.key()).copied()
     }
 
     /// The version of the parent.
     pub(super) fn parent(&self, key: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'a>> {
-        self.parent.get(&(key.image, key.version)).copied()
-    }
-
-    /// The image names in `providerConfig`.
-    pub(super) fn image_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
-        let images = self.part.map_or(&[][..], |part| &part.config.images);
-        images
-            .iter()
-            .map(|image| *image.name)
-            .filter(|name| !name.is_empty())
+        self.parent.get(&key.key()).copied()
     }
 
     /// Returns the most similar `providerConfig` flavor, and a description of the difference.
@@ -253,7 +222,7 @@ impl<'a> MappingIndex<'a> {
             }
         };
         let differing = layout.differing(&layout.row(wanted), &layout.row(other));
-        let one = |capability: &usize| {
+        let describe = |capability: &usize| {
             let name = layout.name(*capability);
             format!(
                 "for {} it has {} instead of {}",
@@ -262,27 +231,12 @@ impl<'a> MappingIndex<'a> {
                 values(wanted, name)
             )
         };
-        let mut shown: Vec<String> = differing.iter().take(NAMED).map(one).collect();
+        let mut shown: Vec<String> = differing.iter().take(NAMED).map(describe).collect();
         if differing.len() > NAMED {
             shown.push("and so on".to_owned());
         }
         shown.join(", ")
     }
-}
-
-fn copied(view: &ProviderConfigView<'_>) -> BTreeSet<Span> {
-    if view.provided.provider.derive.is_none() || view.vocabulary.is_empty() {
-        return BTreeSet::new();
-    }
-    let versions = view
-        .core
-        .machine_images
-        .iter()
-        .flat_map(|image| image.versions.iter());
-    versions
-        .flat_map(|version| version.capability_flavors.iter())
-        .map(|flavor| flavor.at)
-        .collect()
 }
 
 fn spellings<'a>(image: &'a ProviderImage<'a>) -> Spellings<'a> {
@@ -299,21 +253,9 @@ fn spellings<'a>(image: &'a ProviderImage<'a>) -> Spellings<'a> {
 
 /// Returns the image and version if the path points into its flavors.
 fn lost_flavor<'a>(view: &ProviderConfigView<'a>, path: &FieldPath) -> Option<(&'a str, &'a str)> {
-    let (image, rest) = element(path.after(["spec"])?, "machineImages")?;
-    let (version, rest) = element(rest, "versions")?;
+    let (image, steps) = element(path.after(["spec"])?, "machineImages")?;
+    let (version, steps) = element(steps, "versions")?;
     let image = view.written.machine_images.get(image)?;
-    (rest.first()?.name()? == "capabilityFlavors")
+    (steps.first()?.name()? == "capabilityFlavors")
         .then_some((*image.name, *image.versions.get(version)?.version()))
-}
-
-fn versions<'a>(
-    profile: &'a CloudProfile<'a>,
-) -> BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>> {
-    let versions = profile
-        .machine_images
-        .iter()
-        .flat_map(|image| image.versions.iter().map(move |version| (image, version)));
-    versions
-        .map(|(image, version)| ((*image.name, *version.version()), version))
-        .collect()
 }

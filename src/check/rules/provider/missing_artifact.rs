@@ -1,6 +1,7 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -11,67 +12,63 @@ rule!(
     "An image version or flavor in `providerConfig` does not have exactly one image reference."
 );
 
-pub(super) fn reference(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    field: &str,
-) -> FindingBuilder {
-    let message = format!(
-        "{} has no image reference: `{field}` is missing or empty{}",
-        subject(&names::enclosing_entries(view, &fault.field)),
-        names::field_name_note(&fault.field, &[field])
-    );
-    report(view, fault, message, &[]).help(format!("set `{field}`"))
-}
-
-pub(super) fn no_format(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> FindingBuilder {
-    let fields = view.provided.provider.fields.references;
-    let message = format!(
-        "{} has no image reference in `providerConfig`: it has neither flavors nor {}{}",
-        names::version(key),
-        if fields.is_empty() {
-            messages::quoted_list(["regions"])
-        } else {
-            messages::quoted_list(fields.iter().copied())
-        },
-        names::field_name_note(&fault.field, fields)
-    );
-    report(view, fault, message, fields)
-        .help("add `capabilityFlavors`, one entry for each provider image")
-}
-
-pub(super) fn not_one(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    fields: &[&str],
-    count: usize,
-) -> FindingBuilder {
-    let (has, help, missing) = if count == 0 {
-        (
-            "has no image reference".to_owned(),
-            "set one of them",
-            fields,
-        )
-    } else {
-        let has = format!("has {count} image references");
-        (has, "keep one of them", &[][..])
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    // `missing` lists the fields that might be present under a misspelled key.
+    let (message, help, missing) = match context.error.what {
+        WebhookErrorKind::Missing(MissingProviderField::Reference(field)) => {
+            let message = format!(
+                "{} has no image reference: `{field}` is missing or empty{}",
+                describe_entry(context),
+                context.field_name_note(&[field])
+            );
+            (message, format!("set `{field}`"), &[][..])
+        }
+        WebhookErrorKind::NoFormat(key) => {
+            let fields = context.view.provided.provider.fields.references;
+            let message = format!(
+                "{} has no image reference in `providerConfig`: it has neither flavors nor {}{}",
+                names::version(key),
+                if fields.is_empty() {
+                    messages::quoted("regions")
+                } else {
+                    messages::quoted_list(fields.iter().copied())
+                },
+                context.field_name_note(fields)
+            );
+            let help = "add `capabilityFlavors`, one entry for each provider image";
+            (message, help.to_owned(), fields)
+        }
+        WebhookErrorKind::NotOneReference { fields, count } => {
+            let (references, help, missing) = match count {
+                0 => ("no image reference".to_owned(), "set one of them", fields),
+                _ => (
+                    format!("{count} image references"),
+                    "keep one of them",
+                    &[][..],
+                ),
+            };
+            let message = format!(
+                "{} has {references}: exactly one of {} must be set{}",
+                describe_entry(context),
+                messages::quoted_list(fields.iter().copied()),
+                context.field_name_note(fields)
+            );
+            (message, help.to_owned(), missing)
+        }
+        _ => return None,
     };
-    let message = format!(
-        "{} {has}: exactly one of {} must be set{}",
-        subject(&names::enclosing_entries(view, &fault.field)),
-        messages::quoted_list(fields.iter().copied()),
-        names::field_name_note(&fault.field, fields)
-    );
-    report(view, fault, message, missing).help(help)
+    let mut report = context.report_legacy_field(message).help(help);
+    let regions = (!missing.is_empty()).then_some("regions");
+    for field in missing.iter().copied().chain(regions) {
+        report = report.needs(names::sibling_path(&context.error.field, field));
+    }
+    Some(report)
 }
 
 /// Describes the entry that needs an image reference.
-fn subject(at: &names::EnclosingEntries<'_>) -> String {
-    match (&at.flavor, at.name()) {
+fn describe_entry(context: &ErrorContext<'_, '_>) -> String {
+    let entries = context.entries();
+    match (entries.flavor, entries.name()) {
         (Some(flavor), Some(name)) => format!(
             "flavor {} of {name}",
             names::capabilities(&flavor.capabilities)
@@ -79,28 +76,4 @@ fn subject(at: &names::EnclosingEntries<'_>) -> String {
         (_, Some(name)) => name,
         (_, None) => "an entry".to_owned(),
     }
-}
-
-/// `missing` lists the fields that might be present under a misspelled key.
-fn report(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    message: String,
-    missing: &[&str],
-) -> FindingBuilder {
-    let report = names::report(view, fault, message);
-    // Flavors are used only if capabilities are defined.
-    let report = if names::has_flavors(view, fault) && view.parent.is_none() {
-        report.needs("spec.machineCapabilities")
-    } else {
-        report
-    };
-    let regions = (!missing.is_empty()).then_some("regions");
-    missing
-        .iter()
-        .copied()
-        .chain(regions)
-        .fold(report, |report, field| {
-            report.needs(names::sibling_path(&fault.field, field))
-        })
 }

@@ -1,8 +1,9 @@
 use crate::base::model::cursor::Cursor;
-use crate::check::rules::{FindingBuilder, ProviderConfigView};
-use crate::gardener::provider::fault::WebhookError;
+use crate::check::rules::FindingBuilder;
+use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 use crate::gardener::provider::part::CONFIG_KIND;
 
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -13,13 +14,17 @@ rule!(
     "A profile lacks the `spec.providerConfig` that its provider extension requires."
 );
 
-pub(super) fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> FindingBuilder {
-    let provider = view.provided.provider;
-    let (extension, kind) = (names::extension(view), names::kind(view));
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::Missing(MissingProviderField::Config) = context.error.what else {
+        return None;
+    };
+    let provider = context.view.provided.provider;
+    let (extension, kind) = (context.extension(), names::kind(context.view));
     let header = format!("`apiVersion: {}`", provider.api_version);
     // A null value counts as absent, but its key is the best location.
-    let (tree, text) = (&view.item.document.tree, view.item.text);
-    let spec = Cursor::new(tree, text, view.item.object.node).field("spec");
+    let item = context.view.item;
+    let tree = &item.document.tree;
+    let spec = Cursor::new(tree, item.text, item.object.node).field("spec");
     let key = spec
         .node()
         .and_then(|spec| tree.get(spec, "providerConfig"))
@@ -29,19 +34,14 @@ pub(super) fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) ->
             "`providerConfig` is empty, but {extension} requires it because it maps image \
              versions to provider images: the API server rejects the {kind}"
         );
-        let fault = WebhookError {
-            span,
-            ..fault.clone()
-        };
-        return names::report(view, &fault, message).help(format!(
-            "add {header}, `kind: {CONFIG_KIND}` and `machineImages`"
-        ));
+        let help = format!("add {header}, `kind: {CONFIG_KIND}` and `machineImages`");
+        return Some(context.report_at(span, message).help(help));
     }
     // Not all providers map images here.
-    let images = provider
+    let maps_images = provider
         .config
         .is_some_and(|config| config.field("machineImages").is_some());
-    let (maps, fields) = if images {
+    let (purpose, fields) = if maps_images {
         (
             ", which maps image versions to provider images",
             format!("{header}, `kind: {CONFIG_KIND}` and `machineImages`"),
@@ -50,8 +50,9 @@ pub(super) fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) ->
         ("", format!("{header} and `kind: {CONFIG_KIND}`"))
     };
     let message = format!(
-        "{extension} requires `spec.providerConfig`{maps}. The {kind} is rejected without this \
+        "{extension} requires `spec.providerConfig`{purpose}. The {kind} is rejected without this \
          field"
     );
-    names::report(view, fault, message).help(format!("add `spec.providerConfig` with {fields}"))
+    let help = format!("add `spec.providerConfig` with {fields}");
+    Some(context.report(message).help(help))
 }

@@ -1,8 +1,7 @@
-use crate::base::model::cloudprofile::Capabilities;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::fault::{ImageVersionName, TruncatedNames, WebhookError};
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
-use super::mapping_index::MappingIndex;
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -10,22 +9,24 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A NamespacedCloudProfile adds an image version whose flavors or architectures cover different regions."
+    "A NamespacedCloudProfile adds an image version whose flavors or architectures cover \
+     different regions."
 );
 
 /// Returns `None` if some provider images are undecodable.
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    compared: &MappingIndex<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-    regions: &TruncatedNames<'_>,
-    flavor: &Capabilities<'_>,
-) -> Option<FindingBuilder> {
-    if !compared.is_decoded(key) {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::UnmappedRegion {
+        of: key,
+        ref regions,
+        ref flavor,
+    } = context.error.what
+    else {
+        return None;
+    };
+    if !context.index().is_decoded(key) {
         return None;
     }
-    let subject = if view.vocabulary.is_empty() {
+    let subject = if context.view.vocabulary.is_empty() {
         let architecture = flavor
             .first()
             .and_then(|capability| capability.values.first())
@@ -42,45 +43,29 @@ pub(super) fn report(
          must cover the same regions, or {} rejects the profile",
         names::version(key),
         if several { "s" } else { "" },
-        names::extension(view)
+        context.extension()
     );
     let help = if several {
         "add the missing provider images for these regions to `providerConfig`, or remove the \
-         regions \
-         from the other variants"
+         regions from the other variants"
             .to_owned()
     } else {
         format!(
             "add the missing provider image for {} to `providerConfig`, or remove the region from \
-             the \
-             other variants",
+             the other variants",
             messages::quoted(region)
         )
     };
-    let report = names::report(view, fault, message).help(help);
+    let mut report = context.report(message).help(help);
     // The API server reports each region separately.
-    let report = if several {
-        report
-    } else {
-        report.value(region)
-    };
-    let entries = compared.entries(key);
-    let in_flavors = entries.iter().flat_map(|entry| {
-        entry
-            .flavors
-            .iter()
-            .flat_map(|flavor| flavor.regions.iter())
-    });
-    let mut regions = entries
-        .iter()
-        .flat_map(|entry| entry.regions.iter())
-        .chain(in_flavors);
-    let other = regions.find(|mapping| *mapping.name == *region);
-    Some(match other {
-        Some(mapping) => report.also(
-            mapping.name.span,
-            "another variant is available in this region",
-        ),
-        None => report,
-    })
+    if !several {
+        report = report.value(region);
+    }
+    let entries = context.index().entries(key);
+    let legacy = entries.iter().flat_map(|entry| entry.regions.iter());
+    let flavors = entries.iter().flat_map(|entry| entry.flavors.iter());
+    let mut mappings = legacy.chain(flavors.flat_map(|flavor| flavor.regions.iter()));
+    let other = mappings.find(|mapping| *mapping.name == *region);
+    let span = other.map(|mapping| mapping.name.span);
+    Some(report.maybe_also(span, "another variant is available in this region"))
 }

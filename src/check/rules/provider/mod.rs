@@ -7,6 +7,7 @@ mod both_formats;
 mod changed_setting;
 mod conflicting_settings;
 pub(super) mod disallowed_in_shoot;
+mod error_context;
 pub mod errors;
 pub(super) mod excess_flavor;
 mod flavor_without_architecture;
@@ -131,7 +132,7 @@ fn image_path(image: usize) -> FieldPath {
 }
 
 /// The path of a version of `providerConfig`.
-fn entry_path(image: usize, version: usize) -> FieldPath {
+fn entry_path((image, version): (usize, usize)) -> FieldPath {
     image_path(image).field("versions").index(version)
 }
 

@@ -1,13 +1,11 @@
 //! Message fragments for provider findings, and lookups of `providerConfig` entries by path.
 
-use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::check::rules::walk::VersionOwner;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::checks::ValidatingComponent;
+use crate::check::rules::{ProviderConfigView, messages};
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::gardener::provider::fault::ImageVersionName;
 
 /// Maximum number of capabilities per flavor, and values per capability, in a message.
 const SHOWN: usize = 8;
@@ -42,96 +40,26 @@ pub(super) fn parent(view: &ProviderConfigView<'_>) -> String {
     )
 }
 
-/// Describes what the extension does with an invalid value, as a clause.
-pub(super) fn consequence(view: &ProviderConfigView<'_>) -> String {
-    let (extension, kind) = (extension(view), kind(view));
-    match view.provided.provider.checks.judge {
-        ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
-            format!("{extension} rejects the {kind}")
-        }
-        ValidatingComponent::Controller => {
-            format!("the {kind} is admitted, but {extension} reconciles no Shoot that uses it")
-        }
-        ValidatingComponent::Nobody => {
-            format!("{extension} has a rule against it, but does not enforce it")
-        }
-    }
-}
-
-/// The consequence as a ", so ..." suffix if a webhook rejects the value. Otherwise empty, because
-/// `report` appends it.
-pub(super) fn consequence_suffix(view: &ProviderConfigView<'_>) -> String {
-    match view.provided.provider.checks.judge {
-        ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
-            format!(", so {}", consequence(view))
-        }
-        ValidatingComponent::Controller | ValidatingComponent::Nobody => String::new(),
-    }
-}
-
-/// Starts a report for an extension error.
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    message: impl Into<String>,
-) -> FindingBuilder {
-    let provider = view.provided.provider;
-    let error = provider.error_type(&fault.what);
-    let (mut message, mut field) = (message.into(), fault.field.clone());
-    if matches!(
-        provider.checks.judge,
-        ValidatingComponent::Controller | ValidatingComponent::Nobody
-    ) {
-        message.push_str(&format!("; {}", consequence(view)));
-    }
-    let absolute = provider
-        .checks
-        .relative
-        .then(|| FieldPath::from("spec.providerConfig").join(&field));
-    if let Some(absolute) = absolute.as_ref().filter(|_| error.is_none()) {
-        field.clone_from(absolute);
-    }
-    let report = FindingBuilder::new(fault.span, field, message);
-    // Undecodable fields are tracked by absolute path.
-    let report = absolute
-        .into_iter()
-        .chain((provider.settings.in_text)(&fault.field))
-        .fold(report, FindingBuilder::needs);
-    let report = if provider.checks.judge == ValidatingComponent::Nobody {
-        report.severity(Severity::Warning)
-    } else {
-        report
-    };
-    match error {
-        Some(error) => report.error(error),
-        None => report,
-    }
-}
-
 /// A capability map as it would be written on one line.
 pub(super) fn capabilities(map: &Capabilities<'_>) -> String {
-    let one = |capability: &Capability<'_>| {
+    let format_capability = |capability: &Capability<'_>| {
         format!(
             "{}: [{}]",
             *capability.name,
             join_truncated(capability.values.iter().map(|value| value.value))
         )
     };
-    format!("`{{{}}}`", join_truncated(map.iter().map(one)))
+    format!(
+        "`{{{}}}`",
+        join_truncated(map.iter().map(format_capability))
+    )
 }
 
+/// Joins the first few parts. Unlike a list of names, YAML in a message ends with an ellipsis.
 fn join_truncated<T: AsRef<str>>(mut parts: impl Iterator<Item = T>) -> String {
-    let mut text = String::new();
-    for (n, part) in parts.by_ref().take(SHOWN).enumerate() {
-        if n > 0 {
-            text.push_str(", ");
-        }
-        text.push_str(part.as_ref());
-    }
-    if parts.next().is_some() {
-        text.push_str(", …");
-    }
-    text
+    let shown: Vec<T> = parts.by_ref().take(SHOWN).collect();
+    let ellipsis = if parts.next().is_some() { ", …" } else { "" };
+    format!("{}{ellipsis}", messages::join_with_commas(&shown))
 }
 
 /// Describes a flavor. An empty one also represents a version without flavors.
@@ -162,12 +90,6 @@ impl EnclosingEntries<'_> {
             })
         })
     }
-
-    /// The description as an ` of version ...` suffix, or an empty string.
-    pub(super) fn owner_suffix(&self) -> String {
-        self.name()
-            .map_or_else(String::new, |name| format!(" of {name}"))
-    }
 }
 
 /// The `providerConfig` entries along a path.
@@ -175,30 +97,22 @@ pub(super) fn enclosing_entries<'a>(
     view: &ProviderConfigView<'a>,
     path: &FieldPath,
 ) -> EnclosingEntries<'a> {
-    let mut at = EnclosingEntries::default();
-    let Some(part) = &view.provided.part else {
-        return at;
+    let mut entries = EnclosingEntries::default();
+    let Some((index, steps)) = element(relative_steps(path), "machineImages") else {
+        return entries;
     };
-    let Some((index, rest)) = element(relative_steps(path), "machineImages") else {
-        return at;
+    entries.image = view.images().get(index);
+    let Some((index, steps)) = element(steps, "versions") else {
+        return entries;
     };
-    at.image = part.config.images.get(index);
-    let Some((index, rest)) = element(rest, "versions") else {
-        return at;
+    entries.version = entries.image.and_then(|image| image.versions.get(index));
+    let Some((index, _)) = element(steps, "capabilityFlavors") else {
+        return entries;
     };
-    at.version = at.image.and_then(|image| image.versions.get(index));
-    let Some((index, _)) = element(rest, "capabilityFlavors") else {
-        return at;
-    };
-    at.flavor = at.version.and_then(|version| version.flavors.get(index));
-    at
-}
-
-/// Whether an error is in a version that has flavors.
-pub(super) fn has_flavors(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> bool {
-    enclosing_entries(view, &fault.field)
+    entries.flavor = entries
         .version
-        .is_some_and(|version| !version.flavors.is_empty())
+        .and_then(|version| version.flavors.get(index));
+    entries
 }
 
 /// The path relative to `providerConfig`. Extensions report either relative or absolute paths.
@@ -211,49 +125,30 @@ fn relative_steps(path: &FieldPath) -> &[PathStep] {
 pub(super) fn sibling_path(path: &FieldPath, name: &str) -> FieldPath {
     let steps = relative_steps(path);
     let is_index = |step: &PathStep| step.position().is_some();
-    let entry = steps.iter().rposition(is_index).map_or(0, |at| at + 1);
+    let entry = steps
+        .iter()
+        .rposition(is_index)
+        .map_or(0, |index| index + 1);
     FieldPath::from("spec.providerConfig")
         .join(&FieldPath::of(&steps[..entry]))
         .field(name)
 }
 
-/// Whether `providerConfig` lists the image, in which case it is not suggested for a typo.
-pub(super) fn part_has_image(view: &ProviderConfigView<'_>, name: &str) -> bool {
-    view.provided
-        .part
-        .as_ref()
-        .is_some_and(|part| part.config.images.iter().any(|image| *image.name == name))
+/// Names entries of one kind, as in ``regions `a` and `b` ``, listing at most about `limit`.
+pub(super) fn describe_names<'n>(
+    noun: &str,
+    names: impl IntoIterator<Item = &'n str>,
+    limit: usize,
+) -> String {
+    let names = Vec::from_iter(names);
+    let suffix = if names.len() == 1 { "" } else { "s" };
+    format!(
+        "{noun}{suffix} {}",
+        messages::quoted_short_list(names, limit)
+    )
 }
 
-/// Whether `providerConfig` lists the machine type.
-pub(super) fn part_has_machine_type(view: &ProviderConfigView<'_>, name: &str) -> bool {
-    view.provided.part.as_ref().is_some_and(|part| {
-        part.config
-            .machine_types
-            .iter()
-            .any(|machine_type| *machine_type.name == name)
-    })
-}
-
-/// A message suffix for an error path that ends in a nonexistent field, or an empty string.
-pub(super) fn field_name_note(path: &FieldPath, real: &[&str]) -> String {
-    let name = path.last_name();
-    // A list index cannot be mistaken for a field name.
-    if real.is_empty() || real.contains(&name) || path.is_element() {
-        return String::new();
-    }
-    format!("; the API server's error calls this field `{name}`")
-}
-
-/// A message suffix for a `providerConfig` path whose indices refer to `spec.machineImages`, or an
-/// empty string.
-pub(super) fn index_note(path: &FieldPath) -> String {
-    let below = path.after(["spec", "providerConfig", "machineImages"]);
-    if below.is_some_and(|below| !below.is_empty()) {
-        ". The extension reports this under `spec.providerConfig`, although the entry is in \
-         `spec.machineImages`"
-            .to_owned()
-    } else {
-        String::new()
-    }
+/// The verb for a subject that consists of `count` names.
+pub(super) fn is_or_are(count: usize) -> &'static str {
+    if count == 1 { "is" } else { "are" }
 }

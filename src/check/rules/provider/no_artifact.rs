@@ -3,10 +3,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
-use crate::check::rules::provider::availability::RegionAvailability;
-use crate::check::rules::provider::lost_in_merge;
-use crate::check::rules::provider::unserved::{self, LookupFailureKind};
-use crate::check::rules::provider::{COMPARISONS, names};
+use crate::check::rules::provider::unserved::{LookupChecker, LookupFailureKind};
+use crate::check::rules::provider::{lost_in_merge, names};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::matching::IndexedImageVersion;
 use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
@@ -44,19 +42,14 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // `provider/lost-in-merge` reports entries that merging drops.
     let mut rejected = rejected_versions(view);
     rejected.extend(lost_in_merge::versions(view));
-    let available = RegionAvailability::new(view);
-    let mut left = COMPARISONS;
-    let classes = unserved::classes(view);
-    let mut found: BTreeMap<MissingImageGroup<'_>, Vec<&IndexedImageVersion<'_, '_>>> =
+    let checker = LookupChecker::new(view, &catalog);
+    let mut groups: BTreeMap<MissingImageGroup<'_>, Vec<&IndexedImageVersion<'_, '_>>> =
         BTreeMap::new();
     for version in view.matcher.versions() {
-        let active = version
-            .version
-            .expirable
-            .classification_at(view.settings.now)
-            .is_active();
+        let expirable = &version.version.expirable;
+        let is_active = expirable.classification_at(view.settings.now).is_active();
         let key = (*version.image.name, *version.version.version());
-        if !active
+        if !is_active
             || !own.contains(&version.version.at())
             || rejected.contains(&key)
             || key.0.is_empty()
@@ -64,19 +57,15 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         {
             continue;
         }
-        for ((regions, cause), classes) in
-            unserved::find(view, &catalog, version, &available, &classes, &mut left)
-        {
-            found
-                .entry((version.image_index, regions, classes, cause))
-                .or_default()
-                .push(version);
-        }
-        if left == 0 {
+        let Some(failures) = checker.find_failures(version) else {
             return;
+        };
+        for ((regions, cause), classes) in failures {
+            let group = (version.image_index, regions, classes, cause);
+            groups.entry(group).or_default().push(version);
         }
     }
-    for ((_, regions, classes, cause), versions) in found {
+    for ((_, regions, classes, cause), versions) in groups {
         reporter.report(report(view, &regions, &classes, cause, &versions));
     }
 }
@@ -84,8 +73,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 /// The provider images that the webhook itself reports as missing.
 fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'a str)> {
     let mut rejected = BTreeSet::new();
-    for fault in view.faults {
-        match fault.what {
+    for error in view.faults {
+        match error.what {
             WebhookErrorKind::UnmappedVersion(key)
             | WebhookErrorKind::UnmappedFlavor { of: key, .. }
             | WebhookErrorKind::UnmappedArchitecture { of: key, .. }
@@ -93,27 +82,22 @@ fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'
             | WebhookErrorKind::NoFormat(key)
             | WebhookErrorKind::BothFormats(key)
             | WebhookErrorKind::Missing(MissingProviderField::Regions(key)) => {
-                _ = rejected.insert((key.image, key.version));
+                rejected.insert(key.key());
             }
             WebhookErrorKind::Missing(MissingProviderField::Reference(_))
             | WebhookErrorKind::NotOneReference { .. }
             | WebhookErrorKind::ArtifactOutsideFlavors(_) => {
-                let at = names::enclosing_entries(view, &fault.field);
-                if let (Some(image), Some(version)) = (at.image, at.version) {
+                let entries = names::enclosing_entries(view, &error.field);
+                if let (Some(image), Some(version)) = (entries.image, entries.version) {
                     rejected.insert((*image.name, *version.version));
                 }
             }
             WebhookErrorKind::UnmappedImage(key) => {
-                let image = view
-                    .core
-                    .machine_images
-                    .iter()
-                    .filter(|image| *image.name == key.image);
-                rejected.extend(
-                    image
-                        .flat_map(|image| image.versions.iter())
-                        .map(|version| (key.image, *version.version())),
-                );
+                let images = view.core.machine_images.iter();
+                for image in images.filter(|image| *image.name == key.image) {
+                    let versions = image.versions.iter();
+                    rejected.extend(versions.map(|version| (key.image, *version.version())));
+                }
             }
             _ => {}
         }
@@ -129,29 +113,19 @@ fn report(
     versions: &[&IndexedImageVersion<'_, '_>],
 ) -> FindingBuilder {
     let classes: BTreeSet<usize> = classes.iter().copied().collect();
-    let machines = view
-        .matcher
-        .machines()
-        .iter()
-        .filter(|machine| classes.contains(&machine.class));
-    let machines: Vec<&str> = machines
-        .filter(|machine| machine.machine_type.usable.value != Some(false))
-        .map(|machine| *machine.machine_type.name)
-        .collect();
+    let machines = view.matcher.machines().iter();
+    let machines = machines
+        .filter(|machine| classes.contains(&machine.class) && machine.is_usable())
+        .map(|machine| *machine.machine_type.name);
     let first = versions[0];
-    let names = messages::quoted_short_list(
-        versions.iter().map(|version| *version.version.version()),
-        NAMED,
-    );
     let place = match regions {
         [""] => String::new(),
-        several => format!(
-            " in region{} {}",
-            if several.len() == 1 { "" } else { "s" },
-            messages::quoted_short_list(several.iter().copied(), NAMED)
+        _ => format!(
+            " in {}",
+            names::describe_names("region", regions.iter().copied(), NAMED)
         ),
     };
-    let why = describe_cause(view, cause, versions.len() == 1);
+    let reason = describe_cause(view, cause, versions.len() == 1);
     // The webhook accepts a flavor without an architecture, which another rule reports.
     let rejected =
         view.provided.provider.lookup.judges_shoots && cause != LookupFailureKind::NoArchitecture;
@@ -167,13 +141,12 @@ fn report(
         (false, true) => "machine creation fails, and deleting an affected Shoot may hang",
         (false, false) => "machine creation fails there, and deleting an affected Shoot may hang",
     };
+    let version_names = versions.iter().map(|version| *version.version.version());
     let message = format!(
-        "version{} {names} of image {} {compatible} machine type{} {}{place}, but {why}. As a result, \
-         {effect}",
-        if versions.len() == 1 { "" } else { "s" },
+        "{} of image {} {compatible} {}{place}, but {reason}. As a result, {effect}",
+        names::describe_names("version", version_names, NAMED),
         messages::quoted(*first.image.name),
-        if machines.len() == 1 { "" } else { "s" },
-        messages::quoted_short_list(machines.iter().copied(), NAMED),
+        names::describe_names("machine type", machines, NAMED)
     );
     // The indices refer to the effective profile.
     let spec = FieldPath::from(if view.parent.is_some() {
@@ -183,32 +156,16 @@ fn report(
     });
     let images = spec.field("machineImages").index(first.image_index);
     let path = images.field("versions").index(first.version_index);
-    let help = help_for(view, cause);
-    let mut report = FindingBuilder::new(first.version.version().span, path, message).help(help);
-    let config = &view.artifacts.config;
-    let entry = config
-        .images
-        .iter()
-        .filter(|image| image.name == first.image.name)
-        .flat_map(|image| image.versions.iter());
-    if let Some(entry) = entry
-        .into_iter()
-        .find(|entry| *entry.version == *first.version.version())
-    {
-        report = report.also(entry.version.span, "the version is mapped here");
-    }
-    if let Some(region) = view
-        .whole
-        .regions
-        .iter()
-        .find(|region| regions.first() == Some(&*region.name))
-    {
-        report = report.also(
-            region.name.span,
-            "the provider image is missing in this region",
-        );
-    }
-    report
+    let mut entries = view.artifacts.config.entries();
+    let entry = entries.find_map(|(_, image, entry)| {
+        (image.name == first.image.name && *entry.version == *first.version.version())
+            .then_some(entry.version.span)
+    });
+    let region = regions.first().and_then(|name| view.find_region(name));
+    FindingBuilder::new(first.version.version().span, path, message)
+        .help(help_for(view, cause))
+        .maybe_also(entry, "the version is mapped here")
+        .maybe_also(region, "the provider image is missing in this region")
 }
 
 fn help_for(view: &ProviderConfigView<'_>, cause: LookupFailureKind) -> &'static str {
@@ -237,25 +194,23 @@ fn describe_cause(
     cause: LookupFailureKind,
     is_single: bool,
 ) -> String {
-    let it = if is_single {
+    let subject = if is_single {
         "the version"
     } else {
         "the versions"
     };
     match cause {
-        LookupFailureKind::Absent => format!("`providerConfig` does not have {it}"),
-        LookupFailureKind::Unnamed => messages::artifacts::describe_unlisted(it),
-        LookupFailureKind::Region => format!("`providerConfig` maps {it} only in other regions"),
+        LookupFailureKind::Absent => format!("`providerConfig` does not have {subject}"),
+        LookupFailureKind::Unnamed => messages::artifacts::describe_unlisted(subject),
+        LookupFailureKind::Region => {
+            format!("`providerConfig` maps {subject} only in other regions")
+        }
         LookupFailureKind::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
             "no `providerConfig` entry has the right architecture".to_owned()
         }
         LookupFailureKind::Incompatible => "no `providerConfig` flavor is compatible".to_owned(),
-        LookupFailureKind::Nameless => if is_single {
-            "its image reference is empty"
-        } else {
-            "their image references are empty"
-        }
-        .to_owned(),
+        LookupFailureKind::Nameless if is_single => "its image reference is empty".to_owned(),
+        LookupFailureKind::Nameless => "their image references are empty".to_owned(),
         LookupFailureKind::NoArchitecture => {
             "the `providerConfig` entry has no architecture, so it matches no worker pool"
                 .to_owned()

@@ -1,11 +1,12 @@
 use std::collections::BTreeSet;
 
-use crate::analysis::messages::bastion as bastion_messages;
-use crate::analysis::messages::{self, artifacts};
+use crate::analysis::messages::{self, artifacts, bastion as bastion_messages};
 use crate::check::rules::selection::names;
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter};
 use crate::gardener::matching::{regions_without_machine_type, select_bastion};
 use crate::gardener::provider::lookup::NoArtifact;
+
+use super::names::describe_names;
 
 rule!(
     "provider/no-bastion-artifact",
@@ -20,10 +21,10 @@ const NAMED: usize = 3;
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // Draw no conclusions from a `providerConfig` that the extension rejects.
-    let readable = view.undecodable.is_none()
+    let is_readable = view.undecodable.is_none()
         && !view.item.unread.hides(&"spec.bastion".into())
         && view.faults.is_empty();
-    if !readable || !view.artifacts.is_there || !view.provided.provider.lookup.is_known() {
+    if !is_readable || !view.artifacts.is_there || !view.provided.provider.lookup.is_known() {
         return;
     }
     let matcher = view.matcher;
@@ -43,44 +44,38 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(architecture) = machine.architecture else {
         return;
     };
-    let (name, at) = (machine.machine_type.name, version.version.version());
+    let (name, version_name) = (machine.machine_type.name, version.version.version());
     // An entirely inherited problem is reported on the parent.
-    if name.span.is_elsewhere() && at.span.is_elsewhere() {
+    if name.span.is_elsewhere() && version_name.span.is_elsewhere() {
         return;
     }
     let unavailable: BTreeSet<&str> = regions_without_machine_type(view.whole, *name)
         .map(|region| *region.name)
         .collect();
-    let regions = view
-        .whole
-        .regions
-        .iter()
-        .filter(|region| !unavailable.contains(*region.name));
-    let spans: Vec<_> = regions.map(|region| region.name).collect();
-    let regions: Vec<&str> = spans.iter().map(|region| region.value).collect();
+    let regions: Vec<&str> = view
+        .region_names()
+        .filter(|region| !unavailable.contains(region))
+        .collect();
     let catalog = view.artifacts.catalog(view.whole).for_bastion();
-    for answer in catalog.by_region(image, &text, machine.machine_type, architecture, &regions) {
-        let Err(why) = answer.found else { continue };
+    for result in catalog.by_region(image, &text, machine.machine_type, architecture, &regions) {
+        let Err(error) = result.found else { continue };
         // `Elsewhere` is not a problem. `provider/ambiguous-artifacts` and `provider/no-artifact`
         // report the others.
         if matches!(
-            why,
+            error,
             NoArtifact::Elsewhere | NoArtifact::Ambiguous(_) | NoArtifact::NoArchitecture(_)
         ) {
             continue;
         }
         let place = if catalog.is_regional() {
-            format!(
-                "in region{} {}",
-                names::plural(&answer.regions),
-                messages::quoted_short_list(answer.regions.iter().copied(), NAMED)
-            )
+            let regions = result.regions.iter().copied();
+            format!("in {}", describe_names("region", regions, NAMED))
         } else {
             "anywhere".to_owned()
         };
         let message = format!(
             "no bastion can start {place}, because {}. The bastion uses {} and {} ({})",
-            artifacts::describe_lookup_failure(&why),
+            artifacts::describe_lookup_failure(&error),
             bastion_messages::describe_machine_type(machine),
             names::versions(&[version]),
             bastion_messages::describe_criterion(chosen.by),
@@ -97,23 +92,16 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(written)
             )
         };
-        let mut report =
-            FindingBuilder::new(at.span, names::version_path(version), message).help(help);
-        if let Some(region) = spans
-            .iter()
-            .find(|region| catalog.is_regional() && answer.regions.first() == Some(&region.value))
-        {
-            report = report.also(region.span, "no bastion can start in this region");
-        }
-        if let Some(place) = why.place() {
-            report = report.also(
-                place,
-                match why {
-                    NoArtifact::Nameless(_) => "empty image reference",
-                    _ => "incompatible with the machine type",
-                },
-            );
-        }
+        let region = result.regions.first().filter(|_| catalog.is_regional());
+        let region = region.and_then(|name| view.find_region(name));
+        let problem = match error {
+            NoArtifact::Nameless(_) => "empty image reference",
+            _ => "incompatible with the machine type",
+        };
+        let report = FindingBuilder::new(version_name.span, names::version_path(version), message)
+            .help(help)
+            .maybe_also(region, "no bastion can start in this region")
+            .maybe_also(error.place(), problem);
         reporter.report(report.also(name.span, "the bastion uses this machine type"));
     }
 }

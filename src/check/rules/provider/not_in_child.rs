@@ -1,8 +1,8 @@
 use crate::base::model::version::Version;
 use crate::check::rules::{FindingBuilder, ProviderConfigView};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 
-use super::names;
+use super::error_context::ErrorContext;
 use super::unlisted::{self, UnlistedEntry};
 
 rule!(
@@ -14,23 +14,25 @@ rule!(
      that is not in its own spec."
 );
 
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    entry: UnlistedEntry<'_>,
-) -> FindingBuilder {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let entry = match context.error.what {
+        WebhookErrorKind::ImageNotInChild(key) => UnlistedEntry::Image(key),
+        WebhookErrorKind::VersionNotInChild(key) => UnlistedEntry::Version(key),
+        WebhookErrorKind::MachineTypeNotInChild(name) => UnlistedEntry::MachineType(name),
+        _ => return None,
+    };
     let near = match entry {
-        UnlistedEntry::Version(key) => respelt(view, key),
-        UnlistedEntry::Image(_) | UnlistedEntry::MachineType(_) => entry.suggestion(view),
+        UnlistedEntry::Version(key) => respelt(context.view, key),
+        UnlistedEntry::Image(_) | UnlistedEntry::MachineType(_) => entry.suggestion(context.view),
     };
     let message = format!(
         "`providerConfig` has {}, which is not in this NamespacedCloudProfile's `{}`: {} rejects \
          unused entries",
         entry.describe(),
         entry.list(),
-        names::extension(view)
+        context.extension()
     );
-    unlisted::report(view, fault, entry, near, message)
+    Some(unlisted::report(context, entry, near, message))
 }
 
 /// Finds a different spelling of the same version.

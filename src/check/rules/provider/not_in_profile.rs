@@ -1,6 +1,7 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView};
-use crate::gardener::provider::fault::WebhookError;
+use crate::check::rules::FindingBuilder;
+use crate::gardener::provider::fault::WebhookErrorKind;
 
+use super::error_context::ErrorContext;
 use super::unlisted::{self, UnlistedEntry};
 
 rule!(
@@ -12,15 +13,18 @@ rule!(
      CloudProfile does not offer."
 );
 
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    entry: UnlistedEntry<'_>,
-) -> FindingBuilder {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let entry = match context.error.what {
+        WebhookErrorKind::ImageNotInProfile(key) => UnlistedEntry::Image(key),
+        WebhookErrorKind::VersionNotInProfile(key) => UnlistedEntry::Version(key),
+        WebhookErrorKind::MachineTypeNotInProfile(name) => UnlistedEntry::MachineType(name),
+        _ => return None,
+    };
     let message = format!(
         "`providerConfig` has {}, which `{}` does not have",
         entry.describe(),
         entry.list()
     );
-    unlisted::report(view, fault, entry, entry.suggestion(view), message)
+    let near = entry.suggestion(context.view);
+    Some(unlisted::report(context, entry, near, message))
 }

@@ -1,9 +1,8 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider::fault::WebhookError;
+use crate::gardener::provider::fault::WebhookErrorKind;
 
-use super::mapping_index::MappingIndex;
-use super::names;
+use super::error_context::ErrorContext;
 
 rule!(
     "provider/not-one-architecture",
@@ -14,26 +13,23 @@ rule!(
 );
 
 /// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    compared: &MappingIndex<'_>,
-    fault: &WebhookError<'_>,
-    count: usize,
-) -> Option<FindingBuilder> {
-    let at = names::enclosing_entries(view, &fault.field);
-    if compared.is_copied(at.flavor) {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::NotOneArchitecture { count } = context.error.what else {
+        return None;
+    };
+    if context.index().is_copied(context.entries().flavor) {
         return None;
     }
     let problem = match count {
         0 => "has no architecture".to_owned(),
         count => format!("has {count} architectures"),
     };
-    let architectures = view.vocabulary.architectures();
-    let all = messages::quoted_list(architectures.iter().map(|value| value.value));
+    let architectures = context.view.vocabulary.architectures();
+    let architectures = messages::quoted_list(architectures.iter().map(|value| value.value));
     let message = format!(
-        "a flavor{} {problem}. Each flavor represents one provider image, so it must have exactly one \
-         of {all}",
-        at.owner_suffix()
+        "a flavor{} {problem}. Each flavor represents one provider image, so it must have exactly \
+         one of {architectures}",
+        context.owner_suffix()
     );
     let help = if count == 0 {
         "add the provider image's `architecture` to the flavor's `capabilities`"
@@ -41,9 +37,8 @@ pub(super) fn report(
         "write one flavor for each architecture, otherwise identical, each with its own provider \
          image"
     };
-    let report = names::report(view, fault, message).help(help);
-    Some(match view.vocabulary.get(ARCHITECTURE) {
-        Some(definition) => report.also(definition.name.span, "`architecture` is defined here"),
-        None => report,
-    })
+    let report = context.report(message).help(help);
+    let definition = context.view.vocabulary.get(ARCHITECTURE);
+    let span = definition.map(|definition| definition.name.span);
+    Some(report.maybe_also(span, "`architecture` is defined here"))
 }

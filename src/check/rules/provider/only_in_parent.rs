@@ -1,6 +1,7 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::fault::WebhookError;
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -13,35 +14,24 @@ rule!(
     Part
 );
 
-pub(super) fn field(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    field: &str,
-) -> FindingBuilder {
-    report(view, fault, &messages::quoted(field))
-        .help("remove the field from the NamespacedCloudProfile")
-}
-
-/// Reports fields other than `machineImages` and those in `allowed`.
-pub(super) fn fields(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    fields: &[&str],
-    allowed: &[&str],
-) -> FindingBuilder {
-    let allowed = ["machineImages"].iter().chain(allowed).copied();
-    report(view, fault, &messages::quoted_list(fields.iter().copied())).help(format!(
-        "remove everything but {} here",
-        messages::quoted_list(allowed)
-    ))
-}
-
-fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>, what: &str) -> FindingBuilder {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let (fields, help) = match &context.error.what {
+        WebhookErrorKind::OnlyInParent { field } => (
+            messages::quoted(field),
+            "remove the field from the NamespacedCloudProfile".to_owned(),
+        ),
+        WebhookErrorKind::OnlyImages { fields, allowed } => {
+            let allowed = messages::quoted_list(["machineImages"].iter().chain(*allowed).copied());
+            let help = format!("remove everything but {allowed} here");
+            (messages::quoted_list(fields.iter().copied()), help)
+        }
+        _ => return None,
+    };
     let message = format!(
-        "{} reads {what} only from the parent {}: a NamespacedCloudProfile must not override the \
+        "{} reads {fields} only from the parent {}: a NamespacedCloudProfile must not override the \
          parent's settings",
-        names::extension(view),
-        names::parent(view)
+        context.extension(),
+        names::parent(context.view)
     );
-    names::report(view, fault, message)
+    Some(context.report(message).help(help))
 }

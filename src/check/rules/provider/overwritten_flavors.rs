@@ -1,4 +1,5 @@
 use crate::base::model::cloudprofile::{Flavor, MachineImageVersion};
+use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::check::rules::provider::names;
@@ -22,34 +23,25 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let layout = BitLayout::new(view.vocabulary);
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
-    for (index, (written, effective)) in view
-        .written
-        .machine_images
-        .iter()
-        .zip(mutated.machine_images.iter())
+    let written_images = view.written.machine_images.iter();
+    for (index, (written, effective)) in written_images
+        .zip(&mutated.machine_images.value)
         .enumerate()
     {
         let image = images.index(index);
         let versions = image.field("versions");
-        for (index, (before, after)) in written
-            .versions
-            .iter()
-            .zip(effective.versions.iter())
-            .enumerate()
-        {
-            let (Some(first), true) = (
-                before.capability_flavors.first(),
-                is_replaced(before, after),
-            ) else {
+        let pairs = written.versions.iter().zip(effective.versions.iter());
+        for (index, (before, after)) in pairs.enumerate() {
+            let Some(first) = before.capability_flavors.first() else {
                 continue;
             };
-            if rows(&layout, before) == rows(&layout, after) {
+            if !is_replaced(before, after) || rows(&layout, before) == rows(&layout, after) {
                 continue;
             }
             let path = versions.index(index);
             let flavors = after.capability_flavors.iter();
             let flavors = flavors.map(|flavor| names::capabilities(&flavor.capabilities));
-            let (does, effective) = if after.capability_flavors.is_empty() {
+            let (verb, effective) = if after.capability_flavors.is_empty() {
                 (
                     "removes",
                     ", since its entry in `providerConfig` has none".to_owned(),
@@ -64,7 +56,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 )
             };
             let message = format!(
-                "the {} webhook {does} the flavors of version {} of image {}{effective}. The \
+                "the {} webhook {verb} the flavors of version {} of image {}{effective}. The \
                  flavors written here have no effect, and GitOps tools will always report drift",
                 view.title(),
                 messages::quoted(*before.version()),
@@ -75,7 +67,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 path.field("capabilityFlavors"),
                 message,
             )
-            .help("write the same flavors here and in `providerConfig`, or omit `capabilityFlavors` here");
+            .help(
+                "write the same flavors here and in `providerConfig`, or omit \
+                 `capabilityFlavors` here",
+            );
             if after.capability_flavors.is_empty() {
                 report = report.also(first.at, "this flavor is never used");
             } else {
@@ -95,22 +90,23 @@ fn differences(
     before: &MachineImageVersion<'_>,
     after: &MachineImageVersion<'_>,
 ) -> Vec<(Span, String)> {
-    let mut left: Vec<&Flavor<'_>> = after.capability_flavors.iter().collect();
+    let mut remaining: Vec<&Flavor<'_>> = after.capability_flavors.iter().collect();
     let mut unmatched = Vec::new();
     for (index, flavor) in before.capability_flavors.iter().enumerate() {
         let row = layout.row(&flavor.capabilities);
-        match left
+        match remaining
             .iter()
             .position(|other| layout.row(&other.capabilities) == row)
         {
-            Some(at) => drop(left.remove(at)),
+            Some(position) => drop(remaining.remove(position)),
             None => unmatched.push((index, flavor)),
         }
     }
     let mut labels = Vec::new();
     for (index, flavor) in unmatched {
-        let nearest = (0..left.len()).min_by_key(|at| compare(index, flavor, left[*at]).len());
-        match nearest.map(|at| left.remove(at)) {
+        let nearest = (0..remaining.len())
+            .min_by_key(|position| compare(index, flavor, remaining[*position]).len());
+        match nearest.map(|position| remaining.remove(position)) {
             Some(other) => labels.append(&mut compare(index, flavor, other)),
             None => labels.push((
                 flavor.at,
@@ -118,7 +114,7 @@ fn differences(
             )),
         }
     }
-    labels.extend(left.into_iter().map(|other| {
+    labels.extend(remaining.into_iter().map(|other| {
         (
             other.at,
             "no matching flavor in `spec.machineImages`".to_owned(),
@@ -131,79 +127,56 @@ fn differences(
 /// Labels the capabilities and values that only one of two flavors has, with suggestions.
 fn compare(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String)> {
     let mut labels = Vec::new();
+    let own = format!("`capabilityFlavors[{index}]` of the profile");
     for capability in &flavor.capabilities {
-        let Some(same) = other
-            .capabilities
-            .iter()
-            .find(|other| *other.name == *capability.name)
-        else {
-            let near = messages::closest_match(
-                *capability.name,
-                other.capabilities.iter().map(|other| *other.name),
-            );
-            let text = format!(
-                "`providerConfig` does not set {} here{}",
-                messages::quoted(*capability.name),
-                meant(near)
-            );
-            labels.push((capability.name.span, text));
+        let (name, mut others) = (capability.name, other.capabilities.iter());
+        let Some(same) = others.find(|other| *other.name == *name) else {
+            let known = other.capabilities.iter().map(|other| *other.name);
+            labels.push(label_missing("set", name, known));
             continue;
         };
-        let has = |value: &str| same.values.iter().any(|other| other.value == value);
-        for value in capability.values.iter().filter(|value| !has(value.value)) {
-            let near =
-                messages::closest_match(value.value, same.values.iter().map(|value| value.value));
-            labels.push((
-                value.span,
-                format!(
-                    "`providerConfig` does not have {} here{}",
-                    messages::quoted(value.value),
-                    meant(near)
-                ),
-            ));
+        let [values, other_values] =
+            [capability, same].map(|capability| capability.values.iter().map(|value| value.value));
+        for value in capability.values.iter() {
+            if !other_values.clone().any(|other| other == value.value) {
+                labels.push(label_missing("have", *value, other_values.clone()));
+            }
         }
-        let lacks = |value: &str| !capability.values.iter().any(|own| own.value == value);
-        for value in same.values.iter().filter(|value| lacks(value.value)) {
-            labels.push((
-                value.span,
-                format!(
-                    "`capabilityFlavors[{index}]` of the profile does not have {}",
-                    messages::quoted(value.value)
-                ),
-            ));
+        for value in same.values.iter() {
+            if !values.clone().any(|own| own == value.value) {
+                let text = format!("{own} does not have {}", messages::quoted(value.value));
+                labels.push((value.span, text));
+            }
         }
     }
-    for capability in other.capabilities.iter().filter(|other| {
-        !flavor
-            .capabilities
-            .iter()
-            .any(|own| *own.name == *other.name)
-    }) {
-        let name = messages::quoted(*capability.name);
-        labels.push((
-            capability.name.span,
-            format!("`capabilityFlavors[{index}]` of the profile does not set {name}"),
-        ));
+    for name in other.capabilities.iter().map(|capability| capability.name) {
+        if !flavor.capabilities.iter().any(|own| *own.name == *name) {
+            let text = format!("{own} does not set {}", messages::quoted(*name));
+            labels.push((name.span, text));
+        }
     }
     labels
 }
 
-fn meant(near: Option<&str>) -> String {
-    near.map_or_else(String::new, |near| {
+/// Labels a name that the flavor in `providerConfig` lacks, with the closest one that it has.
+fn label_missing<'n>(
+    verb: &str,
+    name: Spanned<&str>,
+    known: impl Iterator<Item = &'n str>,
+) -> (Span, String) {
+    let suggestion = messages::closest_match(*name, known).map_or_else(String::new, |near| {
         format!(" (it has {})", messages::quoted(near))
-    })
+    });
+    let quoted = messages::quoted(*name);
+    let text = format!("`providerConfig` does not {verb} {quoted} here{suggestion}");
+    (name.span, text)
 }
 
 /// Whether the effective flavors come from a different source location than the written ones.
-fn is_replaced(before: &MachineImageVersion<'_>, after: &MachineImageVersion<'_>) -> bool {
-    let places = |version: &MachineImageVersion<'_>| {
-        version
-            .capability_flavors
-            .iter()
-            .map(|flavor| flavor.at)
-            .collect::<Vec<_>>()
-    };
-    places(before) != places(after)
+fn is_replaced<'t>(before: &MachineImageVersion<'t>, after: &MachineImageVersion<'t>) -> bool {
+    let [before, after] = [&before.capability_flavors, &after.capability_flavors]
+        .map(|flavors| flavors.iter().map(|flavor| flavor.at));
+    before.ne(after)
 }
 
 fn rows<'t>(layout: &BitLayout<'t>, version: &MachineImageVersion<'t>) -> Vec<CapabilityRow<'t>> {

@@ -16,13 +16,16 @@ pub(super) struct RegionalSettings<'t> {
 /// Returns the per-region lists in `providerConfig` and its `constraints`.
 pub(super) fn lists<'t>(view: &ProviderConfigView<'t>) -> Vec<RegionalSettings<'t>> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    let part = Cursor::new(tree, text, view.item.object.node)
+    let config = Cursor::new(tree, text, view.item.object.node)
         .field("spec")
         .field("providerConfig");
-    let mut all = Vec::new();
+    let mut lists = Vec::new();
     for (path, map) in [
-        ("spec.providerConfig", part),
-        ("spec.providerConfig.constraints", part.field("constraints")),
+        ("spec.providerConfig", config),
+        (
+            "spec.providerConfig.constraints",
+            config.field("constraints"),
+        ),
     ] {
         for entry in map.node().into_iter().flat_map(|node| tree.entries(node)) {
             let name = tree.key(entry.key);
@@ -35,7 +38,7 @@ pub(super) fn lists<'t>(view: &ProviderConfigView<'t>) -> Vec<RegionalSettings<'
                 .filter(|(_, region)| !region.is_empty())
                 .collect();
             if !entries.is_empty() {
-                all.push(RegionalSettings {
+                lists.push(RegionalSettings {
                     name,
                     path: FieldPath::from(path).field(name),
                     entries,
@@ -43,5 +46,5 @@ pub(super) fn lists<'t>(view: &ProviderConfigView<'t>) -> Vec<RegionalSettings<'
             }
         }
     }
-    all
+    lists
 }

@@ -5,6 +5,8 @@ use crate::base::model::path::FieldPath;
 use crate::check::rules::provider::{region_setting, unknown_region};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
+use super::names;
+
 rule!(
     "provider/region-without-setting",
     Design,
@@ -17,23 +19,17 @@ rule!(
 const NAMED: usize = 5;
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(part) = view
-        .provided
-        .part
-        .as_ref()
-        .filter(|part| view.parent.is_none() && !part.is_foreign())
-    else {
+    let Some(config) = view.cloud_profile_config() else {
         return;
     };
     if view.provided.provider.name == "openstack" {
-        check_floating_pools(view, part.cursor, reporter);
+        check_floating_pools(view, config, reporter);
     }
     for list in view.provided.provider.settings.of_regions {
         let has_fallback = list
             .otherwise
-            .is_some_and(|field| !part.cursor.field(field).string().is_empty());
-        let entries = part
-            .cursor
+            .is_some_and(|field| !config.field(field).string().is_empty());
+        let entries = config
             .field(list.name)
             .list(|entry| entry.field("region").string());
         // The webhook rejects an empty list, and an entry without a region may apply to any.
@@ -48,23 +44,18 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         {
             listed.extend(unknown_region::misspelt(view, settings).into_values());
         }
-        let lacking: Vec<_> = view
-            .whole
-            .regions
-            .iter()
+        let regions = view.whole.regions.iter();
+        let lacking: Vec<_> = regions
             .filter(|region| !region.name.is_empty() && !listed.contains(*region.name))
             .collect();
         let Some(first) = lacking.first() else {
             continue;
         };
-        let (plural, verb) = if lacking.len() == 1 {
-            ("", "is")
-        } else {
-            ("s", "are")
-        };
+        let regions = lacking.iter().map(|region| *region.name);
         let message = format!(
-            "region{plural} {} {verb} not in `{}`: {}",
-            messages::quoted_short_list(lacking.iter().map(|region| *region.name), NAMED),
+            "{} {} not in `{}`: {}",
+            names::describe_names("region", regions, NAMED),
+            names::is_or_are(lacking.len()),
             list.name,
             list.lack
         );
@@ -75,7 +66,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             None => "add an entry for each region".to_owned(),
         };
         let report = FindingBuilder::new(
-            part.cursor.field(list.name).at(),
+            config.field(list.name).at(),
             FieldPath::from("spec.providerConfig").field(list.name),
             message,
         );

@@ -1,13 +1,13 @@
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 
 use crate::base::short_strings::strings_equal;
 use crate::base::source::Span;
-use crate::check::rules::provider::lost_in_merge;
 use crate::check::rules::provider::region_mapping::MappingPosition;
-use crate::check::rules::provider::{entry_path, image_path};
+use crate::check::rules::provider::{entry_path, image_path, lost_in_merge};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::provider::config::{ArchitectureAt, RegionMapping};
-use crate::gardener::provider::lookup::{EntrySelection, LookupStrategy};
+use crate::gardener::provider::lookup::EntrySelection;
 
 rule!(
     "provider/repeated-entry",
@@ -21,36 +21,36 @@ rule!(
 const FEW: usize = 32;
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(part) = &view.provided.part else {
+    if view.config().is_none() {
         return;
-    };
+    }
     // Other providers either reject duplicates or consistently use the first.
-    if !matches!(view.provided.provider.lookup.way, LookupStrategy::Flavors) {
+    if !view.provided.provider.lookup.is_by_flavor() {
         return;
     }
     let fields = &view.provided.provider.fields;
-    let counts = match view.provided.provider.lookup.entries {
-        EntrySelection::Merged => "worker pools use the flavors of all entries",
-        EntrySelection::First | EntrySelection::FirstInAFormat => "worker pools use the first",
-    };
-    let image_counts = match view.provided.provider.lookup.entries {
-        EntrySelection::Merged => "worker pools use the first with matching flavors",
-        EntrySelection::First | EntrySelection::FirstInAFormat => {
-            "worker pools use the first that lists their version"
-        }
+    let (used_versions, used_image) = match view.provided.provider.lookup.entries {
+        EntrySelection::Merged => (
+            "worker pools use the flavors of all entries",
+            "worker pools use the first with matching flavors",
+        ),
+        EntrySelection::First | EntrySelection::FirstInAFormat => (
+            "worker pools use the first",
+            "worker pools use the first that lists their version",
+        ),
     };
     let lost = lost_in_merge::versions(view);
     let mut images: BTreeMap<&str, Span> = BTreeMap::new();
-    for (at, image) in part.config.images.iter().enumerate() {
-        let whole = lost.iter().any(|(name, _)| *name == *image.name);
-        if let Some(first) = seen(&mut images, *image.name, image.name.span).filter(|_| !whole) {
+    for (image_index, image) in view.images().iter().enumerate() {
+        let is_lost = lost.iter().any(|(name, _)| *name == *image.name);
+        if let Some(first) = seen(&mut images, *image.name, image.name.span).filter(|_| !is_lost) {
             let message = format!(
                 "`providerConfig` has image {} twice: the webhook compares the profile with the \
-                 last entry, and {image_counts}",
+                 last entry, and {used_image}",
                 messages::quoted(*image.name)
             );
-            let report =
-                FindingBuilder::new(image.name.span, image_path(at), message).value(*image.name);
+            let report = FindingBuilder::new(image.name.span, image_path(image_index), message)
+                .value(*image.name);
             reporter.report(
                 report
                     .also(first, "first listed here")
@@ -60,19 +60,20 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         let mut versions: BTreeMap<(&str, &str, Option<bool>), Span> = BTreeMap::new();
         for (index, version) in image.versions.iter().enumerate() {
             // The legacy format legitimately has one entry per architecture.
-            let several =
+            let is_per_architecture =
                 fields.architecture == ArchitectureAt::Version && version.flavors.is_empty();
             let key = (
                 *version.version,
-                if several { version.architecture() } else { "" },
+                if is_per_architecture {
+                    version.architecture()
+                } else {
+                    ""
+                },
                 version.accelerated_networking.value,
             );
-            let first = if version.version.is_empty() {
-                None
-            } else {
-                seen(&mut versions, key, version.version.span)
-            };
-            if let Some(first) = first.filter(|_| !lost.contains(&(*image.name, *version.version)))
+            if !version.version.is_empty()
+                && let Some(first) = seen(&mut versions, key, version.version.span)
+                && !lost.contains(&(*image.name, *version.version))
             {
                 let webhook = match (fields.architecture, version.flavors.is_empty()) {
                     (ArchitectureAt::Version, true) => "the webhook validates all entries",
@@ -82,13 +83,17 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                     _ => "the webhook validates the last entry",
                 };
                 let message = format!(
-                    "`providerConfig` has version {} of image {} twice: {webhook}, and {counts}",
+                    "`providerConfig` has version {} of image {} twice: {webhook}, and \
+                     {used_versions}",
                     messages::quoted(*version.version),
                     messages::quoted(*image.name)
                 );
-                let report =
-                    FindingBuilder::new(version.version.span, entry_path(at, index), message)
-                        .value(*version.version);
+                let report = FindingBuilder::new(
+                    version.version.span,
+                    entry_path((image_index, index)),
+                    message,
+                )
+                .value(*version.version);
                 reporter.report(
                     report
                         .also(first, "first listed here")
@@ -96,7 +101,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 );
             }
             for (flavor, list) in version.region_lists() {
-                repeated((at, index), flavor, list, reporter);
+                repeated((image_index, index), flavor, list, reporter);
             }
         }
     }
@@ -110,8 +115,8 @@ fn repeated(
     reporter: &mut Reporter<'_>,
 ) {
     let names_differ = || {
-        regions.iter().enumerate().all(|(at, region)| {
-            let before = &regions[..at];
+        regions.iter().enumerate().all(|(index, region)| {
+            let before = &regions[..index];
             !before
                 .iter()
                 .any(|other| strings_equal(*other.name, *region.name))
@@ -120,52 +125,43 @@ fn repeated(
     if regions.len() <= FEW && names_differ() {
         return;
     }
-    let mut names: BTreeMap<(&str, &str), (Span, &str)> = BTreeMap::new();
-    for (index, region) in regions
-        .iter()
-        .enumerate()
-        .filter(|(_, region)| !region.name.is_empty())
-    {
-        let here = (region.name.span, *region.reference);
-        match names.entry((*region.name, region.architecture())) {
-            std::collections::btree_map::Entry::Vacant(vacant) => _ = vacant.insert(here),
-            std::collections::btree_map::Entry::Occupied(known) => {
-                let (first, artifact) = *known.get();
-                let what = if artifact == here.1 {
-                    "the same provider image".to_owned()
-                } else {
-                    format!("a different provider image, {}", messages::quoted(artifact))
-                };
-                let message = format!(
-                    "region {} has two entries for architecture {}, and only the last entry is \
-                     used. The first entry has {what}",
-                    messages::quoted(*region.name),
-                    messages::quoted(region.architecture())
-                );
-                let report = FindingBuilder::new(
-                    region.name.span,
-                    MappingPosition { flavor, index }
-                        .below(entry_path(entry.0, entry.1))
-                        .field("name"),
-                    message,
-                )
-                .value(*region.name);
-                reporter.report(
-                    report
-                        .also(first, "first listed here")
-                        .help("keep only one entry for each region and architecture"),
-                );
-            }
-        }
+    let mut first_mappings = BTreeMap::new();
+    for (index, region) in regions.iter().enumerate() {
+        let key = (*region.name, region.architecture());
+        let Some(first) =
+            seen(&mut first_mappings, key, region).filter(|_| !region.name.is_empty())
+        else {
+            continue;
+        };
+        let first_image = if *first.reference == *region.reference {
+            "the same provider image".to_owned()
+        } else {
+            format!(
+                "a different provider image, {}",
+                messages::quoted(*first.reference)
+            )
+        };
+        let message = format!(
+            "region {} has two entries for architecture {}, and only the last entry is used. The \
+             first entry has {first_image}",
+            messages::quoted(*region.name),
+            messages::quoted(region.architecture())
+        );
+        let path = MappingPosition { flavor, index }.below(entry_path(entry));
+        let report = FindingBuilder::new(region.name.span, path.field("name"), message)
+            .value(*region.name)
+            .also(first.name.span, "first listed here")
+            .help("keep only one entry for each region and architecture");
+        reporter.report(report);
     }
 }
 
-/// Records a key, and returns its earlier span if it is a duplicate.
-fn seen<K: Ord>(known: &mut BTreeMap<K, Span>, key: K, span: Span) -> Option<Span> {
-    match known.entry(key) {
-        std::collections::btree_map::Entry::Occupied(entry) => Some(*entry.get()),
-        std::collections::btree_map::Entry::Vacant(entry) => {
-            entry.insert(span);
+/// Records a value for a new key, or returns the first value of a duplicate.
+fn seen<K: Ord, V: Copy>(first_values: &mut BTreeMap<K, V>, key: K, value: V) -> Option<V> {
+    match first_values.entry(key) {
+        Entry::Occupied(entry) => Some(*entry.get()),
+        Entry::Vacant(entry) => {
+            entry.insert(value);
             None
         }
     }

@@ -1,8 +1,8 @@
 use crate::base::source::Span;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
-use crate::gardener::provider::fault::WebhookError;
+use crate::check::rules::{FindingBuilder, messages};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
-use super::names;
+use super::error_context::ErrorContext;
 
 rule!(
     "provider/repeated-setting",
@@ -13,42 +13,41 @@ rule!(
     Part
 );
 
-pub(super) fn repeated(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    value: &str,
-    first: Option<Span>,
-) -> FindingBuilder {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    Some(match context.error.what {
+        WebhookErrorKind::Repeated { value, first } => repeated(context, value, Some(first)),
+        WebhookErrorKind::RepeatedVersion(value) => repeated(context, value, None),
+        WebhookErrorKind::SeveralDefaults { of, first } => several_defaults(context, of, first),
+        _ => return None,
+    })
+}
+
+fn repeated(context: &ErrorContext<'_, '_>, value: &str, first: Option<Span>) -> FindingBuilder {
     let message = format!(
         "duplicate entry for {}: {} requires unique entries",
         messages::quoted(value),
-        names::extension(view)
+        context.extension()
     );
     // Some error paths end at the list rather than at a field.
-    let renamed = match fault.field.last_name() {
+    let renamed = match context.error.field.last_name() {
         name @ ("name" | "region" | "version") => format!(", or change its `{name}`"),
         _ => String::new(),
     };
-    let report = names::report(view, fault, message)
+    let report = context
+        .report(message)
         .value(value)
         .help(format!("remove one of the two entries{renamed}"));
-    match first {
-        Some(first) => report.also(first, "first listed here"),
-        None => report,
-    }
+    report.maybe_also(first, "first listed here")
 }
 
-pub(super) fn several_defaults(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    purpose: &str,
-    first: Span,
-) -> FindingBuilder {
+fn several_defaults(context: &ErrorContext<'_, '_>, purpose: &str, first: Span) -> FindingBuilder {
     let message = format!(
-        "several load balancer classes are marked as {purpose} by purpose or name: {} allows only one",
-        names::extension(view)
+        "several load balancer classes are marked as {purpose} by purpose or name: {} allows \
+         only one",
+        context.extension()
     );
-    names::report(view, fault, message)
+    context
+        .report(message)
         .help(format!("keep one {purpose} class"))
         .also(first, "first marked here")
 }

@@ -12,33 +12,33 @@ rule!(
 );
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let (Some(part), Some(_), None) = (&view.provided.part, view.parent, &view.undecodable) else {
+    let (Some(section), Some(_), None) = (&view.provided.part, view.parent, &view.undecodable)
+    else {
         return;
     };
-    for fault in view
-        .provided
-        .provider
-        .unchecked_in_child(view.core, view.vocabulary, part)
-    {
-        let Some((what, help)) = mistake(view, &fault) else {
+    let provider = view.provided.provider;
+    for error in provider.unchecked_in_child(view.core, view.vocabulary, section) {
+        let Some((problem, help)) = mistake(view, &error) else {
             continue;
         };
         let message = format!(
-            "{what}. Note that {} rejects this mistake in a CloudProfile, but accepts it in a \
+            "{problem}. Note that {} rejects this mistake in a CloudProfile, but accepts it in a \
              NamespacedCloudProfile",
             names::extension(view)
         );
-        reporter.report(FindingBuilder::new(fault.span, fault.field, message).help(help));
+        reporter.report(FindingBuilder::new(error.span, error.field, message).help(help));
     }
 }
 
 /// Returns the message and help for an error.
-#[allow(clippy::too_many_lines, reason = "one exhaustive dispatch table")]
 fn mistake(
     view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
+    error: &WebhookError<'_>,
 ) -> Option<(String, &'static str)> {
-    Some(match fault.what {
+    let version = names::enclosing_entries(view, &error.field).version;
+    let has_flavors = version.is_some_and(|version| !version.flavors.is_empty());
+    let architectures = view.vocabulary.architectures().iter();
+    Some(match error.what {
         WebhookErrorKind::Missing(MissingProviderField::Name(_)) => (
             "an image has no name, so it is never used".to_owned(),
             "set `name`",
@@ -60,29 +60,18 @@ fn mistake(
             ),
             "set the container image",
         ),
-        WebhookErrorKind::ArtifactOutsideFlavors(key)
-            if names::enclosing_entries(view, &fault.field)
-                .version
-                .is_some_and(|version| !version.flavors.is_empty()) =>
-        {
-            (
-                format!(
-                    "{} has flavors, so its `image` field has no effect",
-                    names::version(key)
-                ),
-                "remove `image`",
-            )
-        }
+        WebhookErrorKind::ArtifactOutsideFlavors(key) if has_flavors => (
+            format!(
+                "{} has flavors, so its `image` field has no effect",
+                names::version(key)
+            ),
+            "remove `image`",
+        ),
         WebhookErrorKind::ArtifactOutsideFlavors(key) => (
             format!(
                 "{} sets a single `image`, so {} machine types all get the same container image",
                 names::version(key),
-                messages::quoted_list(
-                    view.vocabulary
-                        .architectures()
-                        .iter()
-                        .map(|value| value.value)
-                )
+                messages::quoted_list(architectures.map(|name| name.value))
             ),
             "write `capabilityFlavors` with an image for each architecture",
         ),
@@ -116,54 +105,7 @@ fn mistake(
             ),
             "write a flavor for each architecture",
         ),
-        // No extension restricts these checks to CloudProfiles.
-        WebhookErrorKind::Missing(
-            MissingProviderField::Config
-            | MissingProviderField::Images
-            | MissingProviderField::Regions(_)
-            | MissingProviderField::Value(_)
-            | MissingProviderField::Filled(_)
-            | MissingProviderField::OneOf(_),
-        )
-        | WebhookErrorKind::BothFormats(_)
-        | WebhookErrorKind::NoFormat(_)
-        | WebhookErrorKind::ArchitectureOutsideCapabilities(_)
-        | WebhookErrorKind::UnknownArchitecture(_)
-        | WebhookErrorKind::UnmappedImage(_)
-        | WebhookErrorKind::UnmappedVersion(_)
-        | WebhookErrorKind::UnmappedFlavor { .. }
-        | WebhookErrorKind::UnmappedArchitecture { .. }
-        | WebhookErrorKind::UnmappedRegion { .. }
-        | WebhookErrorKind::ExcessFlavor { .. }
-        | WebhookErrorKind::ExcessArchitecture { .. }
-        | WebhookErrorKind::InParent(_)
-        | WebhookErrorKind::ImageNotInChild(_)
-        | WebhookErrorKind::VersionNotInChild(_)
-        | WebhookErrorKind::OnlyInParent { .. }
-        | WebhookErrorKind::OnlyImages { .. }
-        | WebhookErrorKind::MachineTypeInParent(_)
-        | WebhookErrorKind::MachineTypeNotInChild(_)
-        | WebhookErrorKind::NotOneReference { .. }
-        | WebhookErrorKind::Malformed { .. }
-        | WebhookErrorKind::Negative(_)
-        | WebhookErrorKind::Repeated { .. }
-        | WebhookErrorKind::NotAllowed { .. }
-        | WebhookErrorKind::TooLong { .. }
-        | WebhookErrorKind::Exclusive { .. }
-        | WebhookErrorKind::SeveralDefaults { .. }
-        | WebhookErrorKind::NotKnown { .. }
-        | WebhookErrorKind::Empty(_)
-        | WebhookErrorKind::TooMany { .. }
-        | WebhookErrorKind::NotPositive(_)
-        | WebhookErrorKind::RepeatedVersion(_)
-        | WebhookErrorKind::NotAZone { .. }
-        | WebhookErrorKind::IsolationRemoved { .. }
-        | WebhookErrorKind::CountChanged { .. }
-        | WebhookErrorKind::Changed { .. }
-        | WebhookErrorKind::ImageNotInProfile(_)
-        | WebhookErrorKind::VersionNotInProfile(_)
-        | WebhookErrorKind::VersionsNotMapped { .. }
-        | WebhookErrorKind::MachineTypeNotInProfile(_)
-        | WebhookErrorKind::SeveralZones { .. } => return None,
+        // The checks that a webhook skips for NamespacedCloudProfiles report nothing else.
+        _ => return None,
     })
 }

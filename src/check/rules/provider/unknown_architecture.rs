@@ -1,10 +1,10 @@
 use crate::base::model::cursor::Spanned;
 use crate::check::rules::capability::architecture;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
+use crate::check::rules::{FindingBuilder, edit, messages};
 use crate::gardener::capability::ARCHITECTURES;
-use crate::gardener::provider::fault::WebhookError;
+use crate::gardener::provider::fault::WebhookErrorKind;
 
-use super::names;
+use super::error_context::ErrorContext;
 
 rule!(
     "provider/unknown-architecture",
@@ -15,17 +15,21 @@ rule!(
     Part
 );
 
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    value: &str,
-) -> Option<FindingBuilder> {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::UnknownArchitecture(value) = context.error.what else {
+        return None;
+    };
     // Core validation reports architectures in `spec.machineImages`.
-    if fault.field.after(["spec", "machineImages"]).is_some() {
+    if context
+        .error
+        .field
+        .after(["spec", "machineImages"])
+        .is_some()
+    {
         return None;
     }
     let near = architecture::near(value);
-    let owner = names::enclosing_entries(view, &fault.field).owner_suffix();
+    let owner = context.owner_suffix();
     let message = format!(
         "Gardener does not support architecture {}{owner}, so this provider image is never used",
         messages::quoted(value)
@@ -35,7 +39,7 @@ pub(super) fn report(
         messages::did_you_mean(near),
         messages::quoted_list(ARCHITECTURES)
     );
-    let report = names::report(view, fault, message).value(value).help(help);
-    let old = Spanned::new(value, fault.span);
-    Some(edit::replace_by(report, view.item.text, old, near))
+    let report = context.report(message).value(value).help(help);
+    let old = Spanned::new(value, context.error.span);
+    Some(edit::replace_by(report, context.view.item.text, old, near))
 }

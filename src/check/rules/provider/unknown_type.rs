@@ -17,12 +17,12 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let item = view.item;
     let provider_type = view.written.provider_type;
-    let part = Cursor::new(&item.document.tree, item.text, item.object.node)
+    let config = Cursor::new(&item.document.tree, item.text, item.object.node)
         .field("spec")
         .field("providerConfig");
     if view.settings.provider_rules != ProviderRules::ByType
         || provider_type.is_empty()
-        || !part.is_set()
+        || !config.is_set()
         || provider::find(*provider_type).is_some()
     {
         return;
@@ -34,36 +34,35 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         messages::quoted(*provider_type)
     );
     // The `apiVersion` identifies a known extension even if the type has a custom name.
-    let version = *part.field("apiVersion").string();
+    let version = *config.field("apiVersion").string();
     let group = |version: &str| {
         version
             .split_once('/')
             .map_or(version, |(group, _)| group)
             .to_owned()
     };
-    let ours = provider::ALL
+    let owner = provider::ALL
         .iter()
         .find(|provider| group(provider.api_version) == group(version));
-    let severity = if ours.is_some() || near.is_some() {
+    let severity = if owner.is_some() || near.is_some() {
         Severity::Warning
     } else {
         Severity::Note
     };
-    let message = match ours {
-        Some(ours) => format!(
+    let message = match owner {
+        Some(owner) => format!(
             "{message}. The `apiVersion` in `providerConfig` belongs to type {}",
-            messages::quoted(ours.name)
+            messages::quoted(owner.name)
         ),
         None => message,
     };
     let report = FindingBuilder::new(provider_type.span, "spec.type", message)
         .severity(severity)
         .value(*provider_type)
-        .also(part.at(), "this section was not checked")
+        .also(config.at(), "this section was not checked")
         .help(format!(
             "{}the known types are {}. If a known extension is registered under a custom type, \
-             select \
-             its rules with `--provider-rules TYPE`",
+             select its rules with `--provider-rules TYPE`",
             messages::did_you_mean(near),
             messages::quoted_list(names())
         ));

@@ -2,8 +2,9 @@
 
 use crate::base::model::cursor::Spanned;
 use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::gardener::provider::fault::ImageVersionName;
 
+use super::error_context::ErrorContext;
 use super::names;
 
 /// An entry of `providerConfig`.
@@ -42,22 +43,18 @@ impl<'a> UnlistedEntry<'a> {
     /// Suggests a name from that list. Versions get no suggestion, because similar ones usually
     /// coexist.
     pub(super) fn suggestion(self, view: &ProviderConfigView<'a>) -> Option<&'a str> {
-        let core = view.core;
+        let config = view.config().map(|section| &section.config);
         match self {
             Self::Image(key) => {
-                let known = core.machine_images.iter().map(|image| *image.name);
-                messages::closest_unused_match(key.image, known, |near| {
-                    names::part_has_image(view, near)
-                })
+                let known = view.core.machine_images.iter().map(|image| *image.name);
+                messages::closest_unused_match(key.image, known, |near| view.maps_image(near))
             }
             Self::Version(_) => None,
             Self::MachineType(name) => {
-                let known = core
-                    .machine_types
-                    .iter()
-                    .map(|machine_type| *machine_type.name);
+                let known = view.core.machine_types.iter().map(|entry| *entry.name);
+                let configured = config.map_or(&[][..], |config| &config.machine_types);
                 messages::closest_unused_match(name, known, |near| {
-                    names::part_has_machine_type(view, near)
+                    configured.iter().any(|entry| *entry.name == near)
                 })
             }
         }
@@ -66,35 +63,31 @@ impl<'a> UnlistedEntry<'a> {
 
 /// Builds the report, with `near` as the suggested name.
 pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
+    context: &ErrorContext<'_, '_>,
     entry: UnlistedEntry<'_>,
     near: Option<&str>,
     message: String,
 ) -> FindingBuilder {
     let value = entry.value();
-    let report = names::report(view, fault, message)
-        .value(value)
-        .help(format!(
-            "{}add a matching entry to `{}`, or remove this entry",
-            messages::did_you_mean(near),
-            entry.list()
-        ));
-    let mut images = view.core.machine_images.iter();
-    let mut image = |name: &str| images.find(|image| *image.name == name);
-    let also = match entry {
-        UnlistedEntry::Image(_) => near
-            .and_then(image)
-            .map(|image| (image, "similarly named image")),
-        UnlistedEntry::Version(key) => {
-            image(key.image).map(|image| (image, "this image does not list the version"))
+    let report = context.report(message).value(value).help(format!(
+        "{}add a matching entry to `{}`, or remove this entry",
+        messages::did_you_mean(near),
+        entry.list()
+    ));
+    let find_image = |name: &str| {
+        let mut images = context.view.core.machine_images.iter();
+        Some(images.find(|image| *image.name == name)?.name.span)
+    };
+    let report = match entry {
+        UnlistedEntry::Image(_) => {
+            report.maybe_also(near.and_then(find_image), "similarly named image")
         }
-        UnlistedEntry::MachineType(_) => None,
+        UnlistedEntry::Version(key) => report.maybe_also(
+            find_image(key.image),
+            "this image does not list the version",
+        ),
+        UnlistedEntry::MachineType(_) => report,
     };
-    let report = match also {
-        Some((image, text)) => report.also(image.name.span, text),
-        None => report,
-    };
-    let old = Spanned::new(value, fault.span);
-    edit::write_instead(report, view.item.text, old, near)
+    let old = Spanned::new(value, context.error.span);
+    edit::write_instead(report, context.view.item.text, old, near)
 }

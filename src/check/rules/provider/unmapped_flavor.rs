@@ -1,11 +1,11 @@
 use std::collections::BTreeSet;
 
 use crate::base::model::cloudprofile::Capabilities;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::provider::config::{ArchitectureAt, RegionMapping};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 
-use super::mapping_index::MappingIndex;
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -16,45 +16,56 @@ rule!(
     "A flavor or an architecture of an image version has no provider image in `providerConfig`."
 );
 
-/// Returns `None` if a matching flavor could be in an undecodable part.
-pub(super) fn flavor<'a>(
-    view: &ProviderConfigView<'a>,
-    compared: &MappingIndex<'a>,
-    fault: &WebhookError<'a>,
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    // A matching entry could be in an undecodable part.
+    let is_certain = |key| context.index().are_flavors_decoded(key);
+    match context.error.what {
+        WebhookErrorKind::UnmappedFlavor {
+            of,
+            flavor: ref capabilities,
+        } if is_certain(of) => Some(flavor(context, of, capabilities)),
+        WebhookErrorKind::UnmappedArchitecture {
+            of,
+            architecture: name,
+        } if is_certain(of) => Some(architecture(context, of, name)),
+        _ => None,
+    }
+}
+
+fn flavor<'a>(
+    context: &ErrorContext<'_, 'a>,
     key: ImageVersionName<'a>,
     flavor: &Capabilities<'a>,
-) -> Option<FindingBuilder> {
-    if !compared.are_flavors_decoded(key) {
-        return None;
-    }
-    let listed = compared
+) -> FindingBuilder {
+    let lists_flavors = context
+        .index()
         .core(key)
         .is_some_and(|version| !version.capability_flavors.is_empty());
-    let without = if listed {
+    let implied = if lists_flavors {
         ""
     } else {
         " (implied because the version lists no flavors)"
     };
     let message = format!(
-        "{} of {} has no exact match in `providerConfig`{without}{}",
+        "{} of {} has no exact match in `providerConfig`{implied}{}",
         names::flavor(flavor),
         names::version(key),
-        names::index_note(&fault.field)
+        context.index_note()
     );
-    let report = names::report(view, fault, message);
-    let entries = compared.entries(key);
+    let report = context.report(message);
+    let entries = context.index().entries(key);
     let add = "`providerConfig` needs a flavor with exactly the same capability values and an \
      image reference";
-    if !compared.explains_one_more() {
-        return Some(report.help(add));
+    if !context.index().explains_one_more() {
+        return report.help(add);
     }
-    Some(match compared.nearest(key, flavor) {
+    match context.index().nearest(key, flavor) {
         Some((nearest, difference)) if difference.is_empty() => report
             .also(nearest.at, "this flavor matches, but its entry is ignored")
             .help(format!(
                 "{} uses only one of a version's duplicate entries: put all flavors in a single \
                  entry",
-                names::extension(view)
+                context.extension()
             )),
         Some((nearest, difference)) => report
             .also(nearest.at, format!("closest match: {difference}"))
@@ -67,29 +78,24 @@ pub(super) fn flavor<'a>(
                 .help(format!("{add}. Add such a flavor to the version's entry")),
             None => report.help(format!("{add}. Add such a flavor")),
         },
-    })
+    }
 }
 
-pub(super) fn architecture<'a>(
-    view: &ProviderConfigView<'a>,
-    compared: &MappingIndex<'a>,
-    fault: &WebhookError<'a>,
-    key: ImageVersionName<'a>,
+fn architecture(
+    context: &ErrorContext<'_, '_>,
+    key: ImageVersionName<'_>,
     architecture: &str,
-) -> Option<FindingBuilder> {
-    if !compared.are_flavors_decoded(key) {
-        return None;
-    }
+) -> FindingBuilder {
     let message = format!(
         "`providerConfig` has no provider image of {} for architecture {}{}",
         names::version(key),
         messages::quoted(architecture),
-        names::consequence_suffix(view)
+        context.consequence_suffix()
     );
-    let report = names::report(view, fault, message).value(architecture);
-    let entries = compared.entries(key);
-    let fields = &view.provided.provider.fields;
-    let has: BTreeSet<&str> = match fields.architecture {
+    let report = context.report(message).value(architecture);
+    let entries = context.index().entries(key);
+    let fields = &context.view.provided.provider.fields;
+    let mapped: BTreeSet<&str> = match fields.architecture {
         ArchitectureAt::Nowhere => BTreeSet::new(),
         ArchitectureAt::Version => entries
             .iter()
@@ -102,12 +108,12 @@ pub(super) fn architecture<'a>(
             .map(RegionMapping::architecture)
             .collect(),
     };
-    let known = if has.is_empty() {
+    let known = if mapped.is_empty() {
         String::new()
     } else {
         format!(
             ". The version has provider images for {}",
-            messages::quoted_list(has)
+            messages::quoted_list(mapped)
         )
     };
     let add = match fields.architecture {
@@ -123,8 +129,6 @@ pub(super) fn architecture<'a>(
     let report = report.help(format!(
         "{add}, or do not list the architecture in `spec.machineImages`{known}"
     ));
-    Some(match entries.last() {
-        Some(entry) => report.also(entry.version.span, "the version is mapped here"),
-        None => report,
-    })
+    let span = entries.last().map(|entry| entry.version.span);
+    report.maybe_also(span, "the version is mapped here")
 }

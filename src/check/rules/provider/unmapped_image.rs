@@ -1,8 +1,8 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::check::rules::{FindingBuilder, messages};
 use crate::edit::replace_name;
-use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 
-use super::mapping_index::MappingIndex;
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -14,84 +14,57 @@ rule!(
 );
 
 /// Returns `None` if some images are undecodable.
-pub(super) fn report(
-    view: &ProviderConfigView<'_>,
-    compared: &MappingIndex<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> Option<FindingBuilder> {
-    if !compared.is_decoded(key) {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::UnmappedImage(key) = context.error.what else {
+        return None;
+    };
+    let view = context.view;
+    if !context.index().is_decoded(key) {
         return None;
     }
-    let neither = match view.parent {
+    let subject = match view.parent {
         Some(_) => format!(
-            "neither `providerConfig` nor the parent {}",
+            "neither `providerConfig` nor the parent {} has",
             names::parent(view)
         ),
-        None => "`providerConfig` does not".to_owned(),
-    };
-    let knows = if view.parent.is_some() {
-        " has"
-    } else {
-        " map"
+        None => "`providerConfig` does not map".to_owned(),
     };
     let message = format!(
-        "{neither}{knows} image {}{}{}",
+        "{subject} image {}{}{}",
         messages::quoted(key.image),
-        names::consequence_suffix(view),
-        names::index_note(&fault.field)
+        context.consequence_suffix(),
+        context.index_note()
     );
+    let report = context.report(message).value(key.image);
+    let mapped = view.images().iter().map(|image| *image.name);
+    let mapped = mapped.filter(|name| !name.is_empty());
     // Do not suggest an entry that maps a different image of the profile.
-    let has = |near: &str| {
-        view.core
-            .machine_images
-            .iter()
-            .any(|core| *core.name == near)
+    let listed = &view.core.machine_images;
+    let is_listed = |near: &str| listed.iter().any(|image| *image.name == near);
+    let near = messages::closest_unused_match(key.image, mapped.clone(), is_listed);
+    let Some(image) =
+        near.and_then(|near| context.index().image(ImageVersionName::for_image(near)))
+    else {
+        let contents = match messages::quoted_short_list(mapped, 5) {
+            list if list.is_empty() => "has no images yet".to_owned(),
+            list => format!("maps {list}"),
+        };
+        let help =
+            format!("add the image to `spec.providerConfig.machineImages`; that list {contents}");
+        let span = view.config().map(|section| section.config.images.span);
+        return Some(
+            report
+                .help(help)
+                .maybe_also(span, "the images of `providerConfig`"),
+        );
     };
-    let near = messages::closest_unused_match(key.image, compared.image_names(), has);
-    let mapped = match compared.image_names().next() {
-        None => "that list has no images yet".to_owned(),
-        Some(_) => format!(
-            "that list maps {}",
-            messages::quoted_short_list(compared.image_names(), 5)
-        ),
-    };
-    let help = match near {
-        Some(near) => {
-            format!(
-                "`providerConfig` has an entry for `{near}`. Use exactly the same name in both \
-                 places, or add a new entry"
-            )
-        }
-        None => format!("add the image to `spec.providerConfig.machineImages`; {mapped}"),
-    };
-    let report = names::report(view, fault, message)
-        .value(key.image)
-        .help(help);
-    let Some(image) = near.and_then(|near| {
-        compared.image(ImageVersionName {
-            image: near,
-            version: "",
-        })
-    }) else {
-        let part = view
-            .provided
-            .part
-            .as_ref()
-            .map(|part| part.config.images.span);
-        return Some(match part {
-            Some(span) => report.also(span, "the images of `providerConfig`"),
-            None => report,
-        });
-    };
+    let help = format!(
+        "`providerConfig` has an entry for `{}`. Use exactly the same name in both places, or add \
+         a new entry",
+        *image.name
+    );
+    let edit = replace_name(view.item.text, image.name.span, *image.name, key.image);
+    let title = format!("rename it to `{}` in `providerConfig`", key.image);
     let report = report.also(image.name.span, "this image has a mapping");
-    Some(
-        match replace_name(view.item.text, image.name.span, *image.name, key.image) {
-            Some(edit) => report.unsafe_fix(
-                format!("rename it to `{}` in `providerConfig`", key.image),
-                vec![edit],
-            ),
-            None => report,
-        },
-    )
+    Some(report.help(help).maybe_unsafe_fix(title, edit))
 }

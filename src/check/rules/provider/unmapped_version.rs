@@ -1,9 +1,8 @@
-use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::check::rules::{FindingBuilder, messages};
 use crate::edit::replace_scalar;
-use crate::gardener::provider::config::{self, ProviderImage};
-use crate::gardener::provider::fault::{ImageVersionName, TruncatedNames, WebhookError};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 
-use super::mapping_index::MappingIndex;
+use super::error_context::ErrorContext;
 use super::names;
 
 rule!(
@@ -14,82 +13,66 @@ rule!(
     "`providerConfig` lists an image, but lacks one of the image's versions."
 );
 
-/// Returns `None` if some versions are undecodable.
-pub(super) fn several(
-    view: &ProviderConfigView<'_>,
-    compared: &MappingIndex<'_>,
-    fault: &WebhookError<'_>,
-    image: &str,
-    versions: &TruncatedNames<'_>,
-) -> Option<FindingBuilder> {
-    if !compared.is_decoded(ImageVersionName { image, version: "" }) {
-        return None;
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    // A matching entry could be in an undecodable part.
+    let is_certain = |key| context.index().is_decoded(key);
+    match context.error.what {
+        WebhookErrorKind::UnmappedVersion(key) if is_certain(key) => {
+            Some(report_version(context, key))
+        }
+        WebhookErrorKind::VersionsNotMapped {
+            image,
+            ref versions,
+        } if is_certain(ImageVersionName::for_image(image)) => {
+            let message = format!(
+                "image {} of `providerConfig` lacks versions that the profile has: {}",
+                messages::quoted(image),
+                messages::quoted_list_with_rest(&versions.first, versions.more)
+            );
+            let report = context.report(message).value(versions.first.join(", "));
+            Some(report.help("add the missing versions, each with its provider image"))
+        }
+        _ => None,
     }
-    let message = format!(
-        "image {} of `providerConfig` lacks versions that the profile has: {}",
-        messages::quoted(image),
-        messages::quoted_list_with_rest(&versions.first, versions.more)
-    );
-    Some(
-        names::report(view, fault, message)
-            .value(versions.first.join(", "))
-            .help("add the missing versions, each with its provider image"),
-    )
 }
 
-/// Returns `None` if some versions are undecodable.
-pub(super) fn one(
-    view: &ProviderConfigView<'_>,
-    compared: &MappingIndex<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> Option<FindingBuilder> {
-    compared
-        .is_decoded(key)
-        .then(|| report(view, compared, fault, key))
-}
-
-fn report(
-    view: &ProviderConfigView<'_>,
-    compared: &MappingIndex<'_>,
-    fault: &WebhookError<'_>,
-    key: ImageVersionName<'_>,
-) -> FindingBuilder {
-    let neither = match view.parent {
+fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> FindingBuilder {
+    let subject = match context.view.parent {
         Some(_) => format!(
             "neither `providerConfig` nor the parent {} has {}",
-            names::parent(view),
+            names::parent(context.view),
             names::version(key)
         ),
         None => format!("`providerConfig` does not map {}", names::version(key)),
     };
     let message = format!(
-        "{neither}{}{}",
-        names::consequence_suffix(view),
-        names::index_note(&fault.field)
+        "{subject}{}{}",
+        context.consequence_suffix(),
+        context.index_note()
     );
-    let report = names::report(view, fault, message).value(key.version);
-    let Some(image) = compared.image(key) else {
+    let report = context.report(message).value(key.version);
+    let Some(image) = context.index().image(key) else {
         return report.help(format!(
             "add the image {} with this version to `spec.providerConfig.machineImages`",
             messages::quoted(key.image)
         ));
     };
-    let lost = compared
-        .images(key)
-        .filter(|other| other.at != image.at)
-        .find_map(|other| entry(other, |version| version == key.version));
-    if let Some(lost) = lost {
-        let also = report.also(lost.version.span, "mapped here, in an ignored entry");
-        return also
+    let images = context.view.images().iter();
+    let ignored = images
+        .filter(|other| *other.name == key.image && other.at != image.at)
+        .flat_map(|other| other.versions.iter())
+        .find(|entry| *entry.version == key.version);
+    if let Some(ignored) = ignored {
+        return report
+            .also(ignored.version.span, "mapped here, in an ignored entry")
             .also(image.name.span, "this entry is used")
             .help("only the last entry of an image is used: put all versions in one entry");
     }
-    if let Some(respelt) = compared.equivalent_version(image, key.version) {
-        let written = messages::quoted(*respelt.version);
+    if let Some(equivalent) = context.index().equivalent_version(image, key.version) {
+        let written = messages::quoted(*equivalent.version);
         let report = report
             .also(
-                respelt.version.span,
+                equivalent.version.span,
                 "the version is mapped under this spelling",
             )
             .help(format!(
@@ -97,31 +80,20 @@ fn report(
                  places"
             ));
         // Do not rename a mapping that another version of the profile uses.
-        if compared
-            .core(ImageVersionName {
-                version: *respelt.version,
-                ..key
-            })
+        let version = *equivalent.version;
+        if context
+            .index()
+            .core(ImageVersionName { version, ..key })
             .is_some()
         {
             return report;
         }
-        return match replace_scalar(view.item.text, respelt.version, key.version) {
-            Some(edit) => report.unsafe_fix(
-                format!("write `{}` in `providerConfig`", key.version),
-                vec![edit],
-            ),
-            None => report,
-        };
+        let edit = replace_scalar(context.view.item.text, equivalent.version, key.version);
+        let title = format!("write `{}` in `providerConfig`", key.version);
+        return report.maybe_unsafe_fix(title, edit);
     }
-    let versions = messages::quoted_short_list(
-        image
-            .versions
-            .iter()
-            .map(|entry| *entry.version)
-            .filter(|version| !version.is_empty()),
-        5,
-    );
+    let versions = image.versions.iter().map(|entry| *entry.version);
+    let versions = messages::quoted_short_list(versions.filter(|name| !name.is_empty()), 5);
     let known = if versions.is_empty() {
         String::new()
     } else {
@@ -133,11 +105,4 @@ fn report(
             "add the version to the image {} of `providerConfig`{known}",
             messages::quoted(key.image)
         ))
-}
-
-fn entry<'i, 'a>(
-    image: &'i ProviderImage<'a>,
-    is: impl Fn(&str) -> bool,
-) -> Option<&'i config::ProviderVersion<'a>> {
-    image.versions.iter().find(|version| is(*version.version))
 }

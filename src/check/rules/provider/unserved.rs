@@ -1,9 +1,10 @@
 //! Finds the regions and machine classes for which an admitted image version has no provider image.
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::rules::ProviderConfigView;
+use crate::check::rules::provider::COMPARISONS;
 use crate::check::rules::provider::availability::RegionAvailability;
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, PairVerdict};
@@ -22,7 +23,7 @@ pub(super) enum LookupFailureKind {
 }
 
 /// The representative of a class of equivalent machine types.
-pub(super) struct MachineRepresentative<'a> {
+struct MachineRepresentative<'a> {
     machine: &'a IndexedMachineType<'a, 'a>,
     row: OnceCell<CapabilityRow<'a>>,
 }
@@ -30,168 +31,159 @@ pub(super) struct MachineRepresentative<'a> {
 /// The affected machine classes, by regions and cause.
 pub(super) type FailedLookups<'a> = BTreeMap<(Vec<&'a str>, LookupFailureKind), Vec<usize>>;
 
-/// Returns the failed lookups of a version. `left` is the remaining comparison budget; if it
-/// reaches zero, the result is incomplete.
-pub(super) fn find<'a>(
-    view: &ProviderConfigView<'a>,
-    catalog: &Catalog<'_, 'a>,
-    version: &IndexedImageVersion<'_, 'a>,
-    available: &RegionAvailability<'_>,
-    classes: &[MachineRepresentative<'a>],
-    left: &mut usize,
-) -> FailedLookups<'a> {
-    let find = if catalog.is_by_flavor() {
-        by_flavor
-    } else {
-        by_entry
-    };
-    find(view, catalog, version, available, classes, left)
+/// Looks up the provider images of one version after another, within a comparison budget.
+pub(super) struct LookupChecker<'c, 'a> {
+    view: &'c ProviderConfigView<'a>,
+    catalog: &'c Catalog<'c, 'a>,
+    availability: RegionAvailability<'a>,
+    /// One usable machine type of each class.
+    classes: Vec<MachineRepresentative<'a>>,
+    regions: Vec<&'a str>,
+    budget: Cell<usize>,
 }
 
-/// The regions for which provider images are looked up.
-fn regions<'a>(view: &ProviderConfigView<'a>, catalog: &Catalog<'_, 'a>) -> Vec<&'a str> {
-    if catalog.is_regional() {
-        view.whole
-            .regions
+impl<'c, 'a> LookupChecker<'c, 'a> {
+    pub(super) fn new(view: &'c ProviderConfigView<'a>, catalog: &'c Catalog<'c, 'a>) -> Self {
+        let mut seen = BTreeSet::new();
+        let machines = view.matcher.machines().iter();
+        let classes = machines
+            .filter(|machine| machine.is_usable() && seen.insert(machine.class))
+            .map(|machine| MachineRepresentative {
+                machine,
+                row: OnceCell::new(),
+            });
+        Self {
+            view,
+            catalog,
+            availability: RegionAvailability::new(view),
+            classes: classes.collect(),
+            regions: view.lookup_regions(catalog),
+            budget: Cell::new(COMPARISONS),
+        }
+    }
+
+    /// Returns the failed lookups of a version, or `None` if the budget is exhausted.
+    pub(super) fn find_failures(
+        &self,
+        version: &IndexedImageVersion<'_, 'a>,
+    ) -> Option<FailedLookups<'a>> {
+        let matcher = self.view.matcher;
+        let admitted = self
+            .classes
             .iter()
-            .map(|region| *region.name)
-            .collect()
-    } else {
-        vec![""]
+            .filter(|class| matcher.verdict(class.machine, version) == PairVerdict::Fits);
+        let (image, name) = (*version.image.name, *version.version.version());
+        let failures = if self.catalog.is_by_flavor() {
+            self.check_flavors(image, name, admitted)?
+        } else {
+            self.check_entries(image, name, admitted)
+        };
+        (self.budget.get() > 0).then_some(failures)
     }
-}
 
-/// One usable machine type of each class.
-pub(super) fn classes<'a>(view: &ProviderConfigView<'a>) -> Vec<MachineRepresentative<'a>> {
-    let mut seen = BTreeSet::new();
-    let machines = view.matcher.machines().iter();
-    machines
-        .filter(|machine| {
-            machine.machine_type.usable.value != Some(false) && seen.insert(machine.class)
-        })
-        .map(|machine| MachineRepresentative {
-            machine,
-            row: OnceCell::new(),
-        })
-        .collect()
-}
-
-/// The classes for which the API server admits a version.
-fn admitted<'c, 'a>(
-    view: &ProviderConfigView<'a>,
-    classes: &'c [MachineRepresentative<'a>],
-    version: &IndexedImageVersion<'_, 'a>,
-) -> impl Iterator<Item = &'c MachineRepresentative<'a>> {
-    let matcher = view.matcher;
-    let compatible = move |class: &&MachineRepresentative<'_>| {
-        matcher.verdict(class.machine, version) == PairVerdict::Fits
-    };
-    classes.iter().filter(compatible)
-}
-
-/// The lookup for providers that do not select by flavor.
-fn by_entry<'a>(
-    view: &ProviderConfigView<'a>,
-    catalog: &Catalog<'_, 'a>,
-    version: &IndexedImageVersion<'_, 'a>,
-    available: &RegionAvailability<'_>,
-    classes: &[MachineRepresentative<'a>],
-    left: &mut usize,
-) -> FailedLookups<'a> {
-    let (image, name) = (*version.image.name, *version.version.version());
-    let all = regions(view, catalog);
-    let scanned = 1 + catalog.mappings(image, name);
-    let mut answers: BTreeMap<&str, Vec<Option<LookupFailureKind>>> = BTreeMap::new();
-    let mut failing = FailedLookups::new();
-    for MachineRepresentative { machine, .. } in admitted(view, classes, version) {
-        let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-        let causes = answers.entry(architecture).or_insert_with(|| {
-            *left = left.saturating_sub(scanned * all.len());
-            all.iter()
-                .map(|region| {
-                    let found = catalog.lookup_without_flavors(image, name, region, architecture);
-                    found.and_then(|found| cause(&found.map(|_| ())))
-                })
-                .collect()
-        });
-        *left = left.saturating_sub(all.len());
-        let mut by_cause: BTreeMap<LookupFailureKind, Vec<&str>> = BTreeMap::new();
-        for (region, cause) in all.iter().zip(causes) {
-            if let Some(cause) = cause.filter(|_| available.in_region(machine.class, region)) {
-                by_cause.entry(cause).or_default().push(region);
-            }
-        }
-        for (cause, regions) in by_cause {
-            failing
-                .entry((regions, cause))
-                .or_default()
-                .push(machine.class);
-        }
+    fn spend(&self, comparisons: usize) {
+        self.budget
+            .update(|budget| budget.saturating_sub(comparisons));
     }
-    failing
-}
 
-/// Classifies a failed lookup. Returns `None` on success, or if another rule reports the failure.
-fn cause(answer: &Result<(), NoArtifact>) -> Option<LookupFailureKind> {
-    match answer {
-        Err(NoArtifact::Absent(AbsentEntry::Region { elsewhere: false })) => {
-            Some(LookupFailureKind::Unnamed)
-        }
-        Err(NoArtifact::Absent(AbsentEntry::Region { .. })) => Some(LookupFailureKind::Region),
-        Err(NoArtifact::Absent(_)) => Some(LookupFailureKind::Absent),
-        Err(NoArtifact::Incompatible { .. }) => Some(LookupFailureKind::Incompatible),
-        Err(NoArtifact::Nameless(_)) => Some(LookupFailureKind::Nameless),
-        Err(NoArtifact::NoArchitecture(_)) => Some(LookupFailureKind::NoArchitecture),
-        Ok(()) | Err(NoArtifact::Ambiguous(_) | NoArtifact::UnknownMachineType) => None,
-        // The image may still exist in the cloud.
-        Err(NoArtifact::Elsewhere) => None,
+    /// Spends the cost of scanning a version's mappings once per region.
+    fn spend_scan(&self, image: &str, version: &str) {
+        self.spend(self.regions.len() * (1 + self.catalog.mappings(image, version)));
     }
-}
 
-fn by_flavor<'a>(
-    view: &ProviderConfigView<'a>,
-    catalog: &Catalog<'_, 'a>,
-    version: &IndexedImageVersion<'_, 'a>,
-    available: &RegionAvailability<'_>,
-    classes: &[MachineRepresentative<'a>],
-    left: &mut usize,
-) -> FailedLookups<'a> {
-    let (image, name) = (*version.image.name, *version.version.version());
-    let all = regions(view, catalog);
-    let mut failing = FailedLookups::new();
-    *left = left.saturating_sub(all.len() * (1 + catalog.mappings(image, name)));
-    if *left == 0 {
-        return failing;
-    }
-    let artifacts = catalog.regional_artifacts(image, name, &all);
-    for MachineRepresentative { machine, row } in admitted(view, classes, version) {
-        let row = row.get_or_init(|| {
+    /// The lookup for providers that do not select by flavor.
+    fn check_entries<'s>(
+        &'s self,
+        image: &str,
+        version: &str,
+        admitted: impl Iterator<Item = &'s MachineRepresentative<'a>>,
+    ) -> FailedLookups<'a> {
+        let mut by_architecture: BTreeMap<&str, Vec<Option<LookupFailureKind>>> = BTreeMap::new();
+        let mut failures = FailedLookups::new();
+        for MachineRepresentative { machine, .. } in admitted {
             let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-            catalog.machine_row(machine.machine_type, architecture)
-        });
-        for alike in artifacts.alike() {
-            *left = left.saturating_sub(1 + alike.regions.len());
-            let answer = artifacts.in_alike(alike, row);
-            // Another rule reports a flavor that is chosen and does not state its architecture.
-            let Some(cause) =
-                cause(&answer).filter(|cause| *cause != LookupFailureKind::NoArchitecture)
-            else {
-                continue;
-            };
-            let regions: Vec<&str> = alike
-                .regions
-                .iter()
-                .copied()
-                .filter(|region| available.in_region(machine.class, region))
-                .collect();
-            if regions.is_empty() {
-                continue;
+            let causes = by_architecture.entry(architecture).or_insert_with(|| {
+                self.spend_scan(image, version);
+                let causes = self.regions.iter().map(|region| {
+                    let result = self.catalog.lookup_without_flavors(
+                        image,
+                        version,
+                        region,
+                        architecture,
+                    )?;
+                    cause(&result.err()?)
+                });
+                causes.collect()
+            });
+            self.spend(self.regions.len());
+            let mut by_cause: BTreeMap<LookupFailureKind, Vec<&str>> = BTreeMap::new();
+            for (region, cause) in self.regions.iter().zip(causes) {
+                if let Some(cause) = *cause
+                    && self.availability.in_region(machine.class, region)
+                {
+                    by_cause.entry(cause).or_default().push(region);
+                }
             }
-            failing
-                .entry((regions, cause))
-                .or_default()
-                .push(machine.class);
+            for (cause, regions) in by_cause {
+                let classes = failures.entry((regions, cause)).or_default();
+                classes.push(machine.class);
+            }
         }
+        failures
     }
-    failing
+
+    fn check_flavors<'s>(
+        &'s self,
+        image: &str,
+        version: &str,
+        admitted: impl Iterator<Item = &'s MachineRepresentative<'a>>,
+    ) -> Option<FailedLookups<'a>> {
+        self.spend_scan(image, version);
+        if self.budget.get() == 0 {
+            return None;
+        }
+        let mut failures = FailedLookups::new();
+        let artifacts = self
+            .catalog
+            .regional_artifacts(image, version, &self.regions);
+        for MachineRepresentative { machine, row } in admitted {
+            let row = row.get_or_init(|| {
+                let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
+                self.catalog.machine_row(machine.machine_type, architecture)
+            });
+            for group in artifacts.alike() {
+                self.spend(1 + group.regions.len());
+                let error = artifacts.in_alike(group, row).err();
+                // Another rule reports a selected flavor that has no architecture.
+                let is_reported =
+                    |kind: &LookupFailureKind| *kind != LookupFailureKind::NoArchitecture;
+                let Some(cause) = error.as_ref().and_then(cause).filter(is_reported) else {
+                    continue;
+                };
+                let is_available =
+                    |region: &&str| self.availability.in_region(machine.class, region);
+                let regions: Vec<_> = group.regions.iter().copied().filter(is_available).collect();
+                if !regions.is_empty() {
+                    let classes = failures.entry((regions, cause)).or_default();
+                    classes.push(machine.class);
+                }
+            }
+        }
+        Some(failures)
+    }
+}
+
+/// Classifies a failed lookup. Returns `None` if another rule reports the failure.
+fn cause(error: &NoArtifact) -> Option<LookupFailureKind> {
+    Some(match error {
+        NoArtifact::Absent(AbsentEntry::Region { elsewhere: false }) => LookupFailureKind::Unnamed,
+        NoArtifact::Absent(AbsentEntry::Region { .. }) => LookupFailureKind::Region,
+        NoArtifact::Absent(_) => LookupFailureKind::Absent,
+        NoArtifact::Incompatible { .. } => LookupFailureKind::Incompatible,
+        NoArtifact::Nameless(_) => LookupFailureKind::Nameless,
+        NoArtifact::NoArchitecture(_) => LookupFailureKind::NoArchitecture,
+        NoArtifact::Ambiguous(_) | NoArtifact::UnknownMachineType => return None,
+        // The image may still exist in the cloud.
+        NoArtifact::Elsewhere => return None,
+    })
 }

@@ -11,32 +11,32 @@ rule!(
 
 pub(in crate::check::rules) fn field(
     view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+    error: &ShootError<'_>,
     field: &str,
 ) -> FindingBuilder {
-    let why = format!(
+    let problem = format!(
         "{} sets `{field}`, which the extension does not support",
-        view.describe_pool(fault)
+        view.describe_pool(error)
     );
-    report(fault, &why).help(format!("remove `{field}`"))
+    report(error, &problem).help(format!("remove `{field}`"))
 }
 
 pub(in crate::check::rules) fn zones(
     view: &ShootView<'_>,
-    fault: &ShootError<'_>,
+    error: &ShootError<'_>,
     zones: usize,
 ) -> FindingBuilder {
-    let (pool, policy) = (view.describe_pool(fault), messages::quoted(fault.value));
-    report(
-        fault,
-        &format!("{pool} is in {zones} zones, but the extension allows only one zone with server group policy {policy}"),
-    )
-    .help("create a pool for each zone, or choose another policy")
+    let (pool, policy) = (view.describe_pool(error), messages::quoted(error.value));
+    let problem = format!(
+        "{pool} is in {zones} zones, but the extension allows only one zone with server group \
+         policy {policy}"
+    );
+    report(error, &problem).help("create a pool for each zone, or choose another policy")
 }
 
-fn report(fault: &ShootError<'_>, why: &str) -> FindingBuilder {
+fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
     ShootView::report(
-        fault,
-        format!("{why}. The extension's webhook rejects the Shoot"),
+        error,
+        format!("{problem}. The extension's webhook rejects the Shoot"),
     )
 }

@@ -1,8 +1,8 @@
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
-use crate::gardener::provider::fault::WebhookError;
+use crate::check::rules::{FindingBuilder, edit, messages};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
-use super::names;
+use super::error_context::ErrorContext;
 
 rule!(
     "provider/unusable-zone",
@@ -12,12 +12,18 @@ rule!(
     "A profile's zones are invalid for its provider (metal-stack or Hetzner Cloud)."
 );
 
-pub(super) fn unknown(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    partition: &str,
-    zones: &[&str],
-) -> FindingBuilder {
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    Some(match context.error.what {
+        WebhookErrorKind::NotAZone {
+            partition,
+            ref zones,
+        } => unknown(context, partition, zones),
+        WebhookErrorKind::SeveralZones { region, count } => several(context, region, count),
+        _ => return None,
+    })
+}
+
+fn unknown(context: &ErrorContext<'_, '_>, partition: &str, zones: &[&str]) -> FindingBuilder {
     let near = messages::closest_match(partition, zones.iter().copied());
     let known = if zones.is_empty() {
         "no region has zones".to_owned()
@@ -31,25 +37,19 @@ pub(super) fn unknown(
         "partition {} is not a zone of any region in `spec.regions`",
         messages::quoted(partition)
     );
-    let report = names::report(view, fault, message)
+    let report = context
+        .report(message)
         .value(partition)
         .help(format!("{}{known}", messages::did_you_mean(near)));
-    let old = Spanned::new(partition, fault.span);
-    edit::write_instead(report, view.item.text, old, near)
+    let old = Spanned::new(partition, context.error.span);
+    edit::write_instead(report, context.view.item.text, old, near)
 }
 
-pub(super) fn several(
-    view: &ProviderConfigView<'_>,
-    fault: &WebhookError<'_>,
-    region: &str,
-    count: usize,
-) -> FindingBuilder {
+fn several(context: &ErrorContext<'_, '_>, region: &str, count: usize) -> FindingBuilder {
     let message = format!(
         "region {} has {count} zones, but {} can use only one zone of a region",
         messages::quoted(region),
-        names::extension(view)
+        context.extension()
     );
-    names::report(view, fault, message)
-        .value(region)
-        .help("keep one zone")
+    context.report(message).value(region).help("keep one zone")
 }

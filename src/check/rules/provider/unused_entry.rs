@@ -1,9 +1,11 @@
-use std::collections::BTreeMap;
-
-use crate::check::rules::provider::{entry_path, image_path, names as provider_names};
+use crate::base::model::cursor::Spanned;
+use crate::check::rules::provider::{entry_path, image_path};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::provider::config::ProviderImage;
-use crate::gardener::provider::fault::WebhookErrorKind;
+use crate::gardener::provider::fault::{WebhookError, WebhookErrorKind};
+use crate::gardener::provider::mapping::group_versions_by_image;
+
+use super::names;
 
 rule!(
     "provider/unused-entry",
@@ -17,87 +19,47 @@ const NAMED: usize = 5;
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // Webhooks reject such entries in a NamespacedCloudProfile, and a few also in a CloudProfile.
-    let is_rejected = |what: &WebhookErrorKind<'_>| {
+    let is_rejected = |error: &WebhookError<'_>| {
         matches!(
-            what,
+            error.what,
             WebhookErrorKind::ImageNotInProfile(_) | WebhookErrorKind::VersionNotInProfile(_)
         )
     };
-    if view.parent.is_some()
-        || view
-            .faults_of(|fault| is_rejected(&fault.what))
-            .next()
-            .is_some()
-    {
+    if view.parent.is_some() || view.faults.iter().any(is_rejected) {
         return;
     }
-    let mut known: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    for image in view.written.machine_images.iter() {
-        known
-            .entry(*image.name)
-            .or_default()
-            .extend(image.versions.iter().map(|version| *version.version()));
-    }
-    let mut known: BTreeMap<&str, std::collections::BTreeSet<&str>> = known
-        .into_iter()
-        .map(|(name, versions)| (name, versions.into_iter().collect()))
-        .collect();
+    let mut known = group_versions_by_image(view.written);
     known.remove("");
-    for (index, image) in view
-        .artifacts
-        .config
-        .images
-        .iter()
-        .enumerate()
-        .filter(|(_, image)| !image.name.is_empty())
-    {
+    let images = view.artifacts.config.images.iter().enumerate();
+    for (index, image) in images.filter(|(_, image)| !image.name.is_empty()) {
         let Some(versions) = known.get(*image.name) else {
             reporter.report(unknown_image(view, index, image, known.keys().copied()));
             continue;
         };
-        let unused: Vec<usize> = (0..image.versions.len())
-            .filter(|at| {
-                !image.versions[*at].version.is_empty()
-                    && !versions.contains(*image.versions[*at].version)
-            })
-            .collect();
-        let Some(first) = unused.first() else {
+        let mapped = image.versions.iter().map(|entry| entry.version);
+        let is_unused = |name: &Spanned<&str>| !name.is_empty() && !versions.contains(name.value);
+        let Some((position, first)) = mapped.clone().enumerate().find(|(_, name)| is_unused(name))
+        else {
             continue;
         };
-        let mut names: Vec<&str> = unused
-            .iter()
-            .map(|at| *image.versions[*at].version)
-            .collect();
-        names.dedup();
-        let (plural, verb) = if names.len() == 1 {
-            ("", "is")
-        } else {
-            ("s", "are")
-        };
+        let mut unused: Vec<&str> = mapped.clone().filter(is_unused).map(|name| *name).collect();
+        unused.dedup();
         let message = format!(
-            "version{plural} {} of image {} {verb} in `providerConfig`, but not in \
-             `spec.machineImages`: no worker pool can use {}",
-            messages::quoted_short_list(names.iter().copied(), NAMED),
+            "{} of image {} {} in `providerConfig`, but not in `spec.machineImages`: no worker \
+             pool can use {}",
+            names::describe_names("version", unused.iter().copied(), NAMED),
             messages::quoted(*image.name),
-            if names.len() == 1 { "it" } else { "them" },
+            names::is_or_are(unused.len()),
+            if unused.len() == 1 { "it" } else { "them" },
         );
-        let has = |near: &str| {
-            image
-                .versions
-                .iter()
-                .any(|version| *version.version == near)
-        };
-        let near = messages::closest_unused_match(names[0], versions.iter().copied(), has);
-        let report = FindingBuilder::new(
-            image.versions[*first].version.span,
-            entry_path(index, *first),
-            message,
-        )
-        .value(names[0])
-        .help(format!(
-            "{}remove unneeded entries, or list them in `spec.machineImages`",
-            messages::did_you_mean(near)
-        ));
+        let is_mapped = |near: &str| mapped.clone().any(|name| *name == near);
+        let near = messages::closest_unused_match(*first, versions.iter().copied(), is_mapped);
+        let report = FindingBuilder::new(first.span, entry_path((index, position)), message)
+            .value(*first)
+            .help(format!(
+                "{}remove unneeded entries, or list them in `spec.machineImages`",
+                messages::did_you_mean(near)
+            ));
         reporter.report(report);
     }
 }
@@ -113,9 +75,7 @@ fn unknown_image<'a>(
          use it",
         messages::quoted(*image.name)
     );
-    let near = messages::closest_unused_match(*image.name, known, |near| {
-        provider_names::part_has_image(view, near)
-    });
+    let near = messages::closest_unused_match(*image.name, known, |near| view.maps_image(near));
     FindingBuilder::new(image.name.span, image_path(index), message)
         .value(*image.name)
         .help(format!(

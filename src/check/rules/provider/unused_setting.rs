@@ -3,8 +3,10 @@ use std::collections::BTreeSet;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::FieldPath;
 use crate::check::rules::provider::{region_setting, unknown_region};
-use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter};
 use crate::gardener::provider::fault::WebhookErrorKind;
+
+use super::names::{describe_names, is_or_are};
 
 rule!(
     "provider/unused-setting",
@@ -51,83 +53,55 @@ impl SettingTarget {
     }
 
     fn known<'a>(self, view: &ProviderConfigView<'a>) -> BTreeSet<&'a str> {
+        let (regions, machine_types) = (&view.whole.regions, &view.whole.machine_types);
         match self {
-            Self::Region => view
-                .whole
-                .regions
-                .iter()
-                .map(|region| *region.name)
-                .collect(),
-            Self::Zone => view
-                .whole
-                .regions
-                .iter()
-                .flat_map(|region| region.zones.iter())
-                .map(|zone| *zone.name)
-                .collect(),
-            Self::MachineType => view
-                .whole
-                .machine_types
-                .iter()
-                .map(|machine_type| *machine_type.name)
-                .collect(),
+            Self::Region => view.region_names().collect(),
+            Self::Zone => {
+                let zones = regions.iter().flat_map(|region| region.zones.iter());
+                zones.map(|zone| *zone.name).collect()
+            }
+            Self::MachineType => machine_types.iter().map(|entry| *entry.name).collect(),
         }
     }
 }
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(part) = view
-        .provided
-        .part
-        .as_ref()
-        .filter(|part| view.parent.is_none() && !part.is_foreign())
-    else {
+    let Some(config) = view.cloud_profile_config() else {
         return;
     };
     for list in region_setting::lists(view) {
-        let misspelt = unknown_region::misspelt(view, &list);
-        let entries: Vec<_> = list
+        let typos = unknown_region::misspelt(view, &list);
+        let entries = list
             .entries
             .iter()
-            .map(|(at, region)| (list.path.clone().index(*at).field("region"), *region))
-            .collect();
-        let entries = entries
-            .into_iter()
-            .filter(|(_, region)| !misspelt.contains_key(region.value))
+            .filter(|(_, region)| !typos.contains_key(region.value))
+            .map(|(index, region)| (list.path.clone().index(*index).field("region"), *region))
             .collect();
         report(view, list.name, SettingTarget::Region, entries, reporter);
     }
     // Some extensions already reject unknown machine types.
-    let is_rejected = view
-        .faults_of(|fault| matches!(fault.what, WebhookErrorKind::MachineTypeNotInProfile(_)))
-        .next()
-        .is_some();
+    let mut errors = view.faults.iter();
+    let is_rejected =
+        errors.any(|error| matches!(error.what, WebhookErrorKind::MachineTypeNotInProfile(_)));
     for (field, target) in NAMED_LISTS {
         if is_rejected && matches!(target, SettingTarget::MachineType) {
             continue;
         }
         let path = FieldPath::from("spec.providerConfig").field(field);
-        report(
-            view,
-            field,
-            target,
-            names(part.cursor.field(field), &path),
-            reporter,
-        );
+        let entries = names(config.field(field), &path);
+        report(view, field, target, entries, reporter);
     }
-    let zones = part
-        .cursor
-        .field("regions")
-        .list(|region| region.field("zones"));
-    let zones = zones.iter().enumerate().flat_map(|(at, zones)| {
-        let region = FieldPath::from("spec.providerConfig.regions").index(at);
+    let zones = config.field("regions").list(|region| region.field("zones"));
+    let zones = zones.iter().enumerate().flat_map(|(index, zones)| {
+        let region = FieldPath::from("spec.providerConfig.regions").index(index);
         names(*zones, &region.field("zones"))
     });
+    let zones = zones.collect();
     report(
         view,
         "regions[].zones",
         SettingTarget::Zone,
-        zones.collect(),
+        zones,
         reporter,
     );
 }
@@ -138,7 +112,7 @@ fn names<'t>(list: Cursor<'t>, path: &FieldPath) -> Vec<(FieldPath, Spanned<&'t 
     names
         .iter()
         .enumerate()
-        .map(|(at, name)| (path.clone().index(at).field("name"), *name))
+        .map(|(index, name)| (path.clone().index(index).field("name"), *name))
         .collect()
 }
 
@@ -159,25 +133,23 @@ fn report(
         return;
     };
     let names: BTreeSet<&str> = unused.iter().map(|(_, name)| name.value).collect();
-    let (plural, verb) = if names.len() == 1 {
-        ("", "is")
-    } else {
-        ("s", "are")
-    };
     let entry = match list {
         "floatingPools" => "no Shoot can use the floating pool",
         _ => "no Shoot uses the setting",
     };
     let message = format!(
-        "{}{plural} {} in `{list}` {verb} not in `{}`: {entry}{}",
-        target.noun(),
-        messages::quoted_short_list(names.iter().copied(), NAMED),
+        "{} in `{list}` {} not in `{}`: {entry}{}",
+        describe_names(target.noun(), names.iter().copied(), NAMED),
+        is_or_are(names.len()),
         target.list(),
         if unused.len() == 1 { "" } else { "s" }
     );
     reporter.report(
         FindingBuilder::new(first.span, path, message)
             .value(first.value)
-            .help("remove unused settings, or add the missing region, zone or machine type to the profile"),
+            .help(
+                "remove unused settings, or add the missing region, zone or machine type to the \
+                 profile",
+            ),
     );
 }

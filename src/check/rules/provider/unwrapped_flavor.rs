@@ -19,11 +19,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let mut problems = unwrapped(view).peekable();
     while let Some(first) = problems.next() {
         let owner = flavor_path(&first.field);
-        let mut all = vec![first];
+        let mut group = vec![first];
         while let Some(next) = problems.next_if(|next| flavor_path(&next.field) == owner) {
-            all.push(next);
+            group.push(next);
         }
-        reporter.report(report(view, &all, first));
+        reporter.report(report(view, &group, first));
     }
 }
 

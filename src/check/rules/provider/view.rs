@@ -1,14 +1,20 @@
 //! The input of provider rules.
 
+use std::collections::BTreeSet;
+
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
 use crate::analysis::resolution::parents::ParentProfile;
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cursor::Cursor;
+use crate::base::source::Span;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
+use crate::gardener::provider::config::{ProviderImage, ProviderVersion};
 use crate::gardener::provider::fault::WebhookError;
-use crate::gardener::provider::part::Undecodable;
+use crate::gardener::provider::lookup::Catalog;
+use crate::gardener::provider::part::{ProviderConfigSection, Undecodable};
 
 /// A CloudProfile or NamespacedCloudProfile and its `providerConfig`.
 #[derive(Debug)]
@@ -46,6 +52,70 @@ impl<'a> ProviderConfigView<'a> {
     #[must_use]
     pub fn title(&self) -> &'static str {
         self.provided.provider.title
+    }
+
+    /// The object's own `providerConfig`.
+    pub(super) fn config(&self) -> Option<&'a ProviderConfigSection<'a>> {
+        self.provided.part.as_ref()
+    }
+
+    /// The `providerConfig` of a CloudProfile, unless it is of another kind.
+    pub(super) fn cloud_profile_config(&self) -> Option<Cursor<'a>> {
+        let section = self.config()?;
+        (self.parent.is_none() && !section.is_foreign()).then_some(section.cursor)
+    }
+
+    /// The images in the object's own `providerConfig`.
+    pub(super) fn images(&self) -> &'a [ProviderImage<'a>] {
+        self.config().map_or(&[], |section| &section.config.images)
+    }
+
+    /// The version entries of these images, each with its (image, version) indices.
+    pub(super) fn entries(
+        &self,
+    ) -> impl Iterator<
+        Item = (
+            (usize, usize),
+            &'a ProviderImage<'a>,
+            &'a ProviderVersion<'a>,
+        ),
+    > + use<'a> {
+        let section = self.config().into_iter();
+        section.flat_map(|section| section.config.entries())
+    }
+
+    /// Whether the object's own `providerConfig` lists the image.
+    pub(super) fn maps_image(&self, name: &str) -> bool {
+        self.images().iter().any(|image| *image.name == name)
+    }
+
+    /// The regions of the effective profile.
+    pub(super) fn region_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+        self.whole.regions.iter().map(|region| *region.name)
+    }
+
+    /// The span of a region's name in the effective profile.
+    pub(super) fn find_region(&self, name: &str) -> Option<Span> {
+        let mut regions = self.whole.regions.iter();
+        Some(regions.find(|region| *region.name == name)?.name.span)
+    }
+
+    /// The regions in which provider images are looked up: one unnamed region if images are global.
+    pub(super) fn lookup_regions(&self, catalog: &Catalog<'_, '_>) -> Vec<&'a str> {
+        if catalog.is_regional() {
+            self.region_names().collect()
+        } else {
+            vec![""]
+        }
+    }
+
+    /// The spans of the flavors in `spec.machineImages`. Those that the mutating webhook has copied
+    /// point into `providerConfig`.
+    pub(super) fn flavor_spans(&self) -> BTreeSet<Span> {
+        let images = self.core.machine_images.iter();
+        let versions = images.flat_map(|image| image.versions.iter());
+        let flavors = versions.flat_map(|version| version.capability_flavors.iter());
+        flavors.map(|flavor| flavor.at).collect()
     }
 
     /// Returns the errors that satisfy `wanted`.

@@ -18,14 +18,14 @@ rule!(
 );
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(part) = &view.provided.part else {
+    let Some(section) = &view.provided.part else {
         return;
     };
-    if view.undecodable != Some(Undecodable::Kind) && !part.is_foreign() {
+    if view.undecodable != Some(Undecodable::Kind) && !section.is_foreign() {
         return;
     }
     let provider = view.provided.provider;
-    let header = part.header;
+    let header = section.header;
     let report = match (non_empty(header.api_version), non_empty(header.kind)) {
         (Some(version), _) if version != provider.api_version => {
             other_version(view, provider, version, header.api_version.span)
@@ -33,7 +33,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         (_, Some(kind)) if kind != CONFIG_KIND => {
             other_kind(view, provider, kind, header.kind.span)
         }
-        (version, kind) => missing(view, part, version.is_none(), kind.is_none()),
+        (version, kind) => missing(view, section, version.is_none(), kind.is_none()),
     };
     reporter.report(report.help(format!(
         "`providerConfig` needs `apiVersion: {}` and `kind: {CONFIG_KIND}`",
@@ -72,11 +72,8 @@ fn other_version(
     });
     let report =
         FindingBuilder::new(span, "spec.providerConfig.apiVersion", message).value(version);
-    let report = if type_span.is_empty() {
-        report
-    } else {
-        report.also(type_span, "the type selects the extension")
-    };
+    let type_span = Some(type_span).filter(|span| !span.is_empty());
+    let report = report.maybe_also(type_span, "the type selects the extension");
     replaced(report, view, span, version, provider.api_version)
 }
 
@@ -100,13 +97,8 @@ fn other_kind(
         messages::quoted(kind),
         names::extension(view)
     );
-    replaced(
-        FindingBuilder::new(span, "spec.providerConfig.kind", message).value(kind),
-        view,
-        span,
-        kind,
-        CONFIG_KIND,
-    )
+    let report = FindingBuilder::new(span, "spec.providerConfig.kind", message).value(kind);
+    replaced(report, view, span, kind, CONFIG_KIND)
 }
 
 /// Attaches a fix that replaces the value, which may contain slashes.
@@ -117,25 +109,23 @@ fn replaced(
     old: &str,
     new: &str,
 ) -> FindingBuilder {
-    match replace_scalar(view.item.text, Spanned::new(old, span), new) {
-        Some(edit) => report.unsafe_fix(format!("write `{new}`"), vec![edit]),
-        None => report,
-    }
+    let edit = replace_scalar(view.item.text, Spanned::new(old, span), new);
+    report.maybe_unsafe_fix(format!("write `{new}`"), edit)
 }
 
 fn missing(
     view: &ProviderConfigView<'_>,
-    part: &ProviderConfigSection<'_>,
-    version: bool,
-    kind: bool,
+    section: &ProviderConfigSection<'_>,
+    lacks_version: bool,
+    lacks_kind: bool,
 ) -> FindingBuilder {
-    let what = match (version, kind) {
+    let fields = match (lacks_version, lacks_kind) {
         (true, true) => "`apiVersion` and `kind`",
         (true, false) => "`apiVersion`",
         (false, _) => "`kind`",
     };
     let message = format!(
-        "`providerConfig` has no {what}: {} cannot read it{}",
+        "`providerConfig` has no {fields}: {} cannot read it{}",
         names::extension(view),
         match view.provided.provider.checks.judge {
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords =>
@@ -144,30 +134,23 @@ fn missing(
                 format!("; the API server still admits the {}", names::kind(view)),
         }
     );
-    let report = FindingBuilder::new(part.span(), "spec.providerConfig", message);
+    let report = FindingBuilder::new(section.span(), "spec.providerConfig", message);
     let lines = [
-        (version, "apiVersion", view.provided.provider.api_version),
-        (kind, "kind", CONFIG_KIND),
+        lacks_version.then_some(("apiVersion", view.provided.provider.api_version)),
+        lacks_kind.then_some(("kind", CONFIG_KIND)),
     ];
-    let lines: Vec<(&str, &str)> = lines
-        .into_iter()
-        .filter(|line| line.0)
-        .map(|(_, name, value)| (name, value))
-        .collect();
-    match edits(view, part, &lines) {
-        Some(edit) => report.safe_fix(format!("add {what}"), vec![edit]),
-        None => report,
-    }
+    let lines: Vec<_> = lines.into_iter().flatten().collect();
+    report.maybe_safe_fix(format!("add {fields}"), edits(view, section, &lines))
 }
 
 /// Builds the edit that adds absent fields. Fields that are present but empty get no fix.
 fn edits(
     view: &ProviderConfigView<'_>,
-    part: &ProviderConfigSection<'_>,
+    section: &ProviderConfigSection<'_>,
     lines: &[(&str, &str)],
 ) -> Option<Edit> {
     let tree = &view.item.document.tree;
-    let node = part.cursor.node()?;
+    let node = section.cursor.node()?;
     let absent = lines.iter().all(|(name, _)| tree.get(node, name).is_none());
     absent
         .then(|| prepend_entries(tree, view.item.text, node, lines))
