@@ -46,8 +46,8 @@ impl<'a> VersionCopier<'a> {
         request: AddRequest<'a>,
         now: Time,
     ) -> Self {
-        let like = find_version(spec, request.template());
-        let copied = like.map(|like| like.classification_at(now));
+        let template = find_version(spec, request.template());
+        let copied = template.map(|template| template.classification_at(now));
         let classification = request.classification.unwrap_or(match copied {
             Some(CurrentClassification::Known(Classification::Preview)) => Classification::Preview,
             _ => Classification::Supported,
@@ -62,7 +62,7 @@ impl<'a> VersionCopier<'a> {
             deprecated: Vec::new(),
             now,
         };
-        copier.left_out = like.map_or_else(Vec::new, |like| copier.changes(like));
+        copier.left_out = template.map_or_else(Vec::new, |template| copier.changes(template));
         copier
     }
 
@@ -87,7 +87,7 @@ impl<'a> VersionCopier<'a> {
     }
 
     /// Returns the lifecycle fields that differ from the copied version.
-    fn changes(&self, like: &ExpirableVersion<'_>) -> Vec<LifecycleChange> {
+    fn changes(&self, template: &ExpirableVersion<'_>) -> Vec<LifecycleChange> {
         let classification_name = self.classification.as_str();
         let mut changes = Vec::new();
         let mut change = |field, before: String, after: Option<&str>| {
@@ -99,12 +99,12 @@ impl<'a> VersionCopier<'a> {
                 });
             }
         };
-        if let Some(date) = like.expiration_date.time() {
+        if let Some(date) = template.expiration_date.time() {
             change(EXPIRATION, date.to_string(), None);
         }
-        let has_stages = !like.stages().is_empty();
+        let has_stages = !template.stages().is_empty();
         if has_stages {
-            let stages: Vec<String> = like
+            let stages: Vec<String> = template
                 .stages()
                 .iter()
                 .map(|stage| match stage.start_time.time() {
@@ -119,7 +119,7 @@ impl<'a> VersionCopier<'a> {
                 (!is_default).then_some(classification_name),
             );
         }
-        match like.classification.value {
+        match template.classification.value {
             Some(before) if has_stages => change(CLASSIFICATION, before.to_owned(), None),
             Some(before) => change(CLASSIFICATION, before.to_owned(), Some(classification_name)),
             None if self.classification != Classification::Supported && !has_stages => {
@@ -156,7 +156,7 @@ impl<'a> VersionCopier<'a> {
         editor.insert_copies(&template.list, list, index, vec![copy])
     }
 
-    fn copy_spec_entry(&self, at: &FieldPath, item: NodeId) -> Option<ItemCopy> {
+    fn copy_spec_entry(&self, path: &FieldPath, item: NodeId) -> Option<ItemCopy> {
         let mut scratch = ObjectEditor::new(self.item)?;
         let node = scratch.layout.tree.target(item);
         for change in &self.left_out {
@@ -165,11 +165,11 @@ impl<'a> VersionCopier<'a> {
                 (None, _) => {
                     if scratch.layout.uses_aliases(item) {
                         scratch
-                            .expected_at(at)?
+                            .expected_at(path)?
                             .as_object_mut()?
                             .remove(change.field);
                     } else {
-                        scratch.remove(at, node, change.field)?;
+                        scratch.remove(path, node, change.field)?;
                     }
                     continue;
                 }
@@ -179,23 +179,23 @@ impl<'a> VersionCopier<'a> {
                 )])]),
                 (Some(_), _) => classification_name(),
             };
-            scratch.set(at, node, change.field, value, ("version", false))?;
+            scratch.set(path, node, change.field, value, ("version", false))?;
         }
-        self.copy(scratch, at, item)
+        self.copy(scratch, path, item)
     }
 
     /// Completes a copy by setting its version. `scratch` holds its other changes.
     fn copy(
         &self,
         mut scratch: ObjectEditor<'_>,
-        at: &FieldPath,
+        path: &FieldPath,
         item: NodeId,
     ) -> Option<ItemCopy> {
         let layout = scratch.layout;
         let version = layout.tree.get(item, "version")?.value;
         let name = self.request.entry.name;
-        scratch.set_string(&at.clone().field("version"), version, name)?;
-        let expected = scratch.expected_at(at)?;
+        scratch.set_string(&path.clone().field("version"), version, name)?;
+        let expected = scratch.expected_at(path)?;
         Some(ItemCopy {
             item,
             expected: expected.clone(),
@@ -214,9 +214,9 @@ impl<'a> VersionCopier<'a> {
         let (item, entry) = (self.item, self.request.entry);
         for list in find_version_lists(item, &extension.provider.fields, entry.image) {
             let mut copies = Vec::new();
-            for (at, listed) in list.versions.iter().enumerate() {
+            for (index, listed) in list.versions.iter().enumerate() {
                 if listed.version == self.request.like {
-                    let path = list.path.clone().index(at);
+                    let path = list.path.clone().index(index);
                     copies.push(self.copy_provider_entry(&path, listed, references)?);
                 }
             }
@@ -224,15 +224,15 @@ impl<'a> VersionCopier<'a> {
                 continue;
             }
             let names: Vec<&str> = list.versions.iter().map(|listed| listed.version).collect();
-            let at = insertion_index(&names, entry.name);
-            editor.insert_copies(&list.path, list.node, at, copies)?;
+            let index = insertion_index(&names, entry.name);
+            editor.insert_copies(&list.path, list.node, index, copies)?;
         }
         Some(())
     }
 
     fn copy_provider_entry(
         &self,
-        at: &FieldPath,
+        path: &FieldPath,
         listed: &ProviderVersionNode<'_>,
         references: &HashMap<FieldPath, String>,
     ) -> Option<ItemCopy> {
@@ -242,7 +242,7 @@ impl<'a> VersionCopier<'a> {
                 scratch.set_string(&slot.path, slot.node, value)?;
             }
         }
-        self.copy(scratch, at, listed.node)
+        self.copy(scratch, path, listed.node)
     }
 }
 
@@ -254,7 +254,7 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
     let known: Vec<(usize, Version<'_>)> = names
         .iter()
         .enumerate()
-        .filter_map(|(at, name)| Some((at, Version::parse(name)?)))
+        .filter_map(|(index, name)| Some((index, Version::parse(name)?)))
         .collect();
     let order = |a: &Version<'_>, b: &Version<'_>| a.cmp_precedence(b);
     let nearest = |side: Ordering| {
@@ -268,10 +268,10 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
         }
     };
     let (lower, higher) = (nearest(Ordering::Less), nearest(Ordering::Greater));
-    let steps = |way: Ordering| {
+    let steps = |direction: Ordering| {
         let pairs = known.windows(2);
         pairs
-            .filter(|pair| order(&pair[0].1, &pair[1].1) == way)
+            .filter(|pair| order(&pair[0].1, &pair[1].1) == direction)
             .count()
     };
     let ascends = match (lower, higher) {
@@ -280,11 +280,14 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
     };
     // Keep the entries of one version together.
     let index_range = |version: &Version<'_>| {
-        let all = known
+        let indices = known
             .iter()
             .filter(|(_, known)| order(known, version).is_eq())
-            .map(|(at, _)| *at);
-        (all.clone().min().unwrap_or(0), all.max().unwrap_or(0))
+            .map(|(index, _)| *index);
+        (
+            indices.clone().min().unwrap_or(0),
+            indices.max().unwrap_or(0),
+        )
     };
     match (lower, higher) {
         (Some((_, lower)), _) if ascends => index_range(lower).1 + 1,
@@ -301,7 +304,7 @@ mod tests {
 
     #[test]
     fn insertion_follows_the_existing_order() {
-        for (names, new, at) in [
+        for (names, new, index) in [
             (&["1.0.0", "1.1.0", "1.2.0"][..], "1.1.5", 2),
             (&["1.2.0", "1.1.0", "1.0.0"], "1.1.5", 1),
             (&["1.2.0", "1.1.0"], "2.0.0", 0),
@@ -315,7 +318,7 @@ mod tests {
             (&["1.0.0", "1.0.0", "2.0.0"], "1.5.0", 2),
             (&["one", "1.0.0"], "x", 2),
         ] {
-            assert_eq!(insertion_index(names, new), at, "{names:?} {new}");
+            assert_eq!(insertion_index(names, new), index, "{names:?} {new}");
         }
     }
 }

@@ -27,10 +27,10 @@ pub(super) fn group_by_selected_flavor(
     entry: EntryKey<'_>,
     sources: &Sources,
 ) -> Vec<FlavorGroup> {
-    let Some(Ok(usable)) = EffectiveProfile::new(item, parents, sources) else {
+    let Some(Ok(effective)) = EffectiveProfile::new(item, parents, sources) else {
         return Vec::new();
     };
-    let matcher = Matcher::new(&usable.profile);
+    let matcher = Matcher::new(&effective.profile);
     let Some(version) = matcher.versions().iter().find(|candidate| {
         *candidate.image.name == entry.image && *candidate.version.version() == entry.name
     }) else {
@@ -39,7 +39,7 @@ pub(super) fn group_by_selected_flavor(
     let selections = matcher.machines().iter().map(|machine| {
         let compatible = matcher.verdict(machine, version) == PairVerdict::Fits;
         let flavors = match &matcher.answer(machine, version).selected {
-            SelectionOutcome::One(one) if compatible => vec![*one],
+            SelectionOutcome::One(index) if compatible => vec![*index],
             SelectionOutcome::Ambiguous(tied) if compatible => tied.clone(),
             _ => Vec::new(),
         };
@@ -51,8 +51,8 @@ pub(super) fn group_by_selected_flavor(
                 .into_iter()
                 .collect()
         } else {
-            let all = &version.version.capability_flavors;
-            let capabilities = flavors.iter().filter_map(|at| all.get(*at));
+            let declared = &version.version.capability_flavors;
+            let capabilities = flavors.iter().filter_map(|index| declared.get(*index));
             capabilities
                 .map(|flavor| messages::format_capabilities(&flavor.capabilities))
                 .collect()

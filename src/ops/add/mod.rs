@@ -105,13 +105,13 @@ pub struct Addition<'a> {
 /// Fails unless exactly one profile lists the version to copy, if the new version exists, or if the
 /// file cannot be edited safely.
 pub fn add<T>(
-    texts: EditInputs<'_>,
+    inputs: EditInputs<'_>,
     request: AddRequest<'_>,
     settings: &Settings,
     report: impl FnOnce(&Addition<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
     add_version(
-        texts,
+        inputs,
         request,
         AddOptions::default(),
         settings,
@@ -175,17 +175,17 @@ impl From<EditError> for AddError {
 
 /// Like [`add`], with options.
 pub(crate) fn add_version<T>(
-    texts: EditInputs<'_>,
+    inputs: EditInputs<'_>,
     request: AddRequest<'_>,
     options: AddOptions<'_>,
     settings: &Settings,
     report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
 ) -> Result<T, AddError> {
-    let (sources, entry, now) = (texts.sources, request.entry, settings.now);
-    let files = parse_files(sources, texts.inputs);
+    let (sources, entry, now) = (inputs.sources, request.entry, settings.now);
+    let files = parse_files(sources, inputs.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let (item, like) = select_template(&snapshot, texts, request)?;
+    let (item, like) = select_template(&snapshot, inputs, request)?;
     let (spec, extension) = check_profile(item, &snapshot, entry)?;
     let fields = extension
         .as_ref()
@@ -251,7 +251,7 @@ pub(crate) fn add_version<T>(
     };
     let span = version.version.span;
     Ok(
-        edited.assess(texts.inputs, options.policy, settings, |assessment| {
+        edited.assess(inputs.inputs, options.policy, settings, |assessment| {
             let addition = Addition {
                 sources: &edited.sources,
                 profile: item,

@@ -20,14 +20,14 @@ use crate::ops::editing::{EditError, find_version, require_editable};
 /// NamespacedCloudProfiles that override its versions.
 pub(super) fn select_template<'a>(
     snapshot: &Snapshot<'a>,
-    texts: EditInputs<'_>,
+    inputs: EditInputs<'_>,
     request: AddRequest<'_>,
 ) -> Result<(&'a DecodedObject<'a>, &'a str), EditError> {
     let profiles: Vec<&DecodedObject<'_>> = snapshot
         .input
         .items
         .iter()
-        .filter(|item| item.body.profile().is_some() && texts.is_primary(item.file))
+        .filter(|item| item.body.profile().is_some() && inputs.is_primary(item.file))
         .filter(|item| request.profile.is_none_or(|name| item.is_called(name)))
         .collect();
     let kind = "profile";
@@ -35,30 +35,30 @@ pub(super) fn select_template<'a>(
         let name = request.profile.map(str::to_owned);
         return Err(EditError::NoProfile { kind, name });
     }
-    let like = request.template();
+    let template = request.template();
     let entry = match request.like {
         "" => format!("a version lower than {}", entry_title(request.entry)),
-        _ => entry_title(like),
+        _ => entry_title(template),
     };
-    let found: Vec<_> = profiles
+    let candidates: Vec<_> = profiles
         .iter()
         .filter_map(|item| Some((*item, template_version(item.body.profile()?, request)?)))
         .collect();
-    let parents: Vec<_> = found
+    let parents: Vec<_> = candidates
         .iter()
         .copied()
         .filter(|(item, _)| matches!(item.body, ObjectSpec::CloudProfile(_)))
         .collect();
-    match (&found[..], &parents[..]) {
-        ([one], _) | (_, [one]) => Ok(*one),
+    match (&candidates[..], &parents[..]) {
+        ([candidate], _) | (_, [candidate]) => Ok(*candidate),
         ([], _) => {
-            if let Some(unreadable) = profiles.iter().find(|item| may_list(item, like)) {
+            if let Some(unreadable) = profiles.iter().find(|item| may_list(item, template)) {
                 return Err(EditError::undecodable(unreadable));
             }
             let known: BTreeSet<&str> = profiles
                 .iter()
                 .filter_map(|item| item.body.profile())
-                .flat_map(|spec| sibling_versions(spec, like))
+                .flat_map(|spec| sibling_versions(spec, template))
                 .map(|known| *known.version)
                 .collect();
             let hint = match request.like {
@@ -68,8 +68,8 @@ pub(super) fn select_template<'a>(
             Err(EditError::Unlisted { kind, entry, hint })
         }
         _ => {
-            let items: Vec<_> = found.iter().map(|(item, _)| *item).collect();
-            let reason = messages::ask_to_select_profile(&entry, &items, texts.sources);
+            let items: Vec<_> = candidates.iter().map(|(item, _)| *item).collect();
+            let reason = messages::ask_to_select_profile(&entry, &items, inputs.sources);
             Err(EditError::Unresolved { reason })
         }
     }

@@ -156,8 +156,9 @@ pub(crate) fn edit_targets(
     let files = parse_files(sources, inputs);
     let manifests = Manifests::new(&files, &[]);
     let mut targets = Vec::new();
-    for item in &manifests.input.items {
-        let (ObjectSpec::CloudProfile(spec), true) = (&item.body, is_selected(item)) else {
+    let items = manifests.input.items.iter();
+    for item in items.filter(|item| is_selected(item)) {
+        let ObjectSpec::CloudProfile(spec) = &item.body else {
             continue;
         };
         let mut names: Vec<&str> = match entry.what {

@@ -78,39 +78,42 @@ pub(crate) struct ForcedUpdateTarget<'v> {
 
 /// Builds a profile's calendar for the inclusive `range`.
 pub(crate) fn build_calendar<'v>(
-    usable: &EffectiveProfile<'v>,
+    effective: &EffectiveProfile<'v>,
     now: Time,
     range: (Time, Time),
     sources: &'v Sources,
 ) -> VersionCalendar<'v> {
-    let matcher = Matcher::new(&usable.profile);
+    let matcher = Matcher::new(&effective.profile);
     let maintenance = Maintenance::new(&matcher);
     let timeline = |image: Option<&'v str>,
                     version: &ExpirableVersion<'v>,
-                    ways: Vec<UpgradePath<'v>>| VersionTimeline {
+                    paths: Vec<UpgradePath<'v>>| VersionTimeline {
         image,
         version: *version.version,
         first: version.classification_at(Time::MIN),
         changes: version.transitions(),
-        ends: ways.first().and_then(|way| way.date),
-        targets: ways.into_iter().map(|way| target(&matcher, &way)).collect(),
+        ends: paths.first().and_then(|path| path.date),
+        targets: paths
+            .into_iter()
+            .map(|path| target(&matcher, &path))
+            .collect(),
         fate: None,
     };
     let mut timelines = Vec::new();
-    let ways = maintenance.ways_of_kubernetes(now, range.1);
-    for (version, way) in usable.profile.kubernetes_versions.iter().zip(ways) {
-        timelines.push(timeline(None, version, way.into_iter().collect()));
+    let paths = maintenance.ways_of_kubernetes(now, range.1);
+    for (version, path) in effective.profile.kubernetes_versions.iter().zip(paths) {
+        timelines.push(timeline(None, version, path.into_iter().collect()));
     }
-    for (at, image) in usable.profile.machine_images.iter().enumerate() {
-        let ways = maintenance.ways_of_image(at, now, range.1);
-        for (position, ways) in matcher.range_of(at).zip(ways) {
+    for (index, image) in effective.profile.machine_images.iter().enumerate() {
+        let paths = maintenance.ways_of_image(index, now, range.1);
+        for (position, paths) in matcher.range_of(index).zip(paths) {
             let version = &matcher.versions()[position].version.expirable;
-            timelines.push(timeline(Some(*image.name), version, ways));
+            timelines.push(timeline(Some(*image.name), version, paths));
         }
     }
     VersionCalendar {
-        item: usable.item,
-        profile: forecast_profile(usable, &maintenance, now, range, sources),
+        item: effective.item,
+        profile: forecast_profile(effective, &maintenance, now, range, sources),
         lives: timelines,
     }
 }
@@ -174,20 +177,20 @@ impl<'v> VersionCalendar<'v> {
         let known: BTreeSet<_> = timelines
             .map(|timeline| (timeline.image, timeline.version))
             .collect();
-        let (transitions, dead_end) = (&mut self.profile.transitions, &mut self.profile.stuck);
+        let (transitions, missing_paths) = (&mut self.profile.transitions, &mut self.profile.stuck);
         transitions.retain(|entry| known.contains(&(entry.image, entry.version)));
-        dead_end.retain(|entry| known.contains(&(entry.image, entry.version)));
+        missing_paths.retain(|entry| known.contains(&(entry.image, entry.version)));
     }
 }
 
-fn target<'v>(matcher: &Matcher<'_, 'v>, way: &UpgradePath<'v>) -> ForcedUpdateTarget<'v> {
-    let is_for_all = way.machines.len() == count_usable_machine_types(matcher);
+fn target<'v>(matcher: &Matcher<'_, 'v>, path: &UpgradePath<'v>) -> ForcedUpdateTarget<'v> {
+    let is_for_all = path.machines.len() == count_usable_machine_types(matcher);
     ForcedUpdateTarget {
-        version: way.to,
+        version: path.to,
         machine_types: match is_for_all {
             true => Vec::new(),
-            false => list_machine_types(matcher, &way.machines),
+            false => list_machine_types(matcher, &path.machines),
         },
-        kubernetes: way.kubernetes.clone(),
+        kubernetes: path.kubernetes.clone(),
     }
 }

@@ -14,7 +14,7 @@ use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ProfileForecast
 /// Reports on a profile for the inclusive `range`.
 #[must_use]
 pub(super) fn forecast_profile<'v>(
-    usable: &EffectiveProfile<'v>,
+    effective: &EffectiveProfile<'v>,
     maintenance: &Maintenance<'_, '_, 'v>,
     now: Time,
     range: (Time, Time),
@@ -33,8 +33,8 @@ pub(super) fn forecast_profile<'v>(
     ProfileForecast {
         expires: profile.kubernetes_versions.iter().any(expires)
             || image_entries.map(|version| &version.expirable).any(expires),
-        name: usable.name(),
-        place: DocumentLocation::of(usable.item, sources),
+        name: effective.name(),
+        place: DocumentLocation::of(effective.item, sources),
         now,
         transitions: maintenance.transitions(range.0, range.1),
         stuck: maintenance
@@ -51,8 +51,8 @@ pub(crate) fn find_missing_upgrade_paths<'v>(
     maintenance: &Maintenance<'_, '_, 'v>,
     now: Time,
 ) -> impl Iterator<Item = MissingUpgradePath<'v>> {
-    let all = maintenance.dead_ends(now, Time::MAX).into_iter();
-    all.map(|dead_end| report_missing_path(maintenance, dead_end))
+    let dead_ends = maintenance.dead_ends(now, Time::MAX).into_iter();
+    dead_ends.map(|dead_end| report_missing_path(maintenance, dead_end))
 }
 
 fn report_missing_path<'v>(

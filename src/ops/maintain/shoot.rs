@@ -132,13 +132,13 @@ impl<'v> WindowReporter<'_, 'v> {
             Err(fault) => (UpdateOutcome::Fails, None, Some(fault.code())),
             Ok(Outcome::Fails { fault, .. }) => (UpdateOutcome::Fails, None, Some(fault.code())),
             Ok(Outcome::Stays(NoUpdateReason::Nothing)) => (UpdateOutcome::Stays, None, None),
-            Ok(Outcome::Stays(why)) => (UpdateOutcome::Stays, Some(*why), None),
+            Ok(Outcome::Stays(reason)) => (UpdateOutcome::Stays, Some(*reason), None),
             Ok(Outcome::Moves(to)) if to.cause.forces() => (UpdateOutcome::Forced, None, None),
             Ok(Outcome::Moves(_)) => (UpdateOutcome::Automatic, None, None),
         };
         let cause = row.outcome.ok().and_then(|outcome| outcome.cause());
         let to = row.outcome.ok().and_then(|outcome| outcome.moves());
-        let nothing = to.and_then(|to| {
+        let missing_artifact = to.and_then(|to| {
             self.artifact(row, to.index)?
                 .err()
                 .filter(lookup::MissingArtifact::is_certain)
@@ -162,14 +162,14 @@ impl<'v> WindowReporter<'_, 'v> {
             },
             chosen: to.map(|to| to.how),
             fault,
-            reason: self.explain_outcome(row, nothing.as_ref()),
+            reason: self.explain_outcome(row, missing_artifact.as_ref()),
             candidates: if self.explain || fault.is_some() {
                 self.candidates(row)
             } else {
                 Vec::new()
             },
             becomes: row.outcome.cloned(),
-            moves_to_nothing: nothing.is_some(),
+            moves_to_nothing: missing_artifact.is_some(),
             nth: row.pool.map_or(1, |(index, pool)| {
                 let earlier = row.window.cluster.pools.iter().take(index);
                 1 + earlier.filter(|other| other.name == pool.name).count()
@@ -204,9 +204,13 @@ impl<'v> WindowReporter<'_, 'v> {
     }
 
     /// The version of a list at a position.
-    fn listed(&self, what: ShootComponent<'_>, index: usize) -> Option<&'v ExpirableVersion<'v>> {
+    fn listed(
+        &self,
+        component: ShootComponent<'_>,
+        index: usize,
+    ) -> Option<&'v ExpirableVersion<'v>> {
         let matcher = self.maintenance.matcher();
-        match what {
+        match component {
             ShootComponent::Kubernetes => matcher.profile().kubernetes_versions.get(index),
             ShootComponent::Image(..) => matcher
                 .versions()
@@ -241,7 +245,7 @@ impl<'v> WindowReporter<'_, 'v> {
 
     /// Lists the image's versions, each with the reason that rules out an automatic update.
     fn candidates(&self, row: &VersionRow<'_, 'v>) -> Vec<UpdateCandidate<'v>> {
-        let (ShootComponent::Image(_, Some(strategy)), Some((at, pool)), Ok(steps)) =
+        let (ShootComponent::Image(_, Some(strategy)), Some((position, pool)), Ok(steps)) =
             (row.what, row.pool, &row.window.plan.images)
         else {
             return Vec::new();
@@ -276,23 +280,23 @@ impl<'v> WindowReporter<'_, 'v> {
             }
         };
         self.maintenance
-            .explain(pool, &row.window.cluster, &steps[at], row.window.at)
+            .explain(pool, &row.window.cluster, &steps[position], row.window.at)
             .into_iter()
             .map(candidate)
             .collect()
     }
 
-    /// Explains an outcome. `nothing` is set if the target has no image reference.
+    /// Explains an outcome. `missing_artifact` is set if the target has no image reference.
     fn explain_outcome(
         &self,
         row: &VersionRow<'_, '_>,
-        nothing: Option<&lookup::MissingArtifact>,
+        missing_artifact: Option<&lookup::MissingArtifact>,
     ) -> String {
         let outcome = match row.outcome {
             Err(fault) => return describe_blocked_images(row.window, fault),
             Ok(outcome) => outcome,
         };
-        let why = match outcome {
+        let reason = match outcome {
             Outcome::Stays(NoUpdateReason::Nothing) => String::new(),
             Outcome::Stays(NoUpdateReason::NotAsked) => "automatic updates are off".to_owned(),
             Outcome::Stays(NoUpdateReason::UpToDate) => {
@@ -312,13 +316,13 @@ impl<'v> WindowReporter<'_, 'v> {
                 describe_missing_upgrade_path(*fault, QuoteStyle::Plain)
             ),
         };
-        let nothing = nothing.map(|missing| {
+        let missing_artifact = missing_artifact.map(|missing| {
             format!(
                 "; the target has no image reference: {}",
                 artifacts::describe_consequence(missing.webhook)
             )
         });
-        why + &nothing.unwrap_or_default()
+        reason + &missing_artifact.unwrap_or_default()
     }
 
     /// Explains why an update is forced.
@@ -390,20 +394,22 @@ fn version_rows<'w, 'v>(window: &'w SimulatedWindow<'v>) -> Vec<VersionRow<'w, '
         }
     };
     let mut rows = vec![kubernetes(None, cluster.kubernetes, &plan.kubernetes)];
-    for (at, pool) in cluster.pools.iter().enumerate() {
+    for (position, pool) in cluster.pools.iter().enumerate() {
         if let Some(image) = pool.image {
-            let step = plan.images.as_ref().map(|steps| &steps[at]);
+            let step = plan.images.as_ref().map(|steps| &steps[position]);
             rows.push(VersionRow {
                 window,
-                pool: Some((at, pool)),
+                pool: Some((position, pool)),
                 what: ShootComponent::Image(image.name, step.ok().map(|step| step.strategy)),
                 version: image.version,
                 index: step.ok().and_then(|step| step.current),
                 outcome: step.map(|step| &step.outcome).map_err(|fault| *fault),
             });
         }
-        if let (Some(version), Some(step)) = (pool.kubernetes, plan.workers_kubernetes.get(at)) {
-            rows.push(kubernetes(Some((at, pool)), version, step));
+        if let (Some(version), Some(step)) =
+            (pool.kubernetes, plan.workers_kubernetes.get(position))
+        {
+            rows.push(kubernetes(Some((position, pool)), version, step));
         }
     }
     rows
@@ -438,8 +444,8 @@ fn filter_values<'v>(filter: &ImageFilter<'v>) -> Vec<&'v str> {
 }
 
 /// Describes the range of automatic updates.
-fn describe_update_range(what: ShootComponent<'_>) -> &'static str {
-    match what {
+fn describe_update_range(component: ShootComponent<'_>) -> &'static str {
+    match component {
         ShootComponent::Kubernetes | ShootComponent::Image(_, Some(Strategy::Patch)) => {
             "within the minor version"
         }
@@ -457,13 +463,13 @@ fn in_pool<'w, 'v>(row: &VersionRow<'w, 'v>) -> PoolContext<'w, 'v> {
 }
 
 fn describe_blocked_images(window: &SimulatedWindow<'_>, fault: ImagesFault) -> String {
-    let (ImagesFault::UnknownMachineType(at) | ImagesFault::UnknownImage(at)) = fault;
-    let Some(pool) = window.cluster.pools.get(at) else {
+    let (ImagesFault::UnknownMachineType(index) | ImagesFault::UnknownImage(index)) = fault;
+    let Some(pool) = window.cluster.pools.get(index) else {
         return String::new();
     };
-    let (symbol, name) = match fault {
+    let (kind, name) = match fault {
         ImagesFault::UnknownMachineType(_) => ("machine type", pool.machine_type),
         ImagesFault::UnknownImage(_) => ("image", pool.image.map_or("", |image| image.name)),
     };
-    maintenance::describe_blocked_updates("the profile", symbol, name, pool.name, QuoteStyle::Plain)
+    maintenance::describe_blocked_updates("the profile", kind, name, pool.name, QuoteStyle::Plain)
 }

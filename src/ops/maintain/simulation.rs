@@ -40,7 +40,7 @@ pub fn forecast_shoot<'v>(
     FleetSimulator::new(options, sources).forecast(item, stored, profile)
 }
 
-/// Simulates the maintenance of all Shoots in `landscape`, resolving references in `around` too.
+/// Simulates the maintenance of all Shoots in `landscape`, resolving references in `context` too.
 /// The result borrows temporary data, so it is passed to `consume`.
 ///
 /// ```
@@ -81,13 +81,13 @@ pub fn forecast_shoot<'v>(
 /// ```
 pub fn forecast_shoots<T>(
     landscape: &Landscape<'_>,
-    around: &Landscape<'_>,
+    context: &Landscape<'_>,
     sources: &Sources,
     rules: &ProviderRules,
     options: ForecastOptions,
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
-    let snapshot = Snapshot::new(landscape, around, sources, rules);
+    let snapshot = Snapshot::new(landscape, context, sources, rules);
     let (referred, ties) = (snapshot.referred(), snapshot.ties());
     let matchers = referred.matchers(Preview::default());
     // Each profile is prepared once, however many Shoots it has.
@@ -101,7 +101,7 @@ pub fn forecast_shoots<T>(
                 shoot_entries.push(simulator.forecast(item, &admitted.shoot, profile));
                 shoots.push((item, admitted.mutation));
             }
-            Err(why) => unanswered.push(why),
+            Err(reason) => unanswered.push(reason),
         }
     }
     consume(&MaintenanceForecast {
@@ -109,7 +109,10 @@ pub fn forecast_shoots<T>(
             shoots: shoot_entries,
             ..MaintainReport::default()
         },
-        profiles: referred.profiles().map(|(_, usable)| usable).collect(),
+        profiles: referred
+            .profiles()
+            .map(|(_, effective)| effective)
+            .collect(),
         shoots,
         unanswered,
     })
@@ -119,46 +122,46 @@ pub fn forecast_shoots<T>(
 /// lack an upgrade path from `now` onwards.
 pub fn forecast_profiles<T>(
     landscape: &Landscape<'_>,
-    around: &Landscape<'_>,
+    context: &Landscape<'_>,
     sources: &Sources,
     rules: &ProviderRules,
     (now, range): (Time, (Time, Time)),
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
-    let snapshot = Snapshot::new(landscape, around, sources, rules);
+    let snapshot = Snapshot::new(landscape, context, sources, rules);
     let (parents, ties) = (snapshot.parents(), snapshot.ties());
-    let (mut usable, mut unanswered) = (Vec::new(), Vec::new());
-    for found in landscape
+    let (mut effective, mut unanswered) = (Vec::new(), Vec::new());
+    for resolved in landscape
         .items
         .iter()
         .filter_map(|item| EffectiveProfile::new(item, parents, sources))
     {
-        match found {
+        match resolved {
             Ok(profile) => {
                 if let Some((item, path)) = profile.unread(SHOOT_RELEVANT_FIELDS) {
                     unanswered.push(UnresolvedShoot::Unread(item, path));
                 } else if let Some(tie) = ties.for_user(profile.item) {
                     unanswered.push(UnresolvedShoot::Tied(tie));
                 } else {
-                    usable.push(profile);
+                    effective.push(profile);
                 }
             }
             Err(orphan) => unanswered.push(UnresolvedShoot::NoParent(orphan)),
         }
     }
-    let matchers: Vec<Matcher<'_, '_>> = usable
+    let matchers: Vec<Matcher<'_, '_>> = effective
         .iter()
-        .map(|usable| Matcher::new(&usable.profile))
+        .map(|effective| Matcher::new(&effective.profile))
         .collect();
-    let answers = usable.iter().zip(&matchers).map(|(usable, matcher)| {
-        profile::forecast_profile(usable, &Maintenance::new(matcher), now, range, sources)
+    let forecasts = effective.iter().zip(&matchers).map(|(effective, matcher)| {
+        profile::forecast_profile(effective, &Maintenance::new(matcher), now, range, sources)
     });
     consume(&MaintenanceForecast {
         report: MaintainReport {
-            profiles: answers.collect(),
+            profiles: forecasts.collect(),
             ..MaintainReport::default()
         },
-        profiles: usable.iter().collect(),
+        profiles: effective.iter().collect(),
         shoots: Vec::new(),
         unanswered,
     })

@@ -51,9 +51,9 @@ impl CapabilitySpec {
 
 impl CapabilityAssignment {
     /// Assigns one value to one machine type.
-    pub(super) fn for_machine_type(axis: &str, value: &str, machine_type: &str) -> Option<Self> {
+    pub(super) fn for_machine_type(name: &str, value: &str, machine_type: &str) -> Option<Self> {
         Some(Self {
-            axis: axis.to_owned(),
+            axis: name.to_owned(),
             values: vec![value.to_owned()],
             machine_types: NamePattern::parse(machine_type).ok()?,
         })

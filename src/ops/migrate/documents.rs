@@ -41,7 +41,7 @@ impl SplitDocuments {
             of: Vec::new(),
             places: BTreeMap::new(),
         };
-        for (at, input) in inputs.iter().enumerate() {
+        for (index, input) in inputs.iter().enumerate() {
             let source = sources.get(input.file);
             let documents = yaml::read(source.text());
             let parts = match input.fault {
@@ -64,7 +64,7 @@ impl SplitDocuments {
                 }
                 units.places.insert((input.file, document), unit);
                 units.of.push(DocumentOrigin {
-                    input: at,
+                    input: index,
                     document,
                 });
             }
@@ -128,9 +128,9 @@ fn split_documents<'s>(text: &'s str, documents: &[YamlDocument<'_>]) -> Option<
         .map(|(start, end)| text.get(start..end))
         .collect();
     let parts = parts?;
-    let same = parts.iter().zip(documents).all(|(part, document)| {
+    let are_equivalent = parts.iter().zip(documents).all(|(part, document)| {
         let alone = yaml::read(part);
-        matches!(&alone[..], [one] if whole(one).is_some() && whole(one) == whole(document))
+        matches!(&alone[..], [only] if whole(only).is_some() && whole(only) == whole(document))
     });
-    same.then_some(parts)
+    are_equivalent.then_some(parts)
 }

@@ -83,14 +83,14 @@ pub(super) fn used_architectures(profile: &CloudProfile<'_>) -> Vec<String> {
         .map(|value| value.value)
         .chain(machine_architectures)
         .collect();
-    let found: Vec<String> = ARCHITECTURES
+    let architectures: Vec<String> = ARCHITECTURES
         .iter()
         .filter(|name| used.contains(name))
         .map(|name| (*name).to_owned())
         .collect();
-    if found.is_empty() {
+    if architectures.is_empty() {
         vec![DEFAULT_ARCHITECTURE.to_owned()]
     } else {
-        found
+        architectures
     }
 }

@@ -47,8 +47,8 @@ pub(super) fn migrate_image<'t, 'w>(
     requirements: impl Fn(&str) -> FlavorRequirements<'w>,
 ) -> MigratedImage<'t> {
     let mut groups: BTreeMap<&'t str, Vec<usize>> = BTreeMap::new();
-    for (at, version) in versions.iter().enumerate() {
-        groups.entry(*version.version).or_default().push(at);
+    for (index, version) in versions.iter().enumerate() {
+        groups.entry(*version.version).or_default().push(index);
     }
     let mut migrated = MigratedImage {
         entries: items.iter().map(|_| LegacyEntryAction::Keep).collect(),
@@ -67,8 +67,8 @@ pub(super) fn migrate_image<'t, 'w>(
             declared: Vec::new(),
             left_out: Vec::new(),
         };
-        for at in &group {
-            if let (Some(version), Some(node)) = (versions.get(*at), items.get(*at)) {
+        for index in &group {
+            if let (Some(version), Some(node)) = (versions.get(*index), items.get(*index)) {
                 builder.entry(version, *node);
             }
         }
@@ -78,7 +78,9 @@ pub(super) fn migrate_image<'t, 'w>(
             left_out,
             ..
         } = builder;
-        let legacy_format = group.iter().any(|at| versions[*at].flavors.is_empty());
+        let legacy_format = group
+            .iter()
+            .any(|index| versions[*index].flavors.is_empty());
         if !flavors.is_empty() {
             migrated.declared.insert(name, declared);
         }
@@ -90,10 +92,12 @@ pub(super) fn migrate_image<'t, 'w>(
             .left_out
             .extend(left_out.map(|architecture| (name, architecture)));
         // Merge into the entry that already has flavors, or else into the first.
-        let with_flavors = group.iter().find(|at| !versions[**at].flavors.is_empty());
+        let with_flavors = group
+            .iter()
+            .find(|index| !versions[**index].flavors.is_empty());
         let target = *with_flavors.unwrap_or(&group[0]);
-        for at in group {
-            migrated.entries[at] = LegacyEntryAction::Remove;
+        for index in group {
+            migrated.entries[index] = LegacyEntryAction::Remove;
         }
         let mut entries = keep_entries(layout.tree, items[target], |name| {
             !LEGACY_FIELDS.contains(&name) && name != "capabilityFlavors"
@@ -187,8 +191,8 @@ impl FlavorBuilder<'_, '_, '_> {
         match requirements.provider.fields.architecture {
             ArchitectureAt::Nowhere if references().is_empty() => {}
             ArchitectureAt::Nowhere => {
-                for (at, architecture) in requirements.architectures.iter().enumerate() {
-                    let lead = (at == 0).then_some(node);
+                for (index, architecture) in requirements.architectures.iter().enumerate() {
+                    let lead = (index == 0).then_some(node);
                     self.flavor(lead, declare_architecture(architecture), references());
                 }
             }
@@ -247,7 +251,7 @@ impl FlavorBuilder<'_, '_, '_> {
             }
         };
         let available = requirements.architectures.iter();
-        for (at, architecture) in available.filter(|name| mapped.contains(name)).enumerate() {
+        for (index, architecture) in available.filter(|name| mapped.contains(name)).enumerate() {
             let mut entries = keep_entries(tree, node, |name| {
                 is_reference_field(name) && name != "regions"
             });
@@ -265,7 +269,7 @@ impl FlavorBuilder<'_, '_, '_> {
                 }
                 _ => {}
             }
-            let lead = (at == 0).then_some(node);
+            let lead = (index == 0).then_some(node);
             self.flavor(lead, declare_architecture(architecture), entries);
         }
     }

@@ -34,8 +34,8 @@ pub(super) fn merge_variant_versions(
         let input = original.with_text(text).add_to(&mut sources);
         let files = parse_files(&sources, &[input]);
         let landscape = Landscape::new(&files);
-        let all = landscape.all();
-        let item = all.get(position).copied();
+        let items = landscape.all();
+        let item = items.get(position).copied();
         let Some((text, mut lost)) = item.and_then(|item| apply_suggestion(item, suggestion))
         else {
             return Err(format!(
@@ -117,7 +117,7 @@ fn merge_in_section(
             continue;
         };
         let items = tree.items(versions);
-        let found: Vec<(usize, &String)> = items
+        let variants: Vec<(usize, &String)> = items
             .iter()
             .enumerate()
             .filter_map(|(j, item)| {
@@ -128,7 +128,7 @@ fn merge_in_section(
             })
             .collect();
         let is_base = |j: &usize| scalar(items[*j], "version").as_ref() == Some(&merge.version);
-        let positions = || found.iter().map(|(j, _)| *j);
+        let positions = || variants.iter().map(|(j, _)| *j);
         let is_supported =
             |j: &usize| scalar(items[*j], "classification").as_deref() == Some("supported");
         let base = positions()
@@ -142,7 +142,7 @@ fn merge_in_section(
         let (mut flavors, mut flavor_values) = (Vec::new(), Vec::new());
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
-        let mut ordered = found.clone();
+        let mut ordered = variants.clone();
         ordered.sort_by_key(|(j, _)| *j != base);
         for (j, value) in &ordered {
             let list = tree.get(items[*j], "capabilityFlavors")?.value;
@@ -257,7 +257,7 @@ fn with_value(
 }
 
 /// Removes the merged versions from the expected value.
-fn remove_merged_versions(images: &mut Json, all: &[VersionMerge]) {
+fn remove_merged_versions(images: &mut Json, merges: &[VersionMerge]) {
     for image in images.as_array_mut().into_iter().flatten() {
         let name = image.get("name").cloned().unwrap_or_default();
         let Some(versions) = image.get_mut("versions").and_then(Json::as_array_mut) else {
@@ -268,7 +268,7 @@ fn remove_merged_versions(images: &mut Json, all: &[VersionMerge]) {
             let (Some(image), Some(version)) = (name.as_str(), version) else {
                 return true;
             };
-            !all.iter().any(|merge| {
+            !merges.iter().any(|merge| {
                 !merge.keeps_variants() && version != merge.version && merge.has(image, version)
             })
         });

@@ -100,30 +100,30 @@ pub struct MigrationChanges {
 /// An error message.
 pub type MigrationErrorMessage = String;
 
-/// Migrates a CloudProfile, or a NamespacedCloudProfile whose parent defines capabilities. `family`
+/// Migrates a CloudProfile, or a NamespacedCloudProfile whose parent defines capabilities. `role`
 /// must match the object's kind.
 ///
 /// # Errors
 /// Fails if the profile is unreadable, its provider has no flavors, or it cannot be edited safely.
 fn migrate_profile(
     item: &DecodedObject<'_>,
-    family: MigrationRole<'_>,
+    role: MigrationRole<'_>,
     rules: &ProviderRules,
-    (steps, axes): (&MigrationSteps, &CapabilityOptions),
+    (steps, options): (&MigrationSteps, &CapabilityOptions),
 ) -> Result<MigrationChanges, MigrationFailure> {
-    let what = messages::describe_object(item);
-    let (profile_spec, parent) = match (&item.body, family) {
+    let title = messages::describe_object(item);
+    let (profile_spec, parent) = match (&item.body, role) {
         (ObjectSpec::CloudProfile(spec), MigrationRole::Parent(_)) => (&**spec, None),
         (ObjectSpec::NamespacedCloudProfile(child), MigrationRole::Child(migrated)) => {
             (&child.spec, Some(migrated.parent))
         }
-        _ => return Err(format!("cannot migrate {what}").into()),
+        _ => return Err(format!("cannot migrate {title}").into()),
     };
     // The CloudProfile defines the provider type and the capabilities.
     let root = parent.map_or(profile_spec, |parent| &parent.profile);
     let (kind, definitions) = (*root.provider_type, &root.machine_capabilities);
     if item.document.incomplete || !item.is_decoded() {
-        return Err(messages::describe_undecodable(&what).into());
+        return Err(messages::describe_undecodable(&title).into());
     }
     let extension = ProfileExtension::new(item, kind, rules);
     let known = extension.as_ref().or_else(|| parent?.provided.as_ref());
@@ -146,7 +146,7 @@ fn migrate_profile(
         .as_ref()
         .is_some_and(|extension| extension.undecodable(Webhook::Validator).is_some())
     {
-        let config = format!("`providerConfig` of {what}");
+        let config = format!("`providerConfig` of {title}");
         return Err(messages::describe_undecodable(&config).into());
     }
     if !definitions.is_empty()
@@ -154,20 +154,20 @@ fn migrate_profile(
             .iter()
             .any(|definition| *definition.name == ARCHITECTURE)
     {
-        let owner = parent.map_or(what, |parent| messages::describe_object(parent.item));
+        let owner = parent.map_or(title, |parent| messages::describe_object(parent.item));
         return Err(format!(
             "`machineCapabilities` of {owner} does not define `{ARCHITECTURE}`; add it first"
         )
         .into());
     }
-    if let Some(axis) = axes.capabilities.iter().find(|axis| {
-        let own = provider.lookup.vocabulary;
-        own.iter().any(|(name, _)| *name == axis.name)
+    if let Some(capability) = options.capabilities.iter().find(|capability| {
+        let reserved = provider.lookup.vocabulary;
+        reserved.iter().any(|(name, _)| *name == capability.name)
     }) {
         return Err(format!(
             "the {} extension reserves the capability `{}`; omit it from --capability, as it \
              is added automatically when an image version needs it",
-            provider.title, axis.name
+            provider.title, capability.name
         )
         .into());
     }
@@ -175,13 +175,13 @@ fn migrate_profile(
         item,
         profile_spec,
         definitions,
-        (provider, extension.as_ref(), family),
-        (steps, axes),
+        (provider, extension.as_ref(), role),
+        (steps, options),
     )
-    .map_err(|why| format!("{what}: {why}"))?;
+    .map_err(|failure| format!("{title}: {failure}"))?;
     migrator.run().ok_or_else(|| {
         format!(
-            "cannot edit {what} without changing other values, probably because of a YAML \
+            "cannot edit {title} without changing other values, probably because of a YAML \
              anchor; expand the anchor first"
         )
         .into()

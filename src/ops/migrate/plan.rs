@@ -217,20 +217,20 @@ impl MigrationRun<'_> {
             let is_merged = |difference: &ArtifactDifference| {
                 merges
                     .iter()
-                    .any(|one| one.has(&difference.image, &difference.version))
+                    .any(|merge| merge.has(&difference.image, &difference.version))
             };
             let changes = self.verify(&verification).is_some_and(|proof| {
-                let mut all = proof.differences.iter();
-                all.any(|difference| !difference.is_harmless() && !is_merged(difference))
+                let mut items = proof.differences.iter();
+                items.any(|difference| !difference.is_harmless() && !is_merged(difference))
             });
             if changes {
-                let why = format!(
+                let reason = format!(
                     "worker pools that use {} ({}) would get different images, because it \
                      remains in the legacy format; migrate both together",
                     child.title,
                     source.name()
                 );
-                rejected.push((parent, why.into()));
+                rejected.push((parent, reason.into()));
             }
         }
         self.plan.refused.append(&mut rejected);
@@ -251,18 +251,20 @@ impl MigrationRun<'_> {
                     self.texts.source(unit).text().clone_into(text);
                 }
             }
-            let stays = |unit: usize| rejected.contains(&self.units.input(unit));
-            self.plan.profiles.retain(|profile| !stays(profile.input));
+            let is_reverted = |unit: usize| rejected.contains(&self.units.input(unit));
+            self.plan
+                .profiles
+                .retain(|profile| !is_reverted(profile.input));
             let orphans = self.plan.profiles.iter().filter_map(|profile| {
                 let parent = self
                     .texts
-                    .source(profile.parent_input.filter(|unit| stays(*unit))?);
+                    .source(profile.parent_input.filter(|unit| is_reverted(*unit))?);
                 let parent = parent.name();
-                let why = format!(
+                let reason = format!(
                     "skipped {}, because its parent in {parent} was not migrated",
                     profile.title
                 );
-                Some((profile.input, why.into()))
+                Some((profile.input, reason.into()))
             });
             let mut orphans: Vec<(usize, MigrationFailure)> = orphans.collect();
             // Report one reason per file.
@@ -291,7 +293,7 @@ impl MigrationRun<'_> {
         for item in primary.all().into_iter().chain(&around.items) {
             let own = self.units.find(item.file, item.document.index);
             let position = positions.entry((item.file, own)).or_default();
-            let at = *position;
+            let index = *position;
             *position += 1;
             let Some(child) = as_namespaced(item) else {
                 continue;
@@ -324,11 +326,11 @@ impl MigrationRun<'_> {
             });
             match (own, origin) {
                 (Some(unit), origin) => {
-                    known.insert((unit, at), origin);
+                    known.insert((unit, index), origin);
                 }
                 (None, Some(origin)) => self.context.push(ContextChild {
                     file: item.file,
-                    position: at,
+                    position: index,
                     title: messages::describe_object(item),
                     origin,
                 }),
@@ -389,17 +391,17 @@ impl MigrationRun<'_> {
         others.chain(context).map(FileRevision::original).collect()
     }
 
-    /// Migrates a document's CloudProfiles or, given the `known` parents, its
+    /// Migrates a document's CloudProfiles or, given the `origins` parents, its
     /// NamespacedCloudProfiles.
-    fn migrate_document(&mut self, input: usize, known: Option<&ParentIndex>) {
+    fn migrate_document(&mut self, input: usize, origins: Option<&ParentIndex>) {
         let mut position = 0;
         loop {
             let mut sources = Sources::default();
             let [_, current] = self.revisions(input);
             let own = [current.add_to(&mut sources)];
-            let around: Vec<InputFile> = known
+            let around: Vec<InputFile> = origins
                 .into_iter()
-                .flat_map(|known| known.range((input, 0)..(input + 1, 0)))
+                .flat_map(|origins| origins.range((input, 0)..(input + 1, 0)))
                 .filter_map(|(_, origin)| self.parent_revisions(input, (*origin)?))
                 .map(|[_, after]| after.add_to(&mut sources))
                 .collect();
@@ -408,15 +410,15 @@ impl MigrationRun<'_> {
             let snapshot = manifests.snapshot(&sources, &self.settings.provider_rules);
             let (primary, parents) = (snapshot.input, snapshot.parents());
             let mut is_new = false;
-            let all = primary.all();
-            while let Some(item) = all.get(position).copied().filter(|_| !is_new) {
-                let done = match (&item.body, known) {
+            let items = primary.all();
+            while let Some(item) = items.get(position).copied().filter(|_| !is_new) {
+                let result = match (&item.body, origins) {
                     (ObjectSpec::CloudProfile(_), None) => {
                         self.migrate_and_verify((input, position), item, None)
                     }
-                    (ObjectSpec::NamespacedCloudProfile(child), Some(known)) => {
+                    (ObjectSpec::NamespacedCloudProfile(child), Some(origins)) => {
                         let found = parents.find(item, child, &sources);
-                        let origin = known.get(&(input, position)).copied().flatten();
+                        let origin = origins.get(&(input, position)).copied().flatten();
                         let parent = found.map(|found| found.parent);
                         self.migrate_child((input, position), item, parent, origin)
                     }
@@ -426,7 +428,7 @@ impl MigrationRun<'_> {
                     }
                 };
                 position += 1;
-                match done {
+                match result {
                     Err(reason) => self.plan.refused.push((input, reason)),
                     Ok(migration) => {
                         if let Some(text) = &migration.migrated.text {
@@ -446,7 +448,7 @@ impl MigrationRun<'_> {
     /// Migrates a NamespacedCloudProfile under its parent.
     fn migrate_child(
         &self,
-        at: (usize, usize),
+        location: (usize, usize),
         item: &DecodedObject<'_>,
         parent: Option<&ParentProfile<'_>>,
         origin: Option<OriginalParent>,
@@ -458,7 +460,11 @@ impl MigrationRun<'_> {
             );
         };
         if !parent.vocabulary.is_empty() {
-            return self.migrate_and_verify(at, item, Some(MigratedParent { parent, origin }));
+            return self.migrate_and_verify(
+                location,
+                item,
+                Some(MigratedParent { parent, origin }),
+            );
         }
         let parent = messages::describe_object(parent.item);
         Err(MigrationFailure::from(match origin.input {
@@ -512,39 +518,39 @@ impl MigrationRun<'_> {
                 users: &users,
             })
         };
-        let nothing = ChildRequirements::default();
-        let family = match migrated_parent {
+        let no_requirements = ChildRequirements::default();
+        let role = match migrated_parent {
             Some(parent) => MigrationRole::Child(parent),
             None => {
                 let key = (input, (*item.object.meta.name).to_owned());
-                MigrationRole::Parent(self.requirements.get(&key).unwrap_or(&nothing))
+                MigrationRole::Parent(self.requirements.get(&key).unwrap_or(&no_requirements))
             }
         };
-        let with = |steps: &MigrationSteps| {
+        let migrate = |steps: &MigrationSteps| {
             let rules = &self.settings.provider_rules;
-            let done = migrate_profile(item, family, rules, (steps, &selected.options))?;
+            let result = migrate_profile(item, role, rules, (steps, &selected.options))?;
             let merges_versions = [MigrationStep::Images, MigrationStep::Provider]
                 .iter()
                 .all(|step| steps.contains(step));
             if merges_versions && migrated_parent.is_none() {
-                merge_variant_versions(done, selected, own, (position, current))
+                merge_variant_versions(result, selected, own, (position, current))
             } else {
-                Ok(done)
+                Ok(result)
             }
         };
         let mut steps = MigrationSteps::from(MigrationStep::ALL);
         if !self.request.drop_legacy {
             steps.remove(&MigrationStep::Finish);
         }
-        let mut migrated = with(&steps)?;
+        let mut migrated = migrate(&steps)?;
         self.require_valid_profile(input, item, origin)?;
         let (mut stage, mut stored) = (None, own.text.to_owned());
         if let Some(last) = self.request.stage {
             let is_accepted = |stored: &str, after: &str| {
                 verify(stored, after).is_some_and(|proof| proof.holds_as_update())
             };
-            let planned = plan_stages(last, current, with, is_accepted)?;
-            (stage, migrated, stored) = (Some(planned.0), planned.1, planned.2);
+            let (planned, changes, previous) = plan_stages(last, current, migrate, is_accepted)?;
+            (stage, migrated, stored) = (Some(planned), changes, previous);
         }
         let (_, namespace, name) = item.key();
         let mut migration = ProfileMigration {
@@ -563,10 +569,10 @@ impl MigrationRun<'_> {
             stage,
         };
         // An unchanged child must still be verified against its migrated parent.
-        let stays = around.is_some_and(|[before, after]| before.text != after.text)
+        let has_new_parent = around.is_some_and(|[before, after]| before.text != after.text)
             || origin.is_some_and(|origin| origin.is_legacy);
         let after = migration.migrated.text.as_deref();
-        if let Some(after) = after.or(stays.then_some(current)) {
+        if let Some(after) = after.or(has_new_parent.then_some(current)) {
             let proof = verify(&stored, after).ok_or_else(|| {
                 format!(
                     "cannot verify the migration of {}, because the result cannot be \

@@ -114,9 +114,9 @@ pub(super) fn verify_pools(
     }
     let context = parse_files(texts.sources, texts.context);
     let before = parse_files(texts.sources, texts.inputs);
-    let all = || before.iter().chain(&context);
+    let old_files = || before.iter().chain(&context);
     let has_shoots = |file: &ParsedFile<'_>| file.text.contains("Shoot");
-    if !all().any(has_shoots) {
+    if !old_files().any(has_shoots) {
         return None;
     }
     let mut sources = texts.sources.clone();
@@ -149,7 +149,7 @@ pub(super) fn verify_pools(
         unjudged: Vec::new(),
     };
     resolve_shoots(
-        all(),
+        old_files(),
         texts.sources,
         settings,
         |item, position, old_pools| {
@@ -198,17 +198,17 @@ fn resolve_shoots<'f>(
     let mut positions: BTreeMap<FileId, usize> = BTreeMap::new();
     for item in &landscape.items {
         let position = nth(&mut positions, item.file) - 1;
-        let Some((at, _)) = referred.of(item) else {
+        let Some((index, _)) = referred.of(item) else {
             continue;
         };
         let Some(shoot) = item.shoot() else {
             continue;
         };
-        let is_read = snapshot
+        let is_readable = snapshot
             .profile_for(item)
             .is_ok_and(|effective| effective.unread(SHOOT_RELEVANT_FIELDS).is_none())
             && item.unread.is_empty();
-        let profile = prepared.get(&at).filter(|_| is_read);
+        let profile = prepared.get(&index).filter(|_| is_readable);
         let pools = profile.map(|profile| resolve_shoot(item, &shoot, profile));
         visit(item, position, pools);
     }
@@ -229,8 +229,8 @@ fn resolve_shoot<'v>(
     let stored = &admitted.shoot;
     let pools = stored.workers.iter().enumerate();
     pools
-        .map(|(at, worker)| {
-            let result = resolve_pool(stored, worker, profile, rejected.contains(&at));
+        .map(|(index, worker)| {
+            let result = resolve_pool(stored, worker, profile, rejected.contains(&index));
             ((*worker.name).to_owned(), result)
         })
         .collect()
@@ -245,26 +245,26 @@ fn resolve_pool<'v>(
     let (image, version) = worker.image.as_ref().map_or(("", ""), |image| {
         (*image.name, image.version.unwrap_or_default())
     });
-    let found = find_pool_artifact(profile, shoot, worker, (image, version));
+    let lookup = find_pool_artifact(profile, shoot, worker, (image, version));
     let effective = profile.usable;
     let accelerates = |artifact: &_| {
         let types = effective.profile.machine_types.iter();
         let mut types = types.filter(|machine| *machine.name == *worker.machine_type);
-        let given = effective.artifacts.as_ref().zip(types.next());
-        given.is_some_and(|(given, machine)| {
-            given.accelerates(&effective.profile, machine, artifact)
+        let references = effective.artifacts.as_ref().zip(types.next());
+        references.is_some_and(|(references, machine)| {
+            references.accelerates(&effective.profile, machine, artifact)
         })
     };
     PoolImageResult {
         image: image.to_owned(),
         version: version.to_owned(),
-        artifact: found.map(|found| match found {
+        artifact: lookup.map(|lookup| match lookup {
             Ok(artifact) if accelerates(&artifact) => Ok(format!(
                 "{}, accelerated networking",
                 artifacts::format_reference(&artifact)
             )),
             Ok(artifact) => Ok(artifacts::format_reference(&artifact)),
-            Err(why) => Err(artifacts::describe_lookup_failure(&why.why)),
+            Err(missing) => Err(artifacts::describe_lookup_failure(&missing.why)),
         }),
         is_refused: is_rejected,
     }

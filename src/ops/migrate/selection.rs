@@ -78,7 +78,7 @@ pub(super) fn select_capabilities(
     requirements: &mut BTreeMap<MigratedProfileKey, ChildRequirements>,
     settings: &Settings,
 ) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationFailure> {
-    let mut all = BTreeMap::new();
+    let mut by_profile = BTreeMap::new();
     let (mut available, mut defined) = (BTreeSet::new(), BTreeSet::new());
     for item in primary.all() {
         let ObjectSpec::CloudProfile(profile_spec) = &item.body else {
@@ -98,7 +98,7 @@ pub(super) fn select_capabilities(
             let needed = requirements
                 .get(&key)
                 .is_some_and(|requirements| requirements.accelerates);
-            let mut found = suggest_capabilities(&SuggestionContext {
+            let mut suggestions = suggest_capabilities(&SuggestionContext {
                 item,
                 spec: profile_spec,
                 extension: extension.as_ref(),
@@ -106,14 +106,14 @@ pub(super) fn select_capabilities(
                 assignments: request.given,
                 accelerates: accelerates(extension.as_ref()) || needed,
             });
-            for suggestion in &mut found {
+            for suggestion in &mut suggestions {
                 suggestion.is_taken = request.suggested.includes(&suggestion.axis.name);
                 available.insert(suggestion.axis.name.clone());
                 if suggestion.is_taken && suggestion.axis.name == NETWORKING {
                     requirements.entry(key.clone()).or_default().accelerates = true;
                 }
             }
-            selected.add(found);
+            selected.add(suggestions);
         }
         defined.extend(
             profile_spec
@@ -121,7 +121,7 @@ pub(super) fn select_capabilities(
                 .iter()
                 .map(|definition| (*definition.name).to_owned()),
         );
-        all.insert(key, selected);
+        by_profile.insert(key, selected);
     }
     if let SuggestionSelection::Named(names) = request.suggested {
         let unknown = names
@@ -138,18 +138,18 @@ pub(super) fn select_capabilities(
             return Err(format!("unknown suggestion {} ({hint})", messages::quoted(name)).into());
         }
     }
-    validate_options(request, &all, [primary, context])?;
-    Ok(all)
+    validate_options(request, &by_profile, [primary, context])?;
+    Ok(by_profile)
 }
 
 /// Validates `--capability` and `--set` against the profiles.
 fn validate_options(
     request: MigrationRequest<'_>,
-    all: &BTreeMap<MigratedProfileKey, SelectedCapabilities>,
+    by_profile: &BTreeMap<MigratedProfileKey, SelectedCapabilities>,
     [primary, context]: [&Landscape<'_>; 2],
 ) -> Result<(), MigrationFailure> {
     let mut known = request.axes.to_vec();
-    for selected in all.values() {
+    for selected in by_profile.values() {
         known.extend_from_slice(&selected.options.capabilities);
     }
     for item in primary.items.iter().chain(&context.items) {
@@ -169,13 +169,15 @@ fn validate_options(
 
 /// Records the objects that use versions that would be merged away.
 pub(super) fn record_users<'a>(
-    all: &mut BTreeMap<MigratedProfileKey, SelectedCapabilities>,
+    by_profile: &mut BTreeMap<MigratedProfileKey, SelectedCapabilities>,
     [primary, context]: [&'a Landscape<'a>; 2],
     units: &SplitDocuments,
     sources: &'a Sources,
     settings: &Settings,
 ) {
-    let mut suggestions = all.values().flat_map(|selected| &selected.suggestions);
+    let mut suggestions = by_profile
+        .values()
+        .flat_map(|selected| &selected.suggestions);
     if suggestions.all(|suggestion| suggestion.united.is_empty()) {
         return;
     }
@@ -184,7 +186,7 @@ pub(super) fn record_users<'a>(
         let item = profile.item;
         let unit = units.find(item.file, item.document.index);
         let key = unit.map(|unit| (unit, (*item.object.meta.name).to_owned()));
-        let Some(selected) = key.and_then(|key| all.get_mut(&key)) else {
+        let Some(selected) = key.and_then(|key| by_profile.get_mut(&key)) else {
             continue;
         };
         for merge in selected

@@ -63,7 +63,7 @@ impl<'a> ProfileMigrator<'a> {
         item: &'a DecodedObject<'a>,
         profile_spec: &'a CloudProfile<'a>,
         definitions: &[CapabilityDefinition<'_>],
-        (provider, extension, family): (
+        (provider, extension, role): (
             &'static Provider,
             Option<&'a ProfileExtension<'a>>,
             MigrationRole<'a>,
@@ -75,7 +75,7 @@ impl<'a> ProfileMigrator<'a> {
         let defaulted = effective::stored(profile_spec);
         let is_legacy = definitions.is_empty();
         let defined = |name: &str| definitions.iter().find(|known| *known.name == name);
-        let (requirements, parent) = match family {
+        let (requirements, parent) = match role {
             MigrationRole::Parent(requirements) => (Some(requirements), None),
             MigrationRole::Child(migrated_parent) => (None, Some(migrated_parent)),
         };
@@ -88,8 +88,8 @@ impl<'a> ProfileMigrator<'a> {
                         .iter()
                         .flat_map(|children| children.architectures.clone()),
                 );
-                let all = ARCHITECTURES.iter().map(|name| (*name).to_owned());
-                all.filter(|name| used.contains(name)).collect()
+                let names = ARCHITECTURES.iter().map(|name| (*name).to_owned());
+                names.filter(|name| used.contains(name)).collect()
             }
         };
         let networking = if is_legacy {
@@ -179,8 +179,8 @@ impl<'a> ProfileMigrator<'a> {
         let text = editor.finish().or_else(|| {
             // Fall back to reserializing if the entries cannot be moved verbatim.
             let part = tree.get(spec, "providerConfig")?.value;
-            let at = "spec.providerConfig.machineImages".into();
-            let images = editor.expected_at(&at)?.clone();
+            let path = "spec.providerConfig.machineImages".into();
+            let images = editor.expected_at(&path)?.clone();
             editor.reserialize(part, "machineImages", &images)?;
             migrated.lost.push(
                 "the formatting of `spec.providerConfig.machineImages`, because its anchors \
@@ -284,13 +284,13 @@ impl<'a> ProfileMigrator<'a> {
         editor: &mut ObjectEditor<'_>,
         migrated: &mut MigrationChanges,
     ) -> Option<FlavorsByVersion> {
-        let (mut all, tree) = (BTreeMap::new(), editor.layout.tree);
+        let (mut flavors, tree) = (BTreeMap::new(), editor.layout.tree);
         let images_path = FieldPath::from("spec.providerConfig.machineImages");
         let part = self.extension.and_then(|extension| extension.part.as_ref());
         let (Some(part), Some(list)) = (part, find_node(self.item, &images_path)) else {
-            return Some(all);
+            return Some(flavors);
         };
-        for (at, (image, node)) in part.config.images.iter().zip(tree.items(list)).enumerate() {
+        for (index, (image, node)) in part.config.images.iter().zip(tree.items(list)).enumerate() {
             let Some(versions) = tree.get(*node, "versions").map(|entry| entry.value) else {
                 continue;
             };
@@ -306,7 +306,7 @@ impl<'a> ProfileMigrator<'a> {
                 (versions, items),
                 requirements,
             );
-            all.extend(declared.into_iter().map(|(version, declared)| {
+            flavors.extend(declared.into_iter().map(|(version, declared)| {
                 (((*image.name).to_owned(), version.to_owned()), declared)
             }));
             if !self.includes_step(MigrationStep::Provider) {
@@ -332,10 +332,10 @@ impl<'a> ProfileMigrator<'a> {
                     }
                 }
             }
-            let path = images_path.clone().index(at).field("versions");
+            let path = images_path.clone().index(index).field("versions");
             *editor.expected_at(&path)? = values.into();
         }
-        Some(all)
+        Some(flavors)
     }
 
     /// Returns the architectures and networking modes that a version needs flavors for.
@@ -343,14 +343,15 @@ impl<'a> ProfileMigrator<'a> {
         let has_no_architecture_field =
             self.provider.fields.architecture == ArchitectureAt::Nowhere;
         let available = |name: &&str| match self.version_in(&self.defaulted, image, version) {
-            Some(found) if self.is_legacy || self.is_bare(image, version) => {
-                found.architectures.iter().any(|value| value.value == *name)
-            }
+            Some(listed) if self.is_legacy || self.is_bare(image, version) => listed
+                .architectures
+                .iter()
+                .any(|value| value.value == *name),
             // In the capability format, an entry without an architecture means amd64.
             Some(_) if has_no_architecture_field => {
                 match self
                     .version_in(self.profile_spec, image, version)
-                    .map(|found| &found.capability_flavors)
+                    .map(|listed| &listed.capability_flavors)
                     .filter(|flavors| !flavors.is_empty())
                 {
                     Some(flavors) if self.provider.derive.is_none() => {
@@ -408,19 +409,19 @@ impl<'a> ProfileMigrator<'a> {
                 if self.overrides(*image.name, *version.version()) {
                     continue;
                 }
-                let at = FieldPath::from("spec.machineImages")
+                let path = FieldPath::from("spec.machineImages")
                     .index(i)
                     .field("versions")
                     .index(j);
                 if profile_spec.versions.get(j)?.capability_flavors.is_empty() {
                     let mut flavors: Vec<DeclaredCapabilities> = Vec::new();
-                    let found =
+                    let configured =
                         declared.get(&((*image.name).to_owned(), (*version.version()).to_owned()));
                     let legacy = version
                         .architectures
                         .iter()
                         .map(|value| images::declare_architecture(value.value));
-                    for flavor in found.cloned().unwrap_or_else(|| legacy.collect()) {
+                    for flavor in configured.cloned().unwrap_or_else(|| legacy.collect()) {
                         if !flavors.contains(&flavor) {
                             flavors.push(flavor);
                         }
@@ -430,10 +431,10 @@ impl<'a> ProfileMigrator<'a> {
                         flavors.map(|flavor| capabilities(editor.layout, *node, flavor)),
                     );
                     let beside = ("architectures", self.includes_step(MigrationStep::Finish));
-                    editor.set(&at, *node, "capabilityFlavors", value, beside)?;
+                    editor.set(&path, *node, "capabilityFlavors", value, beside)?;
                     migrated.image_versions += 1;
                 } else if self.includes_step(MigrationStep::Finish) {
-                    editor.remove(&at, *node, "architectures")?;
+                    editor.remove(&path, *node, "architectures")?;
                 }
             }
         }
@@ -466,18 +467,20 @@ impl<'a> ProfileMigrator<'a> {
                 *machine.name == name && machine.accelerated_networking.value == Some(true)
             })
         };
-        let all = self.profile_spec.machine_types.iter();
-        let shared = all.clone().all(|machine| accelerated(*machine.name));
+        let machine_types = self.profile_spec.machine_types.iter();
+        let shared = machine_types
+            .clone()
+            .all(|machine| accelerated(*machine.name));
         let is_narrow = |capability_spec: &&CapabilitySpec| {
-            all.clone().any(|machine| {
+            machine_types.clone().any(|machine| {
                 self.options.values(capability_spec, *machine.name).len()
                     < capability_spec.values.len()
             })
         };
         let explicit: Vec<&CapabilitySpec> =
             self.capability_specs.iter().filter(is_narrow).collect();
-        for (i, (machine, node)) in all.zip(tree.items(types)).enumerate() {
-            let at = FieldPath::from("spec.machineTypes").index(i);
+        for (i, (machine, node)) in machine_types.zip(tree.items(types)).enumerate() {
+            let path = FieldPath::from("spec.machineTypes").index(i);
             let mut declared = DeclaredCapabilities::new();
             if self.architectures.len() > 1 {
                 let legacy = machine.architecture.value;
@@ -503,7 +506,7 @@ impl<'a> ProfileMigrator<'a> {
             if machine.capabilities.is_empty() && !declared.is_empty() {
                 let value = capabilities(editor.layout, *node, &declared);
                 let beside = (ARCHITECTURE, finishes);
-                editor.set(&at, *node, "capabilities", value, beside)?;
+                editor.set(&path, *node, "capabilities", value, beside)?;
                 migrated.machine_types += 1;
                 continue;
             }
@@ -514,7 +517,7 @@ impl<'a> ProfileMigrator<'a> {
                 let mut entries = images::keep_entries(tree, old, is_unchanged);
                 entries.extend(images::capability_entries(&declared));
                 let value = Fragment::Map(entries).flow_if(editor.layout.is_flow(old));
-                editor.set(&at, *node, "capabilities", value, (ARCHITECTURE, false))?;
+                editor.set(&path, *node, "capabilities", value, (ARCHITECTURE, false))?;
                 migrated.machine_types += 1;
             }
             let declares_architecture = || {
@@ -524,7 +527,7 @@ impl<'a> ProfileMigrator<'a> {
                     .any(|capability| *capability.name == ARCHITECTURE)
             };
             if finishes && (self.architectures.len() == 1 || declares_architecture()) {
-                editor.remove(&at, *node, ARCHITECTURE)?;
+                editor.remove(&path, *node, ARCHITECTURE)?;
             }
         }
         Some(())

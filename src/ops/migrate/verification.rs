@@ -211,7 +211,7 @@ fn exceeds_apply_limit(finding: &Finding) -> bool {
 
 /// Collects the findings about the design of `machineCapabilities`, and about the apply mode.
 fn advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
-    let own = outcome.findings.iter().filter(|finding| {
+    let findings = outcome.findings.iter().filter(|finding| {
         let is_about_design = matches!(finding.origin, Origin::Design | Origin::Selection)
             && finding
                 .field
@@ -219,11 +219,12 @@ fn advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
                 .is_some();
         finding.subject.document == document && (is_about_design || exceeds_apply_limit(finding))
     });
-    own.map(|finding| match &finding.help {
-        Some(help) => format!("{}; {help}", finding.message),
-        None => finding.message.clone(),
-    })
-    .collect()
+    findings
+        .map(|finding| match &finding.help {
+            Some(help) => format!("{}; {help}", finding.message),
+            None => finding.message.clone(),
+        })
+        .collect()
 }
 
 /// Compares a profile before and after migration. Returns `None` if either is unreadable.
@@ -294,7 +295,7 @@ fn resolve_artifacts<'t>(
     (image, version): (&str, &str),
     regions: &[&str],
 ) -> ArtifactsByRegion {
-    let mut found = ArtifactsByRegion::new();
+    let mut by_region = ArtifactsByRegion::new();
     for region in regions {
         let Ok(artifact) = catalog.for_machine_type(
             image,
@@ -318,9 +319,9 @@ fn resolve_artifacts<'t>(
         }) {
             text.push_str(", accelerated networking");
         }
-        found.insert((*region).to_owned(), text);
+        by_region.insert((*region).to_owned(), text);
     }
-    found
+    by_region
 }
 
 /// The architecture of a machine type, after defaulting.
@@ -339,8 +340,8 @@ fn follow_merges<'u>(
     for _ in 0..=merger.len() {
         let mut merges = merger.iter().filter(|group| group.has(image, name));
         was_merged |= merges.clone().next().is_some();
-        if let Some(at) = places.get(&(image, name)) {
-            return Some((*at, was_merged));
+        if let Some(index) = places.get(&(image, name)) {
+            return Some((*index, was_merged));
         }
         name = &merges.find(|group| group.version != name)?.version;
     }
@@ -396,27 +397,27 @@ fn compare_artifacts(
         .versions()
         .iter()
         .enumerate()
-        .map(|(at, entry)| ((*entry.image.name, *entry.version.version()), at))
+        .map(|(index, entry)| ((*entry.image.name, *entry.version.version()), index))
         .collect();
     // The old versions that each new version contains.
     let mut members: BTreeMap<usize, Vec<(&str, &str)>> = BTreeMap::new();
     let mut successors = Vec::new();
     for version in old.versions() {
         let name = (*version.image.name, *version.version.version());
-        let (at, was_merged) = follow_merges(name, merges, &places)?;
-        members.entry(at).or_default().push(name);
-        successors.push((version, name, at, was_merged));
+        let (index, was_merged) = follow_merges(name, merges, &places)?;
+        members.entry(index).or_default().push(name);
+        successors.push((version, name, index, was_merged));
     }
     let successor_count = members.len();
     for merge in merges.iter().filter(|merge| merge.keeps_variants()) {
-        let (at, _) = follow_merges((&merge.image, &merge.version), merges, &places)?;
+        let (index, _) = follow_merges((&merge.image, &merge.version), merges, &places)?;
         let variants = successors.iter().map(|(_, name, ..)| *name);
         let variants = variants.filter(|(image, version)| merge.has(image, version));
-        members.entry(at).or_default().extend(variants);
+        members.entry(index).or_default().extend(variants);
     }
     let accelerated = accelerated_machine_types(before);
-    for (version, name, at, was_merged) in successors {
-        let version_after = &new.versions()[at];
+    for (version, name, index, was_merged) in successors {
+        let version_after = &new.versions()[index];
         let name_after = (name.0, *version_after.version.version());
         // Equivalent machine types share their result.
         let mut results: BTreeMap<_, ([ArtifactsByRegion; 2], bool)> = BTreeMap::new();
@@ -458,7 +459,7 @@ fn compare_artifacts(
                 // After a merge, the new image must come from one of the merged versions.
                 let is_merged = was_merged
                     && new_images.contains_key(*region)
-                    && members[&at].iter().any(|member| {
+                    && members[&index].iter().any(|member| {
                         resolve_artifacts(before, old_catalog, old_machine, *member, &[region])
                             .get(*region)
                             == new_images.get(*region)

@@ -155,17 +155,17 @@ pub enum UnknownAdmission {
 
 impl AdmissionResult {
     /// The result for one pool, ignoring errors elsewhere in the Shoot.
-    fn for_pool(at: usize, admitted: &AdmittedShoot<'_>, rejections: &[ShootRejection]) -> Self {
+    fn for_pool(index: usize, admitted: &AdmittedShoot<'_>, rejections: &[ShootRejection]) -> Self {
         if rejections
             .iter()
-            .any(|rejection| rejection.pool == Some(at))
+            .any(|rejection| rejection.pool == Some(index))
         {
             Self::No
-        } else if admitted.faults().any(|fault| fault.worker == Some(at)) {
+        } else if admitted.faults().any(|fault| fault.worker == Some(index)) {
             Self::Unknown(UnknownAdmission::Unsaid)
         } else {
-            admitted.unjudged.map_or(Self::Yes, |why| {
-                Self::Unknown(UnknownAdmission::Unjudged(why))
+            admitted.unjudged.map_or(Self::Yes, |reason| {
+                Self::Unknown(UnknownAdmission::Unjudged(reason))
             })
         }
     }
@@ -238,9 +238,9 @@ impl<'v> ResolvedPool<'v> {
                 (*image.name, image.version.unwrap_or_default())
             });
             let own = worker.kubernetes_version();
-            let at = catalog.version(image, version);
+            let index = catalog.version(image, version);
             let machine = catalog.machine(*worker.machine_type);
-            let flavor = machine.zip(at).and_then(|(machine, version)| {
+            let flavor = machine.zip(index).and_then(|(machine, version)| {
                 let (machine, version) = (catalog.machine_at(machine), catalog.version_at(version));
                 let requirements = WorkerRequirements::of(worker, *stored.provider.provider_type);
                 select_pool_flavor(catalog.matcher, machine, version, requirements)
@@ -260,11 +260,11 @@ impl<'v> ResolvedPool<'v> {
                 ),
                 image: pool_value("machine.image.name", image),
                 version: pool_value("machine.image.version", version),
-                classification: at.map(|at| catalog.matcher.current(at, catalog.now)),
+                classification: index.map(|index| catalog.matcher.current(index, catalog.now)),
                 flavor,
-                artifact: at
+                artifact: index
                     .filter(|_| knows_region)
-                    .and_then(|at| find_pool_reference(profile, stored, worker, at)),
+                    .and_then(|index| find_pool_reference(profile, stored, worker, index)),
                 admitted: AdmissionResult::for_pool(position, admitted, rejections),
             }
         };
@@ -293,7 +293,7 @@ impl<'v> ResolvedShoot<'v> {
             .get(&pool)
             .into_iter()
             .flatten()
-            .filter_map(|at| self.refusals.get(*at))
+            .filter_map(|index| self.refusals.get(*index))
     }
 }
 

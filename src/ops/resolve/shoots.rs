@@ -113,27 +113,30 @@ pub fn resolve_snapshot<T>(
         .collect();
     let (mut shoots, mut unanswered) = (Vec::new(), Vec::new());
     for (item, shoot) in landscape.shoots() {
-        let found = PreparedProfile::of(item, (referred, ties), &prepared);
-        match found.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
+        let lookup = PreparedProfile::of(item, (referred, ties), &prepared);
+        match lookup.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
             Ok(profile) => {
                 let errors = rejections.remove(&owned_id(item)).unwrap_or_default();
-                let mut view = resolve_shoot(item, &shoot, profile, errors, sources, settings);
+                let mut resolved = resolve_shoot(item, &shoot, profile, errors, sources, settings);
                 let profiles = std::iter::once(profile.usable.item).chain(profile.usable.parent);
-                let mut all = profiles.chain([item]);
-                if all.any(|item| unclear.contains(&item.name_at())) {
-                    mark_unknown(&mut view, UnknownAdmission::Copies);
+                let mut objects = profiles.chain([item]);
+                if objects.any(|item| unclear.contains(&item.name_at())) {
+                    mark_unknown(&mut resolved, UnknownAdmission::Copies);
                 }
                 let is_marker = |name: &str| yaml::template(name).is_some();
                 if item.hides_key() || is_marker(item.key().2) || is_marker(item.key().1) {
-                    mark_unknown(&mut view, UnknownAdmission::Unread);
+                    mark_unknown(&mut resolved, UnknownAdmission::Unread);
                 }
-                shoots.push(view);
+                shoots.push(resolved);
             }
-            Err(why) => unanswered.push(why),
+            Err(reason) => unanswered.push(reason),
         }
     }
     consume(&ResolvedShoots {
-        profiles: referred.profiles().map(|(_, usable)| usable).collect(),
+        profiles: referred
+            .profiles()
+            .map(|(_, effective)| effective)
+            .collect(),
         shoots,
         unanswered,
     })
@@ -143,22 +146,22 @@ pub fn resolve_snapshot<T>(
 /// errors.
 pub(crate) fn resolve_one<'v, T>(
     item: &'v DecodedObject<'v>,
-    usable: &'v EffectiveProfile<'v>,
+    effective: &'v EffectiveProfile<'v>,
     sources: &'v Sources,
     files: Option<[&[&ParsedFile<'_>]; 2]>,
     settings: &Settings,
     consume: impl FnOnce(&ResolvedShoot<'_>) -> T,
 ) -> Option<T> {
     let shoot = item.shoot()?;
-    let matcher = usable.matcher(settings.preview);
-    let profile = PreparedProfile::new(usable, &matcher, settings.now);
+    let matcher = effective.matcher(settings.preview);
+    let profile = PreparedProfile::new(effective, &matcher, settings.now);
     if first_unreadable_field(item).is_some() || profile.unread(IDENTITY_FIELDS).is_some() {
         return None;
     }
     let errors = files.and_then(|[input, context]| {
         let outcome = LintRequest::new(sources, input, context, settings).run();
-        let mut all = group_rejections(&outcome.findings);
-        all.remove(&owned_id(item))
+        let mut by_object = group_rejections(&outcome.findings);
+        by_object.remove(&owned_id(item))
     });
     let errors = errors.unwrap_or_default();
     Some(consume(&resolve_shoot(
@@ -179,22 +182,22 @@ fn resolve_shoot<'v>(
         settings.operation == Operation::Create,
         item.object.meta.is_deleted(),
     );
-    let is_read = |parts: &[&'static str]| profile.usable.unread(parts).is_none();
+    let is_readable = |parts: &[&'static str]| profile.usable.unread(parts).is_none();
     let mut stored = profile.stored(shoot).shoot;
-    revert_unreliable_defaults(&mut stored, shoot, is_read);
+    revert_unreliable_defaults(&mut stored, shoot, is_readable);
     let place = |item: &DecodedObject<'_>| DocumentLocation::of(item, sources);
     let meta = &item.object.meta;
     let filled = list_defaulted_fields(shoot, &stored, &profile.offer);
     let rules = AppliedDefaults::new(&filled);
     let mut pools = ResolvedPool::all(&stored, profile, &validated, &rejections, &rules);
     let mut admitted = AdmissionResult::for_shoot(&pools, &validated, &rejections);
-    if !is_read(SHOOT_RELEVANT_FIELDS) {
+    if !is_readable(SHOOT_RELEVANT_FIELDS) {
         let unread = AdmissionResult::Unknown(UnknownAdmission::Unread);
         for pool in &mut pools {
             if pool.admitted != AdmissionResult::No {
                 pool.admitted = unread;
             }
-            if !is_read(IMAGE_SECTIONS) {
+            if !is_readable(IMAGE_SECTIONS) {
                 (pool.classification, pool.flavor, pool.artifact) = (None, None, None);
             }
         }
@@ -223,11 +226,11 @@ fn resolve_shoot<'v>(
 }
 
 /// Downgrades "admitted" to "unknown" for a Shoot and its pools.
-fn mark_unknown(view: &mut ResolvedShoot<'_>, why: UnknownAdmission) {
-    let unknown = AdmissionResult::Unknown(why);
-    let pools = view.pools.iter_mut().map(|pool| &mut pool.admitted);
+fn mark_unknown(resolved: &mut ResolvedShoot<'_>, reason: UnknownAdmission) {
+    let unknown = AdmissionResult::Unknown(reason);
+    let pools = resolved.pools.iter_mut().map(|pool| &mut pool.admitted);
     pools
-        .chain([&mut view.admitted])
+        .chain([&mut resolved.admitted])
         .filter(|admitted| **admitted == AdmissionResult::Yes)
         .for_each(|admitted| *admitted = unknown);
 }
@@ -235,8 +238,8 @@ fn mark_unknown(view: &mut ResolvedShoot<'_>, why: UnknownAdmission) {
 /// Groups the indices of admission errors by worker pool.
 fn by_pool(rejections: &[ShootRejection]) -> BTreeMap<Option<usize>, Vec<usize>> {
     let mut by_pool: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (at, rejection) in rejections.iter().enumerate() {
-        by_pool.entry(rejection.pool).or_default().push(at);
+    for (index, rejection) in rejections.iter().enumerate() {
+        by_pool.entry(rejection.pool).or_default().push(index);
     }
     by_pool
 }
@@ -257,13 +260,14 @@ fn group_rejections(findings: &[Finding]) -> BTreeMap<OwnedObjectId, Vec<ShootRe
                 Origin::Decode | Origin::Static | Origin::Admission | Origin::Provider
             )
     };
-    let mut all: BTreeMap<_, Vec<ShootRejection>> = BTreeMap::new();
+    let mut by_object: BTreeMap<_, Vec<ShootRejection>> = BTreeMap::new();
     for finding in findings.iter().filter(is_rejection) {
         let prefix = listed(&finding.field);
         let rejection = ShootRejection::new(finding, &prefix);
-        all.entry((finding.place.file, finding.subject.document, prefix))
+        by_object
+            .entry((finding.place.file, finding.subject.document, prefix))
             .or_default()
             .push(rejection);
     }
-    all
+    by_object
 }

@@ -88,29 +88,32 @@ fn uses_lifecycle(
 ) -> bool {
     let is_unclassified =
         version.classification.value.is_none() && !version.expiration_date.is_set();
-    let mut others = sibling_versions(spec, entry);
+    let mut siblings = sibling_versions(spec, entry);
     !version.stages().is_empty()
-        || is_unclassified && others.any(|other| !other.stages().is_empty())
+        || is_unclassified && siblings.any(|other| !other.stages().is_empty())
 }
 
 /// Keeps the stages that have started, and appends deprecation and expiration.
 fn retirement_stages(version: &ExpirableVersion<'_>, date: Option<Time>, now: Time) -> Fragment {
     let has_begun = |start: Option<Time>| start.is_none_or(|start| start < now);
-    let mut all: Vec<(&str, Option<Time>)> = version
+    let mut stages: Vec<(&str, Option<Time>)> = version
         .stages()
         .iter()
         .map(|stage| (*stage.classification, stage.start_time.time()))
-        .filter(|(word, start)| {
-            has_begun(*start) && classification_rank(word) < Classification::Expired
+        .filter(|(classification, start)| {
+            has_begun(*start) && classification_rank(classification) < Classification::Expired
         })
         .collect();
-    if !all.iter().any(|(word, _)| *word == "deprecated") {
-        all.push(("deprecated", Some(now)));
+    if !stages
+        .iter()
+        .any(|(classification, _)| *classification == "deprecated")
+    {
+        stages.push(("deprecated", Some(now)));
     }
-    all.extend(date.map(|date| ("expired", Some(date))));
+    stages.extend(date.map(|date| ("expired", Some(date))));
     let new_entry = |name, text: &str| FragmentEntry::New(name, Fragment::Flow(json!(text)));
-    block_list(all.into_iter().map(|(word, start)| {
-        let mut entries = vec![new_entry("classification", word)];
+    block_list(stages.into_iter().map(|(classification, start)| {
+        let mut entries = vec![new_entry("classification", classification)];
         entries.extend(start.map(|start| new_entry("startTime", &start.to_string())));
         Fragment::Map(entries)
     }))

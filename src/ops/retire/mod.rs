@@ -12,7 +12,6 @@ mod selection;
 mod usage;
 
 pub(super) use deprecation::deprecate_version;
-
 pub use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 pub(crate) use forecast::{RetirementForecast, ShootOutlook};
 pub(crate) use plan::plan_retirement;
@@ -240,13 +239,13 @@ pub type EditErrorMessage = String;
 /// # Errors
 /// Fails unless exactly one profile lists the entry.
 pub fn retire<T>(
-    texts: EditInputs<'_>,
+    inputs: EditInputs<'_>,
     request: RetireRequest<'_>,
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
     plan_retirement(
-        texts,
+        inputs,
         request,
         (!request.replaces, None),
         settings,

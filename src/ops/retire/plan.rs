@@ -32,19 +32,19 @@ use crate::ops::maintain::{self, MissingUpgradePath};
 
 /// Like [`super::retire`]. Without `allow_removal`, an unused entry is deprecated instead.
 pub(crate) fn plan_retirement<T>(
-    texts: EditInputs<'_>,
+    inputs: EditInputs<'_>,
     request: RetireRequest<'_>,
     (allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>, &RetirementDetails, Option<&Assessment<'_>>) -> T,
 ) -> Result<T, EditError> {
-    let (sources, entry, now) = (texts.sources, request.entry, settings.now);
-    let files = parse_files(sources, texts.inputs);
+    let (sources, entry, now) = (inputs.sources, request.entry, settings.now);
+    let files = parse_files(sources, inputs.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let uses = snapshot.uses(now);
-    let profile = select_profile(&uses.profiles, request, texts)?;
-    require_unambiguous(profile, &snapshot, texts)?;
+    let profile = select_profile(&uses.profiles, request, inputs)?;
+    require_unambiguous(profile, &snapshot, inputs)?;
     let item = profile.item;
     let spec = spec_of(item).ok_or_else(|| EditError::undecodable(item))?;
     let usage = EntryUsage::new(&snapshot, profile, entry);
@@ -129,12 +129,14 @@ pub(crate) fn plan_retirement<T>(
     if edited.copies.is_empty() {
         return Ok(report(&retirement, &details, None));
     }
-    Ok(edited.assess(texts.inputs, policy, settings, |assessment| {
-        let diff = Some(&assessment.comparison.diff);
-        let retirement = Retirement { diff, ..retirement };
-        details.assess_failures(&retirement, assessment);
-        report(&retirement, &details, Some(assessment))
-    }))
+    Ok(
+        edited.assess(inputs.inputs, policy, settings, |assessment| {
+            let diff = Some(&assessment.comparison.diff);
+            let retirement = Retirement { diff, ..retirement };
+            details.assess_failures(&retirement, assessment);
+            report(&retirement, &details, Some(assessment))
+        }),
+    )
 }
 
 /// Splits the entry's Shoots by whether their maintenance can be simulated. `profiles` returns a
@@ -170,7 +172,7 @@ fn missing_upgrade_paths<'a>(
     let matcher = Matcher::new(&effective.profile);
     let image = (entry.what != EntryKind::KubernetesVersion).then_some(entry.image);
     maintain::find_missing_upgrade_paths(&Maintenance::new(&matcher), now)
-        .filter(|dead_end| (dead_end.image, dead_end.version) == (image, entry.name))
+        .filter(|missing| (missing.image, missing.version) == (image, entry.name))
         .collect()
 }
 
@@ -180,10 +182,10 @@ fn profile_of<'p, 'v>(
     profiles: &ShootProfiles<'v>,
     prepared: &'p BTreeMap<usize, PreparedProfile<'v>>,
 ) -> Option<&'p PreparedProfile<'v>> {
-    let (at, found) = profiles.of(shoot)?;
-    let effective = found.as_ref().ok()?;
-    let is_read = shoot.unread.is_empty() && effective.unread(SHOOT_RELEVANT_FIELDS).is_none();
-    prepared.get(&at).filter(|_| is_read)
+    let (index, resolved) = profiles.of(shoot)?;
+    let effective = resolved.as_ref().ok()?;
+    let is_readable = shoot.unread.is_empty() && effective.unread(SHOOT_RELEVANT_FIELDS).is_none();
+    prepared.get(&index).filter(|_| is_readable)
 }
 
 /// Whether a version is higher than all others.

@@ -56,7 +56,7 @@ fn prepare_removal<'i>(
         let versions = list.versions.iter().enumerate();
         let indices: Vec<usize> = versions
             .filter(|(_, listed)| listed.version == entry.name)
-            .map(|(at, _)| at)
+            .map(|(position, _)| position)
             .collect();
         remove_items(&mut editor, item, &list.path, &indices)?;
     }
@@ -75,16 +75,16 @@ fn remove_items(
     let node = find_node(item, list)?;
     let items = tree.items(node);
     if indices.is_empty() || items.len() > indices.len() {
-        for at in indices.iter().rev() {
-            editor.remove_item(node, *items.get(*at)?)?;
+        for index in indices.iter().rev() {
+            editor.remove_item(node, *items.get(*index)?)?;
             let expected = editor.expected_at(list)?.as_array_mut()?;
-            (*at < expected.len()).then(|| expected.remove(*at))?;
+            (*index < expected.len()).then(|| expected.remove(*index))?;
         }
         return Some(());
     }
     let map = list.parent()?;
-    if let Some(at) = map.steps().last()?.position() {
-        return remove_items(editor, item, &map.parent()?, &[at]);
+    if let Some(index) = map.steps().last()?.position() {
+        return remove_items(editor, item, &map.parent()?, &[index]);
     }
     let is_alone = tree.entries(find_node(item, &map)?).len() == 1;
     let (map, name) = if is_alone && map.last_name() == "kubernetes" {

@@ -15,7 +15,7 @@ const MAX_LISTED: usize = 8;
 pub(super) fn require_unambiguous<'a>(
     profile: &ProfileUses<'a>,
     snapshot: &Snapshot<'a>,
-    texts: EditInputs<'_>,
+    inputs: EditInputs<'_>,
 ) -> Result<(), EditError> {
     let item = profile.item;
     require_editable(item, snapshot)?;
@@ -24,7 +24,7 @@ pub(super) fn require_unambiguous<'a>(
     let own = ties.of(item).filter(|tie| {
         tie.profiles
             .iter()
-            .any(|other| texts.is_primary(other.file) && other.object_id() != item.object_id())
+            .any(|other| inputs.is_primary(other.file) && other.object_id() != item.object_id())
     });
     match own.or_else(|| profile.children.iter().find_map(|child| ties.of(child))) {
         Some(tie) => Err(EditError::Unresolved {
@@ -38,22 +38,22 @@ pub(super) fn require_unambiguous<'a>(
 pub(super) fn select_profile<'u, 'a>(
     profiles: &'u [ProfileUses<'a>],
     RetireRequest { entry, profile, .. }: RetireRequest<'_>,
-    texts: EditInputs<'_>,
+    inputs: EditInputs<'_>,
 ) -> Result<&'u ProfileUses<'a>, EditError> {
     let candidates = || {
         profiles
             .iter()
             .filter(|candidate| {
-                spec_of(candidate.item).is_some() && texts.is_primary(candidate.item.file)
+                spec_of(candidate.item).is_some() && inputs.is_primary(candidate.item.file)
             })
             .filter(|candidate| profile.is_none_or(|name| candidate.item.is_called(name)))
     };
     let (kind, title) = ("CloudProfile", entry_title(entry));
-    let found: Vec<&ProfileUses<'_>> = candidates()
+    let listing: Vec<&ProfileUses<'_>> = candidates()
         .filter(|profile| profile.listed(entry).is_some())
         .collect();
-    match found[..] {
-        [one] => Ok(one),
+    match listing[..] {
+        [only] => Ok(only),
         [] if candidates().next().is_none() => {
             let name = profile.map(str::to_owned);
             Err(EditError::NoProfile { kind, name })
@@ -76,12 +76,12 @@ pub(super) fn select_profile<'u, 'a>(
                 })
                 .map(|candidate| messages::describe_object(candidate.item))
                 .collect();
-            let what = match entry.what {
+            let noun = match entry.what {
                 EntryKind::MachineType => "machine types",
                 _ => "versions",
             };
             let hint = match children.len() {
-                0 => messages::suggest_alternatives(entry.name, what, &known),
+                0 => messages::suggest_alternatives(entry.name, noun, &known),
                 number => format!(
                     "; {} {} it, but `cpcap retire` only supports CloudProfiles",
                     messages::join_truncated(&children, MAX_LISTED, MAX_LISTED),
@@ -95,8 +95,9 @@ pub(super) fn select_profile<'u, 'a>(
             })
         }
         _ => {
-            let items: Vec<&DecodedObject<'_>> = found.iter().map(|profile| profile.item).collect();
-            let reason = messages::ask_to_select_profile(&title, &items, texts.sources);
+            let items: Vec<&DecodedObject<'_>> =
+                listing.iter().map(|profile| profile.item).collect();
+            let reason = messages::ask_to_select_profile(&title, &items, inputs.sources);
             Err(EditError::Unresolved { reason })
         }
     }

@@ -43,10 +43,10 @@ pub(super) fn volume_types<'t>(
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let volumes = matcher.profile().volume_types.iter();
     let types = volumes.map(|volume| (volume.name.value, is_usable(volume.usable.value)));
-    let left: Vec<(&str, bool)> = types
+    let selected: Vec<(&str, bool)> = types
         .filter(|(_, usable)| *usable || !filters.usable)
         .collect();
-    if left.is_empty() {
+    if selected.is_empty() {
         let flags = if matcher.profile().volume_types.is_empty() {
             Vec::new()
         } else {
@@ -57,7 +57,7 @@ pub(super) fn volume_types<'t>(
             flags,
         });
     }
-    sheet(matcher, left, options)
+    sheet(matcher, selected, options)
 }
 
 fn sheet<'t>(
@@ -65,14 +65,16 @@ fn sheet<'t>(
     types: Vec<(&'t str, bool)>,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    let places = places(&matcher.profile().regions, options.kind);
-    if places.is_empty() {
+    let zones = places(&matcher.profile().regions, options.kind);
+    if zones.is_empty() {
         return Err(EmptyTable::new("region"));
     }
     // Types with the same availability share a key, and so a row.
     let (mut patterns, mut counts) = (Interner::new(), BTreeMap::new());
     let rows = types.into_iter().map(|(name, usable)| {
-        let pattern = places.iter().map(|place| !place.unavailable.contains(name));
+        let pattern = zones
+            .iter()
+            .map(|location| !location.unavailable.contains(name));
         let key = patterns.intern(pattern.collect::<Vec<bool>>());
         TableRow {
             usable,
@@ -81,9 +83,9 @@ fn sheet<'t>(
     });
     let rows = merge_rows(rows, options.expand);
     let by_key = patterns.into_values();
-    let columns = columns(&places, &by_key, options.expand);
+    let columns = columns(&zones, &by_key, options.expand);
     let mut table = empty_table(matcher, options, rows, columns);
-    table.keys = places.len();
+    table.keys = zones.len();
     let cells = by_key
         .iter()
         .flatten()
@@ -97,22 +99,22 @@ fn sheet<'t>(
 
 /// Creates one column per group of zones with identical availability in a region.
 fn columns<'t>(
-    places: &[ZoneAvailability<'_, 't>],
+    zones: &[ZoneAvailability<'_, 't>],
     by_key: &[Vec<bool>],
     expand: bool,
 ) -> Vec<TableColumn<'t>> {
-    let columns = places.iter().enumerate().map(|(key, place)| {
+    let columns = zones.iter().enumerate().map(|(key, location)| {
         let pattern: Vec<bool> = by_key.iter().map(|pattern| pattern[key]).collect();
-        let zone = place.zone.map(|zone| (*zone.name, place.nth));
-        let column = TableColumn::new(*place.region.name, zone, key);
-        ((place.region_index, pattern), column)
+        let zone = location.zone.map(|zone| (*zone.name, location.nth));
+        let column = TableColumn::new(*location.region.name, zone, key);
+        ((location.region_index, pattern), column)
     });
     merge_equal(columns, expand, TableColumn::append)
 }
 
 fn places<'p, 't>(regions: &'p [Region<'t>], kind: TableKind) -> Vec<ZoneAvailability<'p, 't>> {
-    let mut places = Vec::new();
-    let mut known = BTreeMap::new();
+    let mut zones = Vec::new();
+    let mut counts = BTreeMap::new();
     for (region_index, region) in regions.iter().enumerate() {
         let without_zones = region.zones.is_empty().then_some(None);
         for zone in region.zones.iter().map(Some).chain(without_zones) {
@@ -120,14 +122,14 @@ fn places<'p, 't>(regions: &'p [Region<'t>], kind: TableKind) -> Vec<ZoneAvailab
                 TableKind::VolumeTypes => zone.unavailable_volume_types.iter(),
                 _ => zone.unavailable_machine_types.iter(),
             });
-            places.push(ZoneAvailability {
+            zones.push(ZoneAvailability {
                 region,
                 region_index,
                 zone,
-                nth: nth(&mut known, (*region.name, zone.map(|zone| *zone.name))),
+                nth: nth(&mut counts, (*region.name, zone.map(|zone| *zone.name))),
                 unavailable: unavailable.map(|name| name.value).collect(),
             });
         }
     }
-    places
+    zones
 }

@@ -44,17 +44,17 @@ pub(super) fn flavors<'t>(
     // Each version class has one column key per flavor, or a single key if it has no flavors.
     let mut first_keys = vec![0; matcher.version_classes()];
     let mut examples: Vec<Option<usize>> = vec![None; matcher.version_classes()];
-    for (at, version) in matcher.versions().iter().enumerate() {
-        examples[version.class].get_or_insert(at);
+    for (index, version) in matcher.versions().iter().enumerate() {
+        examples[version.class].get_or_insert(index);
     }
     for (first, example) in first_keys.iter_mut().zip(&examples) {
         *first = table.keys;
-        table.keys += example.map_or(1, |at| matcher.versions()[at].flavors.len().max(1));
+        table.keys += example.map_or(1, |index| matcher.versions()[index].flavors.len().max(1));
     }
     let mut known = Interner::new();
     for column in version_columns(matcher, &positions, options) {
         let class = column.key;
-        let Some(version) = examples[class].map(|at| &matcher.versions()[at]) else {
+        let Some(version) = examples[class].map(|index| &matcher.versions()[index]) else {
             continue;
         };
         for (flavor, flavor_values) in version.version.capability_flavors.iter().enumerate() {
@@ -79,7 +79,7 @@ pub(super) fn flavors<'t>(
 
 /// Computes the cells for every machine class and every flavor of every version class.
 fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Vec<CellValue<'t>> {
-    let mut marks = Vec::new();
+    let mut cells = Vec::new();
     let mut machines: Vec<Option<&IndexedMachineType<'_, 't>>> =
         vec![None; matcher.machine_classes()];
     for machine in matcher.machines() {
@@ -88,33 +88,33 @@ fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Ve
     for machine in machines.into_iter().flatten() {
         for version in examples
             .iter()
-            .filter_map(|at| at.map(|at| &matcher.versions()[at]))
+            .filter_map(|index| index.map(|index| &matcher.versions()[index]))
         {
-            let answer = matcher.answer(machine, version);
-            let flavor = |(at, row)| match &answer.selected {
+            let compatibility = matcher.answer(machine, version);
+            let flavor = |(index, row)| match &compatibility.selected {
                 _ if !matcher.layout().compatible(&machine.row, row) => CellValue::Unfit,
-                SelectionOutcome::One(taken) if *taken == at => CellValue::Taken,
-                SelectionOutcome::Ambiguous(tied) if tied.contains(&at) => CellValue::Tied,
+                SelectionOutcome::One(taken) if *taken == index => CellValue::Taken,
+                SelectionOutcome::Ambiguous(tied) if tied.contains(&index) => CellValue::Tied,
                 _ => CellValue::Passed,
             };
-            marks.extend(version.flavors.iter().enumerate().map(flavor));
+            cells.extend(version.flavors.iter().enumerate().map(flavor));
             if version.flavors.is_empty() {
-                marks.push(mark(answer));
+                cells.push(mark(compatibility));
             }
         }
     }
-    marks
+    cells
 }
 
 /// Converts a matching result to a cell.
-pub(super) fn mark<'t>(answer: &PairCompatibility) -> CellValue<'t> {
-    match &answer.selected {
-        _ if !answer.compatible => CellValue::Unfit,
+pub(super) fn mark<'t>(compatibility: &PairCompatibility) -> CellValue<'t> {
+    match &compatibility.selected {
+        _ if !compatibility.compatible => CellValue::Unfit,
         SelectionOutcome::Nothing => CellValue::Fits,
         SelectionOutcome::Ambiguous(flavors) => CellValue::Ambiguous(flavors.clone()),
         SelectionOutcome::One(taken) => {
-            let documented = match &answer.documented {
-                same if *same == answer.selected => Vec::new(),
+            let documented = match &compatibility.documented {
+                same if *same == compatibility.selected => Vec::new(),
                 SelectionOutcome::Nothing => Vec::new(),
                 SelectionOutcome::One(other) => vec![*other],
                 SelectionOutcome::Ambiguous(others) => others.clone(),

@@ -117,10 +117,10 @@ impl TableFilters {
                     .is_none_or(|name| has_architecture(matcher, machine, name))
                 && (!self.usable || is_usable(machine.machine_type.usable.value))
         };
-        let left: Vec<&IndexedMachineType<'a, 't>> =
+        let selected: Vec<&IndexedMachineType<'a, 't>> =
             matcher.machines().iter().filter(passes).collect();
-        if !left.is_empty() {
-            return Ok(left);
+        if !selected.is_empty() {
+            return Ok(selected);
         }
         let mut flags = Vec::new();
         if !matcher.machines().is_empty() {
@@ -140,23 +140,25 @@ impl TableFilters {
         matcher: &Matcher<'_, '_>,
         now: Time,
     ) -> Result<Vec<usize>, EmptyTable> {
-        let all = matcher.versions();
-        let named = self.named_versions(all);
-        let passes = |at: usize, version: &IndexedImageVersion<'_, '_>| {
+        let listed = matcher.versions();
+        let named = self.named_versions(listed);
+        let passes = |index: usize, version: &IndexedImageVersion<'_, '_>| {
             matches_any(&self.images, *version.image.name)
-                && named.as_ref().is_none_or(|named| named.contains(&at))
+                && named.as_ref().is_none_or(|named| named.contains(&index))
                 && self
                     .architecture
                     .as_deref()
                     .is_none_or(|name| version.architectures.contains(&name))
                 && self.has_classification(version.version.expirable.classification_at(now))
         };
-        let left: Vec<usize> = (0..all.len()).filter(|at| passes(*at, &all[*at])).collect();
-        if !left.is_empty() {
-            return Ok(left);
+        let selected: Vec<usize> = (0..listed.len())
+            .filter(|index| passes(*index, &listed[*index]))
+            .collect();
+        if !selected.is_empty() {
+            return Ok(selected);
         }
         let mut flags = Vec::new();
-        if !all.is_empty() {
+        if !listed.is_empty() {
             flags.extend(format_flags("--image", &self.images));
             let versions = self.versions.iter();
             flags.extend(versions.map(|pattern| format!("--version '{}'", pattern.text())));
@@ -256,15 +258,15 @@ pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]
         .collect();
     let image_names: Vec<&str> = images().map(|image| *image.name).collect();
 
-    let mut all = Vec::new();
-    for (what, patterns, names) in [
+    let mut messages = Vec::new();
+    for (noun, patterns, names) in [
         ("machine type", &filters.machine_types, &machine_types),
         ("image", &filters.images, &image_names),
     ] {
         let unknown = patterns
             .iter()
             .filter(|pattern| !names.iter().any(|name| pattern.matches(name)));
-        all.extend(unknown.map(|pattern| missing(what, pattern.text(), names)));
+        messages.extend(unknown.map(|pattern| missing(noun, pattern.text(), names)));
     }
     for pattern in &filters.versions {
         let versions: Vec<&str> = images()
@@ -275,24 +277,24 @@ pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]
             .collect();
         // If no image matches, `versions` is empty and only the image is reported.
         if pattern.among(&versions).is_empty() {
-            all.push(missing("version", pattern.text(), &versions));
+            messages.push(missing("version", pattern.text(), &versions));
         }
     }
-    all.into_iter().flatten().collect()
+    messages.into_iter().flatten().collect()
 }
 
 /// Describes an unmatched pattern. Returns `None` if there were no candidates.
-fn missing(what: &str, pattern: &str, names: &[&str]) -> Option<String> {
+fn missing(noun: &str, pattern: &str, names: &[&str]) -> Option<String> {
     let lead = if pattern.contains(['*', '?', '[']) {
-        format!("no {what} matches `{pattern}`")
+        format!("no {noun} matches `{pattern}`")
     } else {
-        format!("unknown {what} `{pattern}`")
+        format!("unknown {noun} `{pattern}`")
     };
-    (!names.is_empty()).then(|| format!("{lead}; {}", hint(pattern, what, names)))
+    (!names.is_empty()).then(|| format!("{lead}; {}", hint(pattern, noun, names)))
 }
 
 /// Suggests the closest name, or lists some available ones.
-fn hint(pattern: &str, what: &str, names: &[&str]) -> String {
+fn hint(pattern: &str, noun: &str, names: &[&str]) -> String {
     let candidates = || {
         names
             .iter()
@@ -310,7 +312,7 @@ fn hint(pattern: &str, what: &str, names: &[&str]) -> String {
     let start = |name: &'_ str| {
         name.char_indices()
             .nth(length)
-            .map_or(name.len(), |(at, _)| at)
+            .map_or(name.len(), |(index, _)| index)
     };
     let begins =
         || near(beginning, candidates().map(|name| &name[..start(name)])).filter(|_| length > 1);
@@ -322,5 +324,5 @@ fn hint(pattern: &str, what: &str, names: &[&str]) -> String {
     let mut seen = BTreeSet::new();
     let names = candidates().filter(|name| seen.insert(*name));
     let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
-    format!("available {what}s: {}", join_truncated(names, NAMES, NAMES))
+    format!("available {noun}s: {}", join_truncated(names, NAMES, NAMES))
 }

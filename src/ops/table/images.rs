@@ -57,12 +57,12 @@ fn cell<'t>(
     options: TableOptions,
 ) -> CellValue<'t> {
     let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-    let wanted = ImageRequest {
+    let request = ImageRequest {
         image: Some(column.group),
         architecture,
         ..ImageRequest::default()
     };
-    match default_image(matcher, Some(machine), wanted, options.now) {
+    match default_image(matcher, Some(machine), request, options.now) {
         Ok(matching::DefaultImageVersion::Chosen { version, .. }) => CellValue::Default {
             version: version.version.version().value,
             classification: version.version.expirable.classification_at(options.now),

@@ -185,7 +185,7 @@ impl<'t> ProfileTable<'t> {
         &self.marks[self.index(row, column)]
     }
 
-    /// Returns a cell's index in `marks`. Equivalent cells share an index.
+    /// Returns a cell's index in `cells`. Equivalent cells share an index.
     pub(crate) fn index(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> usize {
         row.key * self.keys + column.key
     }
@@ -202,7 +202,7 @@ impl<'t> ProfileTable<'t> {
             .iter()
             .zip(used)
             .filter(|(_, used)| *used)
-            .map(|(mark, _)| mark)
+            .map(|(cell, _)| cell)
     }
 }
 
@@ -268,8 +268,8 @@ pub(crate) fn build_regional_table<'t>(
     if options.kind != TableKind::Regions {
         return build_core_table(&core, subject, filters, options).map_err(TableError::Empty);
     }
-    if let Some(why) = artifacts::describe_unavailable_lookup(profile) {
-        return Err(TableError::UnknownArtifacts(why));
+    if let Some(reason) = artifacts::describe_unavailable_lookup(profile) {
+        return Err(TableError::UnknownArtifacts(reason));
     }
     let references = profile
         .artifacts
@@ -309,8 +309,8 @@ fn empty_table<'t>(
 }
 
 /// Merges identical rows, in order of first appearance.
-fn merge_rows<'t>(all: impl Iterator<Item = TableRow<'t>>, expand: bool) -> Vec<TableRow<'t>> {
-    let rows = all.map(|row| ((row.key, row.usable, row.architecture), row));
+fn merge_rows<'t>(unmerged: impl Iterator<Item = TableRow<'t>>, expand: bool) -> Vec<TableRow<'t>> {
+    let rows = unmerged.map(|row| ((row.key, row.usable, row.architecture), row));
     grouping::merge_equal(rows, expand, TableRow::append)
 }
 

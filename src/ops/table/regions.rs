@@ -85,8 +85,8 @@ pub fn build_region_table<'t>(
         let rows: Vec<TableRow<'t>> = catalog
             .listing(image, name, &version.architectures, &regions)
             .into_iter()
-            .filter(|line| architecture.is_none_or(|name| catalog.is_for(line, name)))
-            .map(|line| row(catalog, version, &line, &regions, &mut patterns, options))
+            .filter(|listing| architecture.is_none_or(|name| catalog.is_for(listing, name)))
+            .map(|listing| row(catalog, version, &listing, &regions, &mut patterns, options))
             .collect();
         // Versions are merged if all their rows have the same flavor and pattern.
         let contents: Vec<_> = rows
@@ -166,7 +166,7 @@ fn regions<'t>(catalog: &Catalog<'_, 't>) -> Vec<&'t str> {
 fn row<'t>(
     catalog: &Catalog<'_, 't>,
     version: &IndexedImageVersion<'_, 't>,
-    line: &FlavorListing<'t>,
+    listing: &FlavorListing<'t>,
     regions: &[&'t str],
     patterns: &mut Interner<RegionPattern>,
     options: TableOptions,
@@ -175,21 +175,21 @@ fn row<'t>(
     let mut pattern = RegionPattern::new();
     let mut artifacts: Vec<RegionalArtifact<'t>> = Vec::new();
     let mut known = Interner::new();
-    for (region, artifact) in &line.artifacts {
-        let found = found(catalog, artifact);
+    for (region, artifact) in &listing.artifacts {
+        let availability = found(catalog, artifact);
         let names: ArtifactFields<'t> = artifact.names().collect();
-        pattern.push((*region, found));
-        let at = known.intern((found, names.clone()));
-        if at == artifacts.len() {
+        pattern.push((*region, availability));
+        let index = known.intern((availability, names.clone()));
+        if index == artifacts.len() {
             artifacts.push(RegionalArtifact {
                 version: name,
                 regions: Vec::new(),
-                found,
+                found: availability,
                 names,
             });
         }
         if catalog.is_regional() {
-            artifacts[at].regions.push(regions[*region]);
+            artifacts[index].regions.push(regions[*region]);
         }
     }
 
@@ -197,8 +197,8 @@ fn row<'t>(
         image: *version.image.name,
         range: None,
         classification: version.version.expirable.classification_at(options.now),
-        flavor: line.flavor,
-        says: line.capabilities.as_deref().map(list_capabilities),
+        flavor: listing.flavor,
+        says: listing.capabilities.as_deref().map(list_capabilities),
         artifacts,
     };
     TableRow {
@@ -219,8 +219,8 @@ fn found(catalog: &Catalog<'_, '_>, artifact: &Artifact<'_>) -> ArtifactAvailabi
 
 fn found_at(pattern: &RegionPattern, region: usize) -> ArtifactAvailability {
     pattern
-        .binary_search_by_key(&region, |(at, _)| *at)
-        .map_or(ArtifactAvailability::None, |at| pattern[at].1)
+        .binary_search_by_key(&region, |(index, _)| *index)
+        .map_or(ArtifactAvailability::None, |index| pattern[index].1)
 }
 
 /// Creates one column per group of regions with identical cells. Its key is the first region's
@@ -235,8 +235,8 @@ fn columns<'t>(
     }
     let mut by_region: Vec<Vec<(usize, ArtifactAvailability)>> = vec![Vec::new(); regions.len()];
     for (key, pattern) in by_key.iter().enumerate() {
-        for (region, found) in pattern {
-            by_region[*region].push((key, *found));
+        for (region, availability) in pattern {
+            by_region[*region].push((key, *availability));
         }
     }
     let columns = regions

@@ -134,13 +134,13 @@ impl<'a> AddReport<'a> {
     pub fn new(addition: &'a Addition<'a>, changes: &'a EditEffects<'a>) -> Self {
         let sources = addition.sources;
         let artifact = |artifact: &'a BlankReference| {
-            let at = sources
+            let position = sources
                 .get(artifact.place.file)
                 .position(artifact.place.span.start);
             BlankReferenceJson {
                 path: &artifact.path,
-                line: at.line,
-                column: at.column,
+                line: position.line,
+                column: position.column,
                 field: artifact.field,
                 region: artifact.region.as_deref(),
                 of: artifact.of.as_deref(),
@@ -243,15 +243,15 @@ impl<'a> AddReport<'a> {
     pub(crate) fn describe_blanks(&self, with_positions: bool) -> Vec<String> {
         let file = self.profile.place.file;
         let line = |artifact: &BlankReferenceJson<'_>| {
-            let what = match describe_reference(artifact) {
-                what if what.is_empty() => what,
-                what => format!(" for {what}"),
+            let scope = match describe_reference(artifact) {
+                scope if scope.is_empty() => scope,
+                scope => format!(" for {scope}"),
             };
             let position = match with_positions {
                 true => format!("{file}:{}:{}: ", artifact.line, artifact.column),
                 false => String::new(),
             };
-            format!("{position}fill in `{}`{what}", artifact.field)
+            format!("{position}fill in `{}`{scope}", artifact.field)
         };
         self.artifacts.iter().map(line).collect()
     }
@@ -296,7 +296,7 @@ impl<'a> AddReport<'a> {
         }
         if !self.artifacts.is_empty() {
             out.blank();
-            let all = pluralize(self.artifacts.len(), "image reference");
+            let references = pluralize(self.artifacts.len(), "image reference");
             let reported = if addition.are_reported {
                 " (`cpcap lint` reports blanks as errors)"
             } else {
@@ -304,7 +304,7 @@ impl<'a> AddReport<'a> {
             };
             out.wrapped(
                 0,
-                format!("Fill in {all} in `providerConfig`, or use --artifacts{reported}:"),
+                format!("Fill in {references} in `providerConfig`, or use --artifacts{reported}:"),
             );
             out.push(DocumentBlock::Table(self.artifact_table()));
         }
@@ -382,7 +382,7 @@ impl<'a> AddReport<'a> {
             let flavor = match (group.fits, group.of) {
                 (false, _) => "— (incompatible)".to_owned(),
                 (true, []) => "—".to_owned(),
-                (true, [one]) => one.clone(),
+                (true, [label]) => label.clone(),
                 (true, several) => format!("ambiguous: {}", several.join(" | ")),
             };
             table.row([flavor, join_truncated(group.machine_types, NAMED, NAMED)]);

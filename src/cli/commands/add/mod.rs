@@ -71,7 +71,7 @@ fn execute(
     let mut is_rejected = false;
     for target in select_targets(args, entry, options, loaded, io)? {
         let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
-        let texts = EditInputs {
+        let edit_inputs = EditInputs {
             sources: &edits.sources.clone(),
             inputs: &inputs,
             asked: primary,
@@ -90,7 +90,7 @@ fn execute(
                 .or(loaded.selection.single_name()),
         };
         let result = add_version(
-            texts,
+            edit_inputs,
             request,
             options,
             &loaded.settings,
@@ -196,7 +196,7 @@ fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<Artifac
 
 /// Parses the positional arguments into a version and paths.
 fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
-    let what = match args.what {
+    let kind = match args.what {
         AddWhat::Kubernetes => EntryKind::KubernetesVersion,
         AddWhat::Image => EntryKind::ImageVersion,
         AddWhat::Capability => {
@@ -205,7 +205,7 @@ fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<Path
             ));
         }
     };
-    values::parse_entry(what, &args.names, "cpcap add image NAME VERSION ", cwd)
+    values::parse_entry(kind, &args.names, "cpcap add image NAME VERSION ", cwd)
 }
 
 fn record_edit(

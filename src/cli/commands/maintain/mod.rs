@@ -105,15 +105,15 @@ fn execute(
             ));
         }
         let requested = (start, run.range());
-        maintain::forecast_profiles(landscape, context, sources, rules, requested, |answer| {
-            for reason in &answer.unanswered {
+        maintain::forecast_profiles(landscape, context, sources, rules, requested, |forecast| {
+            for reason in &forecast.unanswered {
                 match reason {
                     // The other profiles are still shown in full.
                     UnresolvedShoot::Unread(..) => problems.warn(&reason.clone().into()),
                     _ => problems.report(&reason.clone().into()),
                 }
             }
-            run.profiles(answer, io)
+            run.profiles(forecast, io)
         })
     } else {
         let requested = ForecastOptions {
@@ -122,18 +122,18 @@ fn execute(
             settle: args.settle || (args.is_timeline() && !args.per_date),
             explain: !args.is_summary() && (args.explain || args.format == MaintainFormat::Json),
         };
-        maintain::forecast_shoots(landscape, context, sources, rules, requested, |answer| {
-            for reason in &answer.unanswered {
+        maintain::forecast_shoots(landscape, context, sources, rules, requested, |forecast| {
+            for reason in &forecast.unanswered {
                 problems.report(&reason.clone().into());
             }
-            run.shoots(answer, io)
+            run.shoots(forecast, io)
         })
     }
 }
 
 /// `kubectl apply` keeps a defaulted `kubernetesVersion: true` that no manifest ever mentioned.
-fn warn_about_retained_auto_update(answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) {
-    let uncertain = answer.shoots.iter().filter(|(item, _)| {
+fn warn_about_retained_auto_update(forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) {
+    let uncertain = forecast.shoots.iter().filter(|(item, _)| {
         item.shoot().is_some_and(|shoot| {
             shoot
                 .auto_update
@@ -163,44 +163,44 @@ struct MaintainCommand<'r> {
 }
 
 impl MaintainCommand<'_> {
-    fn shoots(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
-        if answer.shoots.is_empty() && answer.unanswered.is_empty() {
+    fn shoots(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
+        if forecast.shoots.is_empty() && forecast.unanswered.is_empty() {
             return Err(CliError::input(
                 "no Shoot found in the input; pass a Shoot, or only a profile",
             ));
         }
-        shoots::print_profile_decoding_errors(&answer.profiles, self.sources, io);
-        for (item, faults) in &answer.shoots {
+        shoots::print_profile_decoding_errors(&forecast.profiles, self.sources, io);
+        for (item, faults) in &forecast.shoots {
             input_errors::print_decoding_error(item, self.sources, io);
             for fault in faults {
                 shoots::warn_about_defaulting_error(item, fault, self.sources, io);
             }
         }
 
-        if answer.shoots.is_empty() {
+        if forecast.shoots.is_empty() {
             return Ok(Exit::Failure);
         }
-        self.print(answer, io)?;
-        warn_about_retained_auto_update(answer, io);
-        let fails = answer.report.shoots.iter().any(ShootForecast::fails);
+        self.print(forecast, io)?;
+        warn_about_retained_auto_update(forecast, io);
+        let fails = forecast.report.shoots.iter().any(ShootForecast::fails);
         Ok(shoots::exit_code(true, fails))
     }
 
-    fn profiles(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
-        if answer.profiles.is_empty() && answer.unanswered.is_empty() {
+    fn profiles(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
+        if forecast.profiles.is_empty() && forecast.unanswered.is_empty() {
             return Err(CliError::input(
                 "no CloudProfile or NamespacedCloudProfile found in the input",
             ));
         }
 
-        shoots::print_profile_decoding_errors(&answer.profiles, self.sources, io);
-        if answer.profiles.is_empty() {
+        shoots::print_profile_decoding_errors(&forecast.profiles, self.sources, io);
+        if forecast.profiles.is_empty() {
             return Ok(Exit::Failure);
         }
-        self.print(answer, io)?;
-        let mut profiles = answer.report.profiles.iter();
-        let dead_end = profiles.any(|profile| !profile.stuck.is_empty());
-        Ok(shoots::exit_code(true, dead_end))
+        self.print(forecast, io)?;
+        let mut profiles = forecast.report.profiles.iter();
+        let has_missing_path = profiles.any(|profile| !profile.stuck.is_empty());
+        Ok(shoots::exit_code(true, has_missing_path))
     }
 
     fn until(&self) -> Option<Time> {
@@ -221,47 +221,47 @@ impl MaintainCommand<'_> {
     }
 
     /// Renders the HTML report, with a calendar for each profile.
-    fn page(&self, answer: &MaintenanceForecast<'_>) -> String {
-        let [requested, around] = self.landscapes;
-        let mut uses = collect_in_full(requested, around, self.sources, self.now);
+    fn page(&self, forecast: &MaintenanceForecast<'_>) -> String {
+        let [requested, context] = self.landscapes;
+        let mut uses = collect_in_full(requested, context, self.sources, self.now);
         uses.mark_orphaned_users(self.sources);
-        let profiles = &answer.profiles;
+        let profiles = &forecast.profiles;
         for profile in &mut uses.profiles {
             profile.asked = profiles
                 .iter()
-                .any(|usable| usable.item.is_same_object(profile.item));
+                .any(|effective| effective.item.is_same_object(profile.item));
         }
         let calendars = profiles
             .iter()
-            .map(|usable| build_calendar(usable, self.start, self.range(), self.sources));
+            .map(|effective| build_calendar(effective, self.start, self.range(), self.sources));
         let calendars: Vec<_> = calendars.collect();
         let extent = MaintainPageOptions {
-            summary: &self.summary(answer),
+            summary: &self.summary(forecast),
             lists_shoots: !self.args.is_summary(),
             explain: self.args.explain,
             quiet: self.args.display.quiet,
         };
-        let json = view::MaintainJson::new(answer);
+        let json = view::MaintainJson::new(forecast);
         pages::maintain(&json, &calendars, &uses, self.sources, self.start, extent)
     }
 
-    fn summary<'a>(&self, answer: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
-        let mut summary = MaintenanceSummary::new(answer);
+    fn summary<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
+        let mut summary = MaintenanceSummary::new(forecast);
         summary.projects = self
             .args
             .group_by
-            .map(|GroupBy::Project| self.projects(answer));
+            .map(|GroupBy::Project| self.projects(forecast));
         summary
     }
 
-    fn projects<'a>(&self, answer: &'a MaintenanceForecast<'_>) -> ProjectUpdates<'a> {
+    fn projects<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> ProjectUpdates<'a> {
         let files = self.landscapes.into_iter().flat_map(Landscape::files);
-        ProjectUpdates::new(answer, &Projects::new(files.copied()))
+        ProjectUpdates::new(forecast, &Projects::new(files.copied()))
     }
 
-    fn print(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> io::Result<()> {
-        let (args, report) = (self.args, &answer.report);
-        let summary = || self.summary(answer);
+    fn print(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> io::Result<()> {
+        let (args, report) = (self.args, &forecast.report);
+        let summary = || self.summary(forecast);
         let DisplayArgs { color, quiet } = args.display;
         let text = match args.format {
             MaintainFormat::Table if args.is_summary() => {
@@ -271,13 +271,15 @@ impl MaintainCommand<'_> {
                 summary().document(false).quiet(quiet).markdown()
             }
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
-            MaintainFormat::Csv if args.is_summary() => self.projects(answer).csv(),
+            MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
             MaintainFormat::Table => io.render(report.text(args.explain), quiet, color),
-            MaintainFormat::Html => self.page(answer),
+            MaintainFormat::Html => self.page(forecast),
             MaintainFormat::Markdown => report.markdown().markdown(),
-            MaintainFormat::Csv if answer.shoots.is_empty() => view::profiles_csv(&report.profiles),
+            MaintainFormat::Csv if forecast.shoots.is_empty() => {
+                view::profiles_csv(&report.profiles)
+            }
             MaintainFormat::Csv => view::shoots_csv(&report.shoots),
-            MaintainFormat::Json => return io.print_json(&view::MaintainJson::new(answer)),
+            MaintainFormat::Json => return io.print_json(&view::MaintainJson::new(forecast)),
         };
         io.stdout.write_all(text.as_bytes())
     }

@@ -47,7 +47,7 @@ fn execute(
 
     // An unreadable NamespacedCloudProfile may need further capability values.
     let is_incomplete = check_before_editing(AnalysisCommand::Migrate, loaded, io);
-    let texts = MigrationInputs {
+    let migration_inputs = MigrationInputs {
         sources,
         inputs,
         context,
@@ -64,7 +64,7 @@ fn execute(
         stage: args.stage.map(MigrationStep::from),
         force: args.force,
     };
-    let plan = plan_migration(texts, request, settings).map_err(CliError::operation)?;
+    let plan = plan_migration(migration_inputs, request, settings).map_err(CliError::operation)?;
     let name = |input: usize| {
         inputs
             .get(input)

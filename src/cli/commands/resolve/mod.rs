@@ -82,32 +82,32 @@ fn report_results(
     }
     shoots::print_profile_decoding_errors(&resolved.profiles, snapshot.sources, io);
     // Only fully defaulted Shoots are printed as manifests.
-    let views: Vec<&ResolvedShoot<'_>> = resolved
+    let selected: Vec<&ResolvedShoot<'_>> = resolved
         .shoots
         .iter()
-        .filter(|view| !args.write || view.unread.is_none())
+        .filter(|shoot| !args.write || shoot.unread.is_none())
         .collect();
     let mut is_complete = true;
     let mut manifests = Vec::new();
-    for view in views.iter().filter(|_| args.write) {
-        match view.written() {
+    for shoot in selected.iter().filter(|_| args.write) {
+        match shoot.written() {
             Ok(text) => manifests.push(text),
             Err(reason) => {
                 io.complain(&format!(
                     "{}: Shoot `{}` {reason}",
-                    view.place.file, view.name
+                    shoot.place.file, shoot.name
                 ));
                 is_complete = false;
             }
         }
     }
 
-    if views.is_empty() {
+    if selected.is_empty() {
         return Ok(Exit::Failure);
     }
     if args.write {
         io.stdout.write_all(manifests.join("---\n").as_bytes())?;
-        for rejection in views.iter().flat_map(|view| &view.refusals) {
+        for rejection in selected.iter().flat_map(|shoot| &shoot.refusals) {
             io.complain(&format!(
                 "the API server would reject {}: {}",
                 rejection.field, rejection.message
@@ -116,18 +116,18 @@ fn report_results(
     } else {
         print(args, &resolved.shoots, (snapshot, now), io)?;
     }
-    is_complete &= !views
+    is_complete &= !selected
         .iter()
-        .any(|view| matches!(view.admitted, AdmissionResult::Unknown(_)));
+        .any(|shoot| matches!(shoot.admitted, AdmissionResult::Unknown(_)));
     Ok(shoots::exit_code(
         is_complete,
-        views.iter().any(|view| !view.refusals.is_empty()),
+        selected.iter().any(|shoot| !shoot.refusals.is_empty()),
     ))
 }
 
 fn print(
     args: &ResolveArgs,
-    views: &[ResolvedShoot<'_>],
+    selected: &[ResolvedShoot<'_>],
     (snapshot, now): (&Snapshot<'_>, Time),
     io: &mut Io<'_>,
 ) -> io::Result<()> {
@@ -139,10 +139,10 @@ fn print(
     };
     let DisplayArgs { color, quiet } = args.display;
     let text = match args.format {
-        ResolveFormat::Table => io.render(view::text(views, &explain), quiet, color),
-        ResolveFormat::Markdown => view::markdown(views, &explain).quiet(quiet).markdown(),
-        ResolveFormat::Csv => view::csv(views),
-        ResolveFormat::Json => return io.print_json(&view::json(views, now)),
+        ResolveFormat::Table => io.render(view::text(selected, &explain), quiet, color),
+        ResolveFormat::Markdown => view::markdown(selected, &explain).quiet(quiet).markdown(),
+        ResolveFormat::Csv => view::csv(selected),
+        ResolveFormat::Json => return io.print_json(&view::json(selected, now)),
     };
     io.stdout.write_all(text.as_bytes())
 }

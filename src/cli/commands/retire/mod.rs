@@ -274,12 +274,12 @@ fn select_targets(
 
 /// Parses the positional arguments into an entry and paths.
 fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
-    let what = match args.what {
+    let kind = match args.what {
         WhatArg::Kubernetes => EntryKind::KubernetesVersion,
         WhatArg::Image => EntryKind::ImageVersion,
         WhatArg::MachineType => EntryKind::MachineType,
     };
-    values::parse_entry(what, &args.names, "cpcap retire image NAME VERSION", cwd)
+    values::parse_entry(kind, &args.names, "cpcap retire image NAME VERSION", cwd)
 }
 
 /// Blocks writing a removal if a searched directory mentions the entry in a file that was not evaluated.

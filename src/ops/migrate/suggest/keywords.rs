@@ -31,27 +31,31 @@ pub(super) fn collect_keywords(context: &SuggestionContext<'_>) -> Vec<Capabilit
     let is_assigned = |name: &str| context.assignments.iter().any(|set| set.axis == name);
     let definitions = context.spec.machine_capabilities.iter();
     let defined: Vec<CapabilitySpec> = definitions.map(CapabilitySpec::from_definition).collect();
-    let mut all: Vec<CapabilityKeywords> = Vec::new();
-    let contains = |all: &[CapabilityKeywords], name: &str| {
-        all.iter().any(|keywords| keywords.capability.name == name)
+    let mut collected: Vec<CapabilityKeywords> = Vec::new();
+    let contains = |collected: &[CapabilityKeywords], name: &str| {
+        collected
+            .iter()
+            .any(|keywords| keywords.capability.name == name)
     };
     for capability in context.capabilities.iter().chain(&defined) {
-        if !contains(&all, &capability.name) && !is_built_in(&capability.name) {
+        if !contains(&collected, &capability.name) && !is_built_in(&capability.name) {
             let is_assigned = is_assigned(&capability.name) || defined.contains(capability);
-            all.push(CapabilityKeywords::from_spec(capability, is_assigned));
+            collected.push(CapabilityKeywords::from_spec(capability, is_assigned));
         }
     }
     for well_known in &FAMILIAR {
-        if !contains(&all, well_known.name) {
+        if !contains(&collected, well_known.name) {
             let mut keywords =
                 CapabilityKeywords::from_well_known(well_known, is_assigned(well_known.name));
-            keywords
-                .values
-                .retain(|keyword, _| all.iter().all(|other| !other.values.contains_key(keyword)));
-            all.push(keywords);
+            keywords.values.retain(|keyword, _| {
+                collected
+                    .iter()
+                    .all(|other| !other.values.contains_key(keyword))
+            });
+            collected.push(keywords);
         }
     }
-    all
+    collected
 }
 
 /// Whether a word looks like the `G2` in `Standard_G2` or the `v2` in `Standard_F4s_v2`.

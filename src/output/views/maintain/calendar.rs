@@ -38,21 +38,21 @@ impl VersionCalendar<'_> {
         );
         let mut table = DocumentTable::new(MOVES, ColumnWidths::Natural);
         for timeline in timelines {
-            let [what, version] = version_cells(timeline.image, timeline.version);
+            let [component, version] = version_cells(timeline.image, timeline.version);
             let date = timeline
                 .ends
                 .map_or_else(|| self.profile.start().to_owned(), |date| date.to_string());
             for target in &timeline.targets {
-                let all = target.machine_types.is_empty();
+                let is_for_all = target.machine_types.is_empty();
                 table.row([
                     date.clone(),
-                    what.clone(),
+                    component.clone(),
                     version.clone(),
                     version_cells(None, target.version)[1].clone(),
                     describe_scope(
                         timeline.image,
                         &target.machine_types,
-                        (all, false),
+                        (is_for_all, false),
                         &target.kubernetes,
                         explain,
                     ),
@@ -106,9 +106,9 @@ pub(crate) fn changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
         let Some(timeline) = after.or(before) else {
             continue;
         };
-        let [what, version] = version_cells(timeline.image, timeline.version);
+        let [component, version] = version_cells(timeline.image, timeline.version);
         let change = timeline.fate.map_or("", TimelineChange::as_str).to_owned();
-        table.row([what, version, change, text(before), text(after)]);
+        table.row([component, version, change, text(before), text(after)]);
     }
     let mut out = Document::default();
     out.push(DocumentBlock::Table(table));

@@ -90,8 +90,8 @@ pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
                 ],
             );
         }
-        for dead_end in &profile.stuck {
-            let in_place = match (dead_end.image, dead_end.in_place) {
+        for missing in &profile.stuck {
+            let in_place = match (missing.image, missing.in_place) {
                 (None, _) => "",
                 (_, true) => "true",
                 (_, false) => "false",
@@ -102,15 +102,15 @@ pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
                     file,
                     &name,
                     "stuck",
-                    &date(dead_end.date),
-                    dead_end.image.unwrap_or_default(),
-                    dead_end.version,
+                    &date(missing.date),
+                    missing.image.unwrap_or_default(),
+                    missing.version,
                     "",
                     "",
-                    &dead_end.machine_types.join(" "),
-                    &dead_end.kubernetes.join(" "),
+                    &missing.machine_types.join(" "),
+                    &missing.kubernetes.join(" "),
                     in_place,
-                    &dead_end.reason,
+                    &missing.reason,
                 ],
             );
         }

@@ -3,7 +3,7 @@
 use crate::analysis::messages::{self, QuoteStyle, join_truncated};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::base::sanitize::escape_name as clean;
+use crate::base::sanitize::escape_name;
 use crate::gardener::maintenance::Transition;
 use crate::ops::maintain::{
     MaintainReport, MissingUpgradePath, ProfileForecast, ShootForecast, SimulationMode,
@@ -38,14 +38,14 @@ impl MaintainReport<'_> {
     /// Renders the report for a terminal. `explain` disables the abbreviation of lists.
     pub(crate) fn text(&self, explain: bool) -> Document {
         let mut out = Document::default();
-        for (at, shoot) in self.shoots.iter().enumerate() {
-            if at > 0 {
+        for (index, shoot) in self.shoots.iter().enumerate() {
+            if index > 0 {
                 out.blank();
             }
             shoot.text(explain, &mut out);
         }
-        for (at, profile) in self.profiles.iter().enumerate() {
-            if at > 0 {
+        for (index, profile) in self.profiles.iter().enumerate() {
+            if index > 0 {
                 out.blank();
             }
             profile.text(explain, &mut out);
@@ -72,25 +72,25 @@ impl ShootForecast<'_> {
         out.heading(title);
         out.wrapped(0, introduction);
         out.blank();
-        let has_changes = self.changed_rows();
+        let changed = self.changed_rows();
         let several = self.windows.len() > 1;
         let mut rows = Vec::new();
         let mut last = None;
-        for (window, version) in &has_changes {
+        for (window, version) in &changed {
             if several && last.replace(window.at) != Some(window.at) {
                 rows.push(GridRow::Between(DocumentBlock::Heading(window.when())));
             }
             rows.push(GridRow::Cells(version.cells()));
             let text = version.reason.as_str().into();
-            let why = Paragraph {
+            let remark = Paragraph {
                 text,
                 first: 2 * INDENT,
                 rest: 2 * INDENT,
                 breaks: true,
                 ..Paragraph::default()
             };
-            let why = DocumentBlock::Remark(vec![DocumentBlock::Paragraph(why)]);
-            rows.push(GridRow::Between(why));
+            let remark = DocumentBlock::Remark(vec![DocumentBlock::Paragraph(remark)]);
+            rows.push(GridRow::Between(remark));
         }
         out.push(DocumentBlock::Grid(Grid {
             heading: &HEADING,
@@ -102,8 +102,8 @@ impl ShootForecast<'_> {
         }));
         // The first window contributes all its rows.
         let first = self.windows.first();
-        let in_first = first.is_none_or(|first| first.versions.len() == has_changes.len());
-        let is_rejected = has_changes
+        let in_first = first.is_none_or(|first| first.versions.len() == changed.len());
+        let is_rejected = changed
             .iter()
             .any(|(_, version)| version.fault == Some(UPDATE_REJECTED));
         if in_first && !is_rejected && self.windows_are != SimulationMode::Next {
@@ -116,7 +116,7 @@ impl ShootForecast<'_> {
             };
             out.wrapped(0, text);
         }
-        for (window, version) in has_changes
+        for (window, version) in changed
             .iter()
             .filter(|(_, version)| explain || version.fails())
         {
@@ -206,31 +206,34 @@ impl ShootForecast<'_> {
                 format!("Consecutive maintenance windows starting at {first}:")
             }
         };
-        [title, format!("{}; {updates}. {windows}", clean(&profile))]
+        [
+            title,
+            format!("{}; {updates}. {windows}", escape_name(&profile)),
+        ]
     }
 
     /// Returns all rows of the first window, and the later rows that differ from the preceding
     /// window. Consecutive windows only contribute updates and failures.
     pub(super) fn changed_rows(&self) -> Vec<WindowRow<'_>> {
-        let mut has_changes = Vec::new();
+        let mut changed = Vec::new();
         let mut before: &[VersionForecast<'_>] = &[];
         for window in &self.windows {
-            for (at, version) in window.versions.iter().enumerate() {
+            for (index, version) in window.versions.iter().enumerate() {
                 let as_before = |before: &VersionForecast<'_>| {
                     before.before.version == version.before.version
                         && before.becomes == version.becomes
                 };
-                let same = before.get(at).is_some_and(as_before);
+                let same = before.get(index).is_some_and(as_before);
                 let idle = self.windows_are == SimulationMode::Settled
                     && !version.moves()
                     && !version.fails();
                 if before.is_empty() || !(same || idle) {
-                    has_changes.push((window, version));
+                    changed.push((window, version));
                 }
             }
             before = &window.versions;
         }
-        has_changes
+        changed
     }
 }
 
@@ -256,8 +259,8 @@ impl VersionForecast<'_> {
     fn component_label(&self) -> String {
         match (self.image, self.strategy) {
             (None, _) => "Kubernetes".to_owned(),
-            (Some(name), None) => clean(name).into_owned(),
-            (Some(name), Some(strategy)) => format!("{} ({strategy})", clean(name)),
+            (Some(name), None) => escape_name(name).into_owned(),
+            (Some(name), Some(strategy)) => format!("{} ({strategy})", escape_name(name)),
         }
     }
 
@@ -280,7 +283,7 @@ impl VersionForecast<'_> {
             self.pool
                 .map_or_else(
                     || "control plane".to_owned(),
-                    |pool| messages::numbered_name(&clean(pool), self.nth).into_owned(),
+                    |pool| messages::numbered_name(&escape_name(pool), self.nth).into_owned(),
                 )
                 .into(),
             self.component_label().into(),
@@ -307,8 +310,8 @@ impl VersionForecast<'_> {
             0,
             format!(
                 "{when}pool {}: considered {versions} of {}",
-                messages::numbered_name(&clean(pool), self.nth),
-                clean(self.image.unwrap_or_default())
+                messages::numbered_name(&escape_name(pool), self.nth),
+                escape_name(self.image.unwrap_or_default())
             ),
         );
         for (reason, versions) in messages::group_by_key(
@@ -333,8 +336,8 @@ impl VersionDetails<'_> {
             .classification
             .filter(|state| *state != Classification::Supported.as_str())
         {
-            None => clean(self.version).into_owned(),
-            Some(state) => format!("{} ({})", clean(self.version), clean(state)),
+            None => escape_name(self.version).into_owned(),
+            Some(state) => format!("{} ({})", escape_name(self.version), escape_name(state)),
         }
     }
 
@@ -352,8 +355,8 @@ impl VersionDetails<'_> {
     /// The image reference, or why there is none.
     pub(super) fn artifact_cell(&self) -> String {
         match (&self.artifact, &self.no_artifact) {
-            (Some(name), _) => clean(name).into_owned(),
-            (None, Some(why)) => format!("none: {}", clean(why)),
+            (Some(name), _) => escape_name(name).into_owned(),
+            (None, Some(reason)) => format!("none: {}", escape_name(reason)),
             (None, None) => String::new(),
         }
     }
@@ -409,7 +412,7 @@ impl ProfileForecast<'_> {
     }
 
     pub(crate) fn title(&self) -> String {
-        clean(&format!(
+        escape_name(&format!(
             "{} ({})",
             self.name,
             messages::format_document(self.place.file, self.place.document)
@@ -455,10 +458,10 @@ impl ProfileForecast<'_> {
             (a.date, a.image, a.version, a.from, a.to) == (b.date, b.image, b.version, b.from, b.to)
         };
         for transition in self.transitions.chunk_by(same).map(|same| &same[0]) {
-            let [what, version] = version_cells(transition.image, transition.version);
+            let [component, version] = version_cells(transition.image, transition.version);
             table.row([
                 transition.date.to_string(),
-                what,
+                component,
                 version,
                 transition.from.as_str().to_owned(),
                 transition.to.as_str().to_owned(),
@@ -469,36 +472,36 @@ impl ProfileForecast<'_> {
 
     fn dead_ends(&self, widths: ColumnWidths, expand: bool) -> DocumentTable {
         let mut table = DocumentTable::new(STUCK, widths);
-        for dead_end in &self.stuck {
-            let [what, version] = version_cells(dead_end.image, dead_end.version);
-            let date = dead_end
+        for missing in &self.stuck {
+            let [component, version] = version_cells(missing.image, missing.version);
+            let date = missing
                 .date
                 .map_or_else(|| self.start().to_owned(), |date| date.to_string());
             let version = TableCell::new(version, TextStyle::new(Color::Red));
             table.row([
                 date.into(),
-                what.into(),
+                component.into(),
                 version,
-                dead_end.describe_scope(expand).into(),
-                dead_end.reason.as_str().into(),
+                missing.describe_scope(expand).into(),
+                missing.reason.as_str().into(),
             ]);
         }
         table
     }
 }
 
-/// Describes the affected Shoots or worker pools. `all` stands for every machine type.
+/// Describes the affected Shoots or worker pools. `is_for_all` stands for every machine type.
 pub(super) fn describe_scope(
     image: Option<&str>,
     machine_types: &[&str],
-    (all, in_place): (bool, bool),
+    (is_for_all, in_place): (bool, bool),
     kubernetes: &[&str],
     expand: bool,
 ) -> String {
     if image.is_none() {
         return "every Shoot".to_owned();
     }
-    let mut text = if all {
+    let mut text = if is_for_all {
         "every machine type".to_owned()
     } else if machine_types.len() <= 4 || expand {
         QuoteStyle::Plain.format_list(machine_types)
@@ -519,7 +522,7 @@ pub(super) fn describe_scope(
 
 /// Returns the component and version cells.
 pub(super) fn version_cells(image: Option<&str>, version: &str) -> [String; 2] {
-    [image.unwrap_or("Kubernetes"), version].map(|name| clean(name).into_owned())
+    [image.unwrap_or("Kubernetes"), version].map(|name| escape_name(name).into_owned())
 }
 
 impl MissingUpgradePath<'_> {

@@ -109,17 +109,17 @@ impl<'a> MaintenanceSummary<'a> {
                 Reverse(group.shoots.len()),
             )
         });
-        let with = |outcome| {
+        let count = |outcome| {
             shoots
                 .iter()
                 .filter(|shoot| shoot.worst() == outcome)
                 .count()
         };
         let shoots = ShootCounts {
-            failed: with(UpdateOutcome::Fails),
-            forced: with(UpdateOutcome::Forced),
-            automatic: with(UpdateOutcome::Automatic),
-            unchanged: with(UpdateOutcome::Stays),
+            failed: count(UpdateOutcome::Fails),
+            forced: count(UpdateOutcome::Forced),
+            automatic: count(UpdateOutcome::Automatic),
+            unchanged: count(UpdateOutcome::Stays),
             unknown,
         };
         Self {

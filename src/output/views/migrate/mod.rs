@@ -26,9 +26,9 @@ pub const SCHEMA_VERSION: u32 = 1;
 const SHOWN: usize = 10;
 
 /// Counts the omitted entries of a list.
-fn more(all: usize) -> Option<String> {
-    let more = all.saturating_sub(SHOWN);
-    (more > 0).then(|| format!("  and {more} more (see --format json)"))
+fn more(total: usize) -> Option<String> {
+    let omitted = total.saturating_sub(SHOWN);
+    (omitted > 0).then(|| format!("  and {omitted} more (see --format json)"))
 }
 
 /// The output of `cpcap migrate --format json`.
@@ -257,13 +257,13 @@ pub fn lines(migration: &ProfileMigration) -> Vec<String> {
     let mut lines = Vec::new();
     if let Some(stage) = &migration.stage {
         let step = |step: &MigrationStep| format!("`{}`", step.name());
-        let along: Vec<String> = stage.brought_forward.iter().map(step).collect();
+        let included: Vec<String> = stage.brought_forward.iter().map(step).collect();
         lines.push(format!("stage: {}", step(&stage.step)));
-        if !along.is_empty() {
+        if !included.is_empty() {
             lines.push(format!(
                 "also includes: {}; otherwise the stage would be rejected or would change \
                  worker images",
-                along.join(", ")
+                included.join(", ")
             ));
         }
     }
@@ -349,11 +349,11 @@ fn add_verification(
         ),
         None => ("as an update of the original", "as a new object"),
     };
-    for (what, errors) in [(update, &proof.update), (create, &proof.create)] {
+    for (operation, errors) in [(update, &proof.update), (create, &proof.create)] {
         if errors.is_empty() {
-            lines.push(format!("{what}: no errors"));
+            lines.push(format!("{operation}: no errors"));
         } else {
-            lines.push(format!("{what}: {}", pluralize(errors.len(), "error")));
+            lines.push(format!("{operation}: {}", pluralize(errors.len(), "error")));
             lines.extend(errors.iter().take(SHOWN).map(|error| format!("  {error}")));
             lines.extend(more(errors.len()));
         }

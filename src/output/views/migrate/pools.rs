@@ -87,12 +87,12 @@ impl<'a> PoolReport<'a> {
 
 impl<'a> GotReport<'a> {
     fn new(result: &'a PoolImageResult) -> Self {
-        let found = result.artifact.as_ref().map(|found| found.as_deref());
+        let lookup = result.artifact.as_ref().map(|lookup| lookup.as_deref());
         Self {
             image: &result.image,
             version: &result.version,
-            artifact: found.and_then(Result::ok),
-            no_artifact: found.and_then(Result::err).map(String::as_str),
+            artifact: lookup.and_then(Result::ok),
+            no_artifact: lookup.and_then(Result::err).map(String::as_str),
             refused: result.is_refused,
         }
     }
@@ -151,7 +151,7 @@ pub fn unjudged_line(pools: &PoolVerification) -> Option<String> {
 fn text(result: &PoolImageResult) -> String {
     let artifact = match &result.artifact {
         Some(Ok(artifact)) => format!(" with {artifact}"),
-        Some(Err(why)) => format!(" without an image reference ({why})"),
+        Some(Err(reason)) => format!(" without an image reference ({reason})"),
         None => String::new(),
     };
     let rejected = if result.is_refused {

@@ -93,14 +93,14 @@ impl<'a> UnitedReport<'a> {
 }
 
 /// Describes the suggestions as text.
-pub(super) fn lines(all: &[CapabilitySuggestion], lines: &mut Vec<String>) {
-    for suggestion in all {
+pub(super) fn lines(suggestions: &[CapabilitySuggestion], lines: &mut Vec<String>) {
+    for suggestion in suggestions {
         let name = &suggestion.axis.name;
-        let what = format!("{name} [{}]", suggestion.axis.values.join(", "));
+        let definition = format!("{name} [{}]", suggestion.axis.values.join(", "));
         lines.push(if suggestion.is_taken {
-            format!("suggestion applied: {what}")
+            format!("suggestion applied: {definition}")
         } else {
-            format!("suggestion: {what}; apply it with --suggested={name}")
+            format!("suggestion: {definition}; apply it with --suggested={name}")
         });
         for (value, names) in &suggestion.machine_types {
             lines.push(format!(
@@ -140,7 +140,7 @@ pub(super) fn lines(all: &[CapabilitySuggestion], lines: &mut Vec<String>) {
             suggestion
                 .hurdles
                 .iter()
-                .map(|why| format!("  ambiguous: {why}")),
+                .map(|ambiguity| format!("  ambiguous: {ambiguity}")),
         );
     }
 }

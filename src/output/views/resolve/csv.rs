@@ -11,26 +11,30 @@ const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_r
 
 /// Renders resolved Shoots as CSV.
 #[must_use]
-pub fn csv(views: &[ResolvedShoot<'_>]) -> String {
+pub fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
     let mut out = format!("{HEADING}\n");
-    for view in views {
-        let shoot_values: Vec<String> = view
+    for shoot in shoots {
+        let shoot_values: Vec<String> = shoot
             .rejections(None)
             .map(messages::describe_rejection)
             .collect();
         let shoot_values = shoot_values.join("; ");
-        for (at, pool) in view.pools.iter().enumerate() {
+        for (index, pool) in shoot.pools.iter().enumerate() {
             let rule = |field: ResolvedValue<'_>| field.rule.map_or("", |rule| rule.code());
-            let reasons = view.rejections(Some(at)).map(messages::describe_rejection);
+            let reasons = shoot
+                .rejections(Some(index))
+                .map(messages::describe_rejection);
 
-            let reasons: Vec<String> = reasons.chain(messages::pool_warnings(view, at)).collect();
+            let reasons: Vec<String> = reasons
+                .chain(messages::pool_warnings(shoot, index))
+                .collect();
             write_record(
                 &mut out,
                 &[
-                    view.place.file,
-                    view.namespace,
-                    view.name,
-                    &view.profile.qualified(),
+                    shoot.place.file,
+                    shoot.namespace,
+                    shoot.name,
+                    &shoot.profile.qualified(),
                     pool.name,
                     pool.kubernetes.value,
                     rule(pool.kubernetes),
@@ -42,11 +46,11 @@ pub fn csv(views: &[ResolvedShoot<'_>]) -> String {
                     pool.version.value,
                     rule(pool.version),
                     pool.classification.map_or("", |state| state.as_str()),
-                    &flavor_cell(view.used_flavor(at).as_ref()),
+                    &flavor_cell(shoot.used_flavor(index).as_ref()),
                     &messages::artifact(pool),
                     word(pool.admitted),
                     &reasons.join("; "),
-                    word(view.admitted),
+                    word(shoot.admitted),
                     &shoot_values,
                 ],
             );

@@ -34,18 +34,18 @@ pub(crate) fn explain_pools(
             pool.name, pool.machine_type
         );
         out.paragraph(0, StyledText::new(title.trim_end(), TextStyle::BOLD));
-        let demand = preview
+        let requirements = preview
             .worker_capabilities
             .then(|| WorkerRequirements::of(worker, *manifest.provider.provider_type));
-        let matcher = profile.matcher(preview).with_requirements(demand);
+        let matcher = profile.matcher(preview).with_requirements(requirements);
         let entries = match find_entries(&matcher, pool) {
             _ if shoot.unread.is_some() => Err("part of the profile could not be read"),
             entries => entries,
         };
         match entries {
             Ok(entries) => {
-                let catalog = profile.catalog().map(|catalog| match demand {
-                    Some(demand) => catalog.for_worker(demand),
+                let catalog = profile.catalog().map(|catalog| match requirements {
+                    Some(requirements) => catalog.for_worker(requirements),
                     None => catalog,
                 });
                 let query = MatchQuery {

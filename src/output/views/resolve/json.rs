@@ -153,11 +153,11 @@ struct JsonRefusal<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'v>(views: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v> {
+pub fn json<'v>(shoots: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v> {
     ResolveReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
-        shoots: views.iter().map(shoot).collect(),
+        shoots: shoots.iter().map(shoot).collect(),
     }
 }
 
@@ -167,36 +167,36 @@ fn set(text: &str) -> Option<&str> {
     Some(text).filter(|text| !text.is_empty())
 }
 
-fn shoot<'v>(view: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
-    let profile = &view.profile;
+fn shoot<'v>(shoot: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
+    let profile = &shoot.profile;
     JsonShoot {
-        namespace: set(view.namespace),
-        name: view.name,
-        file: view.place.file,
-        document: view.place.document,
+        namespace: set(shoot.namespace),
+        name: shoot.name,
+        file: shoot.place.file,
+        document: shoot.place.document,
         profile: JsonProfile {
             kind: profile.kind.as_str(),
             namespace: set(profile.namespace),
             name: profile.name,
         },
-        admitted: view.admitted == AdmissionResult::Yes,
-        verdict: view.admitted,
-        not_known: messages::describe_unknown(view.admitted),
-        refusals: view
+        admitted: shoot.admitted == AdmissionResult::Yes,
+        verdict: shoot.admitted,
+        not_known: messages::describe_unknown(shoot.admitted),
+        refusals: shoot
             .refusals
             .iter()
-            .map(|error| refusal(view, error))
+            .map(|error| refusal(shoot, error))
             .collect(),
-        kubernetes: view.kubernetes,
-        pools: (0..view.pools.len())
-            .map(|index| pool(view, index))
+        kubernetes: shoot.kubernetes,
+        pools: (0..shoot.pools.len())
+            .map(|index| pool(shoot, index))
             .collect(),
-        filled: view.filled.iter().map(filled).collect(),
+        filled: shoot.filled.iter().map(filled).collect(),
     }
 }
 
-fn pool<'v>(view: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
-    let (pool, fallback) = (&view.pools[index], view.flavor_fallback(index));
+fn pool<'v>(shoot: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
+    let (pool, fallback) = (&shoot.pools[index], shoot.flavor_fallback(index));
     let (flavor, tied_flavors) = pool.flavor.map_or((None, &[][..]), SelectionOutcome::parts);
     JsonPool {
         name: pool.name,
@@ -215,11 +215,11 @@ fn pool<'v>(view: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
         artifact: pool
             .artifact
             .as_ref()
-            .and_then(|found| found.as_deref().ok()),
+            .and_then(|lookup| lookup.as_deref().ok()),
         no_artifact: pool
             .artifact
             .as_ref()
-            .and_then(|found| found.as_ref().err())
+            .and_then(|lookup| lookup.as_ref().err())
             .map(|missing| artifacts::describe_lookup_failure(&missing.why)),
     }
 }
@@ -232,11 +232,11 @@ fn filled(default: &DefaultedField<'_>) -> JsonFilled {
     }
 }
 
-fn refusal<'v>(view: &'v ResolvedShoot<'_>, error: &'v ShootRejection) -> JsonRefusal<'v> {
+fn refusal<'v>(shoot: &'v ResolvedShoot<'_>, error: &'v ShootRejection) -> JsonRefusal<'v> {
     JsonRefusal {
         pool: error
             .pool
-            .and_then(|at| view.pools.get(at))
+            .and_then(|index| shoot.pools.get(index))
             .map(|pool| pool.name),
         rule: error.rule,
         field: &error.field,

@@ -6,31 +6,31 @@ use crate::output::views::resolve::messages;
 use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentBlock, DocumentTable};
 
 /// Renders resolved Shoots for Markdown.
-pub(crate) fn document(views: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
+pub(crate) fn document(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
     let mut out = Document::default();
-    for view in views {
-        out.heading(messages::title(view));
-        out.paragraph(0, messages::subtitle(view));
+    for shoot in shoots {
+        out.heading(messages::title(shoot));
+        out.paragraph(0, messages::subtitle(shoot));
         let mut table = DocumentTable::new(messages::HEADING, ColumnWidths::Natural);
-        for at in 0..view.pools.len() {
-            table.row(messages::cells(view, at));
+        for index in 0..shoot.pools.len() {
+            table.row(messages::cells(shoot, index));
         }
         if !table.rows.is_empty() {
             out.push(DocumentBlock::Table(table));
         }
-        out.paragraph(0, messages::verdict(view));
-        let beside = view.pools.iter().enumerate().flat_map(|(at, pool)| {
-            messages::pool_warnings(view, at)
+        out.paragraph(0, messages::verdict(shoot));
+        let warnings = shoot.pools.iter().enumerate().flat_map(|(index, pool)| {
+            messages::pool_warnings(shoot, index)
                 .into_iter()
                 .map(|text| DefinitionEntry::name(pool.name, &text))
         });
-        let rejections = view.refusals.iter().map(|rejection| {
+        let rejections = shoot.refusals.iter().map(|rejection| {
             DefinitionEntry::name(rejection.field.to_string(), &rejection.message)
         });
-        out.list(rejections.chain(beside));
-        details(view, &mut out);
+        out.list(rejections.chain(warnings));
+        details(shoot, &mut out);
     }
-    if let Some(legend) = messages::legend(views) {
+    if let Some(legend) = messages::legend(shoots) {
         out.remark(|out| out.paragraph(0, legend));
     } else {
         out.blank();

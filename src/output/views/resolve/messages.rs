@@ -2,7 +2,7 @@
 
 use crate::analysis::messages::{self, artifacts};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::escape_name as clean;
+use crate::base::sanitize::escape_name;
 use crate::gardener::shoot::{DefaultSource, DefaultedValue, PoolSkipReason};
 use crate::ops::resolve::{
     AdmissionResult, ResolvedPool, ResolvedShoot, ResolvedValue, ShootRejection, UnknownAdmission,
@@ -65,38 +65,38 @@ fn mark_defaulted(field: ResolvedValue<'_>) -> String {
         return String::new();
     }
     let mark = field.rule.map_or("", |_| "*");
-    format!("{}{mark}", clean(field.value))
+    format!("{}{mark}", escape_name(field.value))
 }
 
 /// Explains the asterisk, if any displayed value has one.
-pub(super) fn legend(views: &[ResolvedShoot<'_>]) -> Option<&'static str> {
-    let is_marked = |view: &ResolvedShoot<'_>| {
-        view.kubernetes.rule.is_some() || view.pools.iter().any(|pool| rules(pool).is_some())
+pub(super) fn legend(shoots: &[ResolvedShoot<'_>]) -> Option<&'static str> {
+    let is_marked = |shoot: &ResolvedShoot<'_>| {
+        shoot.kubernetes.rule.is_some() || shoot.pools.iter().any(|pool| rules(pool).is_some())
     };
-    views
+    shoots
         .iter()
         .any(is_marked)
         .then_some("* defaulted by the API server")
 }
 
 /// Returns a pool's table cells, in the order of [`HEADING`].
-pub(super) fn cells(view: &ResolvedShoot<'_>, at: usize) -> [String; 9] {
-    let pool = &view.pools[at];
+pub(super) fn cells(shoot: &ResolvedShoot<'_>, index: usize) -> [String; 9] {
+    let pool = &shoot.pools[index];
     let mut version = mark_defaulted(pool.version);
     match pool.classification {
         None | Some(CurrentClassification::Known(Classification::Supported)) => {}
-        Some(state) => version.push_str(&format!(" ({})", clean(state.as_str()))),
+        Some(state) => version.push_str(&format!(" ({})", escape_name(state.as_str()))),
     }
-    let before = view.pools.iter().take(at);
+    let before = shoot.pools.iter().take(index);
     let nth = 1 + before.filter(|other| other.name == pool.name).count();
     [
-        messages::numbered_name(&clean(pool.name), nth).into_owned(),
+        messages::numbered_name(&escape_name(pool.name), nth).into_owned(),
         mark_defaulted(pool.kubernetes),
-        clean(pool.machine_type).into_owned(),
+        escape_name(pool.machine_type).into_owned(),
         mark_defaulted(pool.architecture),
         mark_defaulted(pool.image),
         version,
-        artifacts::flavor_cell(view.used_flavor(at).as_ref()),
+        artifacts::flavor_cell(shoot.used_flavor(index).as_ref()),
         short_artifact_name(&artifact(pool)).to_owned(),
         pool.admitted.code().to_owned(),
     ]
@@ -121,41 +121,41 @@ pub(super) fn artifact(pool: &ResolvedPool<'_>) -> String {
 }
 
 /// `Shoot garden-x/a (shoot.yaml)`
-pub(super) fn title(view: &ResolvedShoot<'_>) -> String {
+pub(super) fn title(shoot: &ResolvedShoot<'_>) -> String {
     messages::describe_shoot(
-        view.namespace,
-        view.name,
-        view.place.file,
-        view.place.document,
+        shoot.namespace,
+        shoot.name,
+        shoot.place.file,
+        shoot.place.document,
     )
 }
 
 /// Describes the profile, the reference time, the region and the control plane version.
-pub(super) fn subtitle(view: &ResolvedShoot<'_>) -> String {
+pub(super) fn subtitle(shoot: &ResolvedShoot<'_>) -> String {
     let profile = format!(
         "{} ({}) as of {}",
-        view.profile,
-        messages::format_document(view.profile_place.file, view.profile_place.document),
-        view.now
+        shoot.profile,
+        messages::format_document(shoot.profile_place.file, shoot.profile_place.document),
+        shoot.now
     );
-    let rule = view.kubernetes.rule;
+    let rule = shoot.kubernetes.rule;
     let (mark, by) = rule.map_or(("", String::new()), |rule| {
         ("*", format!(" ({})", describe_rule(rule)))
     });
-    let region = match view.region {
+    let region = match shoot.region {
         "" => String::new(),
-        region => format!("; region {}", clean(region)),
+        region => format!("; region {}", escape_name(region)),
     };
     format!(
         "{}{region}; Kubernetes {}{mark}{by}",
-        clean(&profile),
-        clean(view.kubernetes.value)
+        escape_name(&profile),
+        escape_name(shoot.kubernetes.value)
     )
 }
 
 /// States the admission result.
-pub(super) fn verdict(view: &ResolvedShoot<'_>) -> &'static str {
-    match view.admitted {
+pub(super) fn verdict(shoot: &ResolvedShoot<'_>) -> &'static str {
+    match shoot.admitted {
         AdmissionResult::Yes => {
             "The API server would accept the Shoot (checks that need a cluster were not run)."
         }
@@ -168,10 +168,10 @@ pub(super) fn verdict(view: &ResolvedShoot<'_>) -> &'static str {
 
 /// Explains an unknown admission result.
 pub(super) fn describe_unknown(admitted: AdmissionResult) -> Option<&'static str> {
-    let AdmissionResult::Unknown(why) = admitted else {
+    let AdmissionResult::Unknown(reason) = admitted else {
         return None;
     };
-    Some(match why {
+    Some(match reason {
         UnknownAdmission::Unjudged(PoolSkipReason::Profile) => {
             "not checked: its profile is unknown"
         }
@@ -204,13 +204,13 @@ pub(super) fn describe_rejection(error: &ShootRejection) -> String {
 }
 
 /// Returns the warnings for a pool.
-pub(super) fn pool_warnings(view: &ResolvedShoot<'_>, at: usize) -> Vec<String> {
-    let pool = &view.pools[at];
+pub(super) fn pool_warnings(shoot: &ResolvedShoot<'_>, index: usize) -> Vec<String> {
+    let pool = &shoot.pools[index];
     let tied = pool.flavor.map_or(&[][..], |flavor| flavor.parts().1);
     describe_unknown(pool.admitted)
         .map(str::to_owned)
         .into_iter()
         .chain((!tied.is_empty()).then(|| artifacts::describe_ambiguity(tied)))
-        .chain(view.flavor_fallback(at).map(ToString::to_string))
+        .chain(shoot.flavor_fallback(index).map(ToString::to_string))
         .collect()
 }

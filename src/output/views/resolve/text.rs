@@ -11,29 +11,29 @@ use crate::output::{
 const INDENT: usize = 2;
 
 /// Renders the results for a terminal.
-pub(crate) fn document(views: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
+pub(crate) fn document(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
     let mut out = Document::default();
-    for (at, view) in views.iter().enumerate() {
-        if at > 0 {
+    for (index, resolved) in shoots.iter().enumerate() {
+        if index > 0 {
             out.blank();
         }
-        shoot(view, None, &mut out);
-        details(view, &mut out);
+        shoot(resolved, None, &mut out);
+        details(resolved, &mut out);
     }
-    legend(views, &mut out);
+    legend(shoots, &mut out);
     out
 }
 
-/// Renders the worker pool at index `at`.
-pub(crate) fn pool(view: &ResolvedShoot<'_>, at: usize) -> Document {
+/// Renders the worker pool at index `index`.
+pub(crate) fn pool(resolved: &ResolvedShoot<'_>, index: usize) -> Document {
     let mut out = Document::default();
-    shoot(view, Some(at), &mut out);
-    legend(std::slice::from_ref(view), &mut out);
+    shoot(resolved, Some(index), &mut out);
+    legend(std::slice::from_ref(resolved), &mut out);
     out
 }
 
-fn legend(views: &[ResolvedShoot<'_>], out: &mut Document) {
-    if let Some(legend) = messages::legend(views) {
+fn legend(shoots: &[ResolvedShoot<'_>], out: &mut Document) {
+    if let Some(legend) = messages::legend(shoots) {
         out.remark(|out| {
             out.blank();
             out.wrapped(0, legend);
@@ -42,33 +42,34 @@ fn legend(views: &[ResolvedShoot<'_>], out: &mut Document) {
 }
 
 /// Writes a Shoot with all its pools, or only the one at index `only`.
-fn shoot(view: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
-    out.heading(messages::title(view));
-    out.wrapped(0, messages::subtitle(view));
+fn shoot(shoot: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
+    out.heading(messages::title(shoot));
+    out.wrapped(0, messages::subtitle(shoot));
     out.blank();
     let mut rows = Vec::new();
-    let pools = view.pools.iter().enumerate();
-    for (at, pool) in pools.filter(|(at, _)| only.is_none_or(|only| only == *at)) {
-        let [rest @ .., admitted] = messages::cells(view, at);
+    let pools = shoot.pools.iter().enumerate();
+    for (index, pool) in pools.filter(|(index, _)| only.is_none_or(|only| only == *index)) {
+        let [cells @ .., admitted] = messages::cells(shoot, index);
         let style = match pool.admitted {
             AdmissionResult::Yes => TextStyle::new(Color::Green),
             AdmissionResult::No => TextStyle::new(Color::Red).bold(),
             AdmissionResult::Unknown(_) => TextStyle::new(Color::Yellow),
         };
         rows.push(GridRow::Cells(
-            rest.into_iter()
+            cells
+                .into_iter()
                 .map(StyledText::from)
                 .chain([StyledText::new(admitted, style)])
                 .collect(),
         ));
-        let beside = messages::pool_warnings(view, at)
+        let warnings = messages::pool_warnings(shoot, index)
             .into_iter()
             .map(|text| format!("! {text}"));
         if let Some(rules) = messages::rules(pool) {
             let rules = vec![paragraph(2 * INDENT, rules)];
             rows.push(GridRow::Between(DocumentBlock::Remark(rules)));
         }
-        let below = view.rejections(Some(at)).map(refusal).chain(beside);
+        let below = shoot.rejections(Some(index)).map(refusal).chain(warnings);
         rows.extend(below.map(|text| GridRow::Between(paragraph(2 * INDENT, text))));
     }
     out.push(DocumentBlock::Grid(Grid {
@@ -79,14 +80,17 @@ fn shoot(view: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Document) {
         indent: INDENT,
         rows,
     }));
-    out.wrapped(0, messages::verdict(view));
-    for error in view.rejections(None) {
+    out.wrapped(0, messages::verdict(shoot));
+    for error in shoot.rejections(None) {
         out.wrapped(INDENT, refusal(error));
     }
     // Errors in hidden pools also explain the verdict.
-    let hidden = view.pools.iter().enumerate();
-    for (at, pool) in hidden.filter(|(at, _)| only.is_some_and(|only| only != *at)) {
-        for error in view.rejections(Some(at)).map(messages::describe_rejection) {
+    let hidden = shoot.pools.iter().enumerate();
+    for (index, pool) in hidden.filter(|(index, _)| only.is_some_and(|only| only != *index)) {
+        for error in shoot
+            .rejections(Some(index))
+            .map(messages::describe_rejection)
+        {
             out.wrapped(INDENT, format!("✗ worker pool `{}`: {error}", pool.name));
         }
     }

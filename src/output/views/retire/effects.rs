@@ -99,14 +99,14 @@ impl RetireReport<'_> {
         } else {
             ""
         };
-        if let Some(lost) = self.removal_blocker() {
-            return format!("No Shoot in the input uses it, but {lost}.{highest}");
+        if let Some(blocker) = self.removal_blocker() {
+            return format!("No Shoot in the input uses it, but {blocker}.{highest}");
         }
-        let so = match &self.removal {
+        let consequence = match &self.removal {
             Some(removal) if removal.accepted => "it can be removed now",
             _ => "it needs no notice period",
         };
-        format!("No Shoot in the input uses it, so {so}.{highest}")
+        format!("No Shoot in the input uses it, so {consequence}.{highest}")
     }
 
     /// Returns the reason for withholding a removal that the API server would accept.

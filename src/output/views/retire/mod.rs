@@ -230,7 +230,7 @@ impl RetirementEditJson<'_> {
             out.wrapped(3, capitalize(&rejection));
         }
         if !self.possible {
-            let rest = if is_last {
+            let note = if is_last {
                 ""
             } else {
                 " The forecast below does not include this edit."
@@ -239,7 +239,7 @@ impl RetirementEditJson<'_> {
                 3,
                 format!(
                     "Make this edit manually. cpcap cannot make it without changing other \
-                     values, probably because of a YAML anchor.{rest}"
+                     values, probably because of a YAML anchor.{note}"
                 ),
             );
         }
@@ -352,18 +352,18 @@ impl<'a> RetireReport<'a> {
         for warning in warnings.into_iter().flatten() {
             out.wrapped(0, format!("{}.", capitalize(&warning)));
         }
-        for (at, step) in self.steps.iter().enumerate() {
+        for (index, step) in self.steps.iter().enumerate() {
             out.blank();
-            out.item(ListMarker::Number(at + 1), |out| {
+            out.item(ListMarker::Number(index + 1), |out| {
                 out.push(DocumentBlock::Paragraph(Paragraph {
-                    lead: vec![format!("{}. ", at + 1).into()],
+                    lead: vec![format!("{}. ", index + 1).into()],
                     text: step.text.as_str().into(),
                     rest: 3,
                     breaks: true,
                     ..Paragraph::default()
                 }));
                 if let Some(edit) = self.edit_of(step.code) {
-                    let is_last = at + 1 == self.steps.len();
+                    let is_last = index + 1 == self.steps.len();
                     edit.explain_obstacles(step.code, is_last, out);
                 }
             });

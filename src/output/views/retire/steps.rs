@@ -99,7 +99,7 @@ impl RetireReport<'_> {
         let title = uses::entry_title(plan.entry);
         let profile = messages::describe_object(plan.profile);
         let write = self.mention_write(RetirementAction::Remove);
-        let part = match plan.entry.what {
+        let scope = match plan.entry.what {
             EntryKind::ImageVersion => ", including any `providerConfig` entry",
             _ => "",
         };
@@ -110,7 +110,7 @@ impl RetireReport<'_> {
             }
             _ => "The API server rejects this while a Shoot uses it.",
         };
-        format!("{when}: remove {title} from {profile}{part}. {rejection}{write}")
+        format!("{when}: remove {title} from {profile}{scope}. {rejection}{write}")
     }
 
     /// Mentions `--write` if it would apply this step.
@@ -127,20 +127,20 @@ impl RetireReport<'_> {
         let day = self.date.map(messages::format_date).unwrap_or_default();
         let manual = "Shoots are upgraded manually";
         if plan.fails_for_unknown_shoots() {
-            let all: Vec<String> = self
+            let failures: Vec<String> = self
                 .stuck
                 .iter()
-                .map(|dead_end| {
+                .map(|missing| {
                     format!(
                         "maintenance fails for {} because {}",
-                        dead_end.describe_scope(false),
-                        dead_end.reason
+                        missing.describe_scope(false),
+                        missing.reason
                     )
                 })
                 .collect();
             return format!(
                 "Until {day}: {manual}. After {day}, {}. First {ADD_VERSION}.",
-                all.join("; ")
+                failures.join("; ")
             );
         }
         let failing = self.failing_users();

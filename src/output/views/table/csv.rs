@@ -59,7 +59,7 @@ fn lines(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
     let cells: Vec<String> = table
         .marks
         .iter()
-        .map(|mark| cell_text(table.kind, mark))
+        .map(|cell| cell_text(table.kind, cell))
         .collect();
     for row in &table.rows {
         let start = row_text(table, row);
@@ -91,19 +91,19 @@ fn artifacts(table: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write)
         listed
             .artifacts
             .first()
-            .filter(|placed| placed.regions.is_empty())
+            .filter(|artifact| artifact.regions.is_empty())
     };
     let mut by_region: BTreeMap<&str, &RegionalArtifact<'_>> = BTreeMap::new();
-    for placed in &listed.artifacts {
-        by_region.extend(placed.regions.iter().map(|region| (*region, placed)));
+    for artifact in &listed.artifacts {
+        by_region.extend(artifact.regions.iter().map(|region| (*region, artifact)));
     }
     for column in &table.columns {
         let region = column.names.first().copied().unwrap_or_default();
-        let placed = by_region.get(region).copied().or_else(everywhere);
-        let availability = placed.map_or(ArtifactAvailability::None, |placed| placed.found);
-        let names = placed
+        let artifact = by_region.get(region).copied().or_else(everywhere);
+        let availability = artifact.map_or(ArtifactAvailability::None, |artifact| artifact.found);
+        let names = artifact
             .iter()
-            .flat_map(|placed| placed.names.iter().copied());
+            .flat_map(|artifact| artifact.names.iter().copied());
         let (fields, values): (Vec<&str>, Vec<&str>) = names.unzip();
         let (fields, values) = (fields.join(" "), values.join(" "));
         let mut line = start.clone();
@@ -149,15 +149,15 @@ fn capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
 }
 
 /// Formats the last fields of a record, including the newline.
-fn cell_text(kind: TableKind, mark: &CellValue<'_>) -> String {
-    let fit = |mark: &CellValue<'_>| {
-        let result = fit(mark);
+fn cell_text(kind: TableKind, cell: &CellValue<'_>) -> String {
+    let fit = |cell: &CellValue<'_>| {
+        let result = fit(cell);
         let flavor = format_index(result.flavor);
         let tied = numbers(&result.ambiguous_flavors);
         let documented = numbers(&result.documented_flavors);
         format!("{},{flavor},{tied},{documented}\n", result.compatible)
     };
-    match (kind, mark) {
+    match (kind, cell) {
         (
             _,
             CellValue::Default {
@@ -166,14 +166,14 @@ fn cell_text(kind: TableKind, mark: &CellValue<'_>) -> String {
                 fit: result,
             },
         ) => format_fields(&[version, classification.as_str()]) + &fit(result),
-        (TableKind::Versions, _) => fit(mark),
-        (TableKind::Images, _) => format!(",,{}", fit(mark)),
+        (TableKind::Versions, _) => fit(cell),
+        (TableKind::Images, _) => format!(",,{}", fit(cell)),
         (TableKind::Flavors, CellValue::Unfit) => "false,false\n".to_owned(),
         (TableKind::Flavors, CellValue::Fits) => "true,\n".to_owned(),
         (TableKind::Flavors, CellValue::Tied) => "true,ambiguous\n".to_owned(),
-        (TableKind::Flavors, _) => format!("true,{}\n", *mark == CellValue::Taken),
-        (_, CellValue::Listed(found)) => format!("{}\n", found.code()),
-        _ => format!("{}\n", *mark == CellValue::Available),
+        (TableKind::Flavors, _) => format!("true,{}\n", *cell == CellValue::Taken),
+        (_, CellValue::Listed(availability)) => format!("{}\n", availability.code()),
+        _ => format!("{}\n", *cell == CellValue::Available),
     }
 }
 

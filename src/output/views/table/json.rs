@@ -407,10 +407,10 @@ fn listed_row<'a>(
         CellValue::Listed(ArtifactAvailability::Nameless) => JsonFound::Nameless,
         _ => JsonFound::None,
     };
-    let artifact = |placed: &'a RegionalArtifact<'_>| PlacedArtifact {
-        version: placed.version,
-        regions: &placed.regions,
-        artifact: placed.names.iter().copied().collect(),
+    let artifact = |regional: &'a RegionalArtifact<'_>| PlacedArtifact {
+        version: regional.version,
+        regions: &regional.regions,
+        artifact: regional.names.iter().copied().collect(),
     };
     ListedRow {
         versions: VersionColumn {
@@ -425,14 +425,14 @@ fn listed_row<'a>(
     }
 }
 
-pub(super) fn fit(mark: &CellValue<'_>) -> Fit {
+pub(super) fn fit(cell: &CellValue<'_>) -> Fit {
     let mut compatible = Fit {
         compatible: true,
         flavor: None,
         ambiguous_flavors: Vec::new(),
         documented_flavors: Vec::new(),
     };
-    match mark {
+    match cell {
         CellValue::Flavor { taken, documented } => {
             compatible.flavor = Some(*taken);
             compatible.documented_flavors.clone_from(documented);
@@ -444,20 +444,20 @@ pub(super) fn fit(mark: &CellValue<'_>) -> Fit {
     compatible
 }
 
-fn flavor_fit(mark: &CellValue<'_>) -> FlavorFit {
-    let selected = match mark {
+fn flavor_fit(cell: &CellValue<'_>) -> FlavorFit {
+    let selected = match cell {
         CellValue::Taken => "yes",
         CellValue::Tied => "ambiguous",
         _ => "no",
     };
     FlavorFit {
-        compatible: *mark != CellValue::Unfit,
+        compatible: *cell != CellValue::Unfit,
         selected,
     }
 }
 
-fn default_version<'a>(mark: &'a CellValue<'_>) -> DefaultVersion<'a> {
-    match mark {
+fn default_version<'a>(cell: &'a CellValue<'_>) -> DefaultVersion<'a> {
+    match cell {
         CellValue::Default {
             version,
             classification,

@@ -12,9 +12,9 @@ pub(crate) fn document(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
 }
 
 fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
-    let words = TableNotation::new(ascii);
+    let notation = TableNotation::new(ascii);
     out.heading(TableNotation::title(profile_table));
-    out.paragraph(0, words.subtitle(profile_table));
+    out.paragraph(0, notation.subtitle(profile_table));
     let before = [
         Some(TableNotation::row_heading(profile_table)),
         TableNotation::second_row_heading(profile_table),
@@ -25,7 +25,7 @@ fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
     let columns = profile_table
         .columns
         .iter()
-        .map(|column| heading(&words, profile_table, column));
+        .map(|column| heading(&notation, profile_table, column));
     let mut table = DocumentTable {
         aligned: true,
         ..DocumentTable::new(before.chain(columns), ColumnWidths::Natural)
@@ -33,11 +33,11 @@ fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
     let cells: Vec<TableCell> = profile_table
         .marks
         .iter()
-        .map(|mark| TableCell::lines(words.cell(mark), TextStyle::PLAIN))
+        .map(|cell| TableCell::lines(notation.cell(cell), TextStyle::PLAIN))
         .collect();
     let mut listed = listed_names(profile_table).into_iter();
     for row in &profile_table.rows {
-        let before = std::iter::once(words.row(row)).chain(listed.next());
+        let before = std::iter::once(notation.row(row)).chain(listed.next());
         table.row(
             before.map(TableCell::from).chain(
                 profile_table
@@ -50,7 +50,7 @@ fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
     out.push(DocumentBlock::Table(table));
     out.remark(|out| {
         out.list(
-            words
+            notation
                 .legend(profile_table)
                 .into_iter()
                 .chain(notes(profile_table)),
@@ -59,12 +59,12 @@ fn draw(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document) {
 }
 
 /// `gardenlinux 1.0.0 … 1.4.0 (5 deprecated)`
-fn heading(words: &TableNotation, table: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
+fn heading(notation: &TableNotation, table: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
     if table.kind == TableKind::Regions {
-        return words.regions(table, column).join(" ");
+        return notation.regions(table, column).join(" ");
     }
     let mut text = group_of(column);
-    let names = words.names(column);
+    let names = notation.names(column);
     if names.is_empty() && table.kind != TableKind::Images {
         text.push_str(" (no zones)");
     }

@@ -1,7 +1,7 @@
 //! Display names for columns, flavors and rows.
 
 use crate::analysis::messages::{numbered_name, truncate_list};
-use crate::base::sanitize::escape_name as clean;
+use crate::base::sanitize::escape_name;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::ops::table::{ProfileTable, RegionRowDetails, TableColumn, TableKind};
 use crate::output::DefinitionEntry;
@@ -17,7 +17,7 @@ pub(crate) fn names_of(column: &TableColumn<'_>) -> Vec<String> {
     names
         .iter()
         .zip(&column.nth)
-        .map(|(name, which)| clean(&numbered_name(name, *which)).into_owned())
+        .map(|(name, nth)| escape_name(&numbered_name(name, *nth)).into_owned())
         .collect()
 }
 
@@ -35,7 +35,7 @@ fn shorten_zones<'t>(column: &TableColumn<'t>) -> Option<Vec<&'t str>> {
 
 /// The image or region of a column.
 pub(crate) fn group_of(column: &TableColumn<'_>) -> String {
-    clean(&numbered_name(column.group, column.group_nth)).into_owned()
+    escape_name(&numbered_name(column.group, column.group_nth)).into_owned()
 }
 
 /// Returns whether the heading lists all its zones. Unlike versions, zones cannot be shown as a
@@ -102,15 +102,15 @@ fn listed_text(listed: &RegionRowDetails<'_>) -> String {
     let Some(flavor_values) = &listed.says else {
         return "any".to_owned();
     };
-    let Some(at) = flavor_values
+    let Some(index) = flavor_values
         .iter()
         .position(|(name, values)| *name == ARCHITECTURE && !values.is_empty())
     else {
         return flavor_text(flavor_values);
     };
     let mut rest = flavor_values.clone();
-    let (_, architectures) = rest.remove(at);
-    let architectures: Vec<_> = architectures.iter().map(|name| clean(name)).collect();
+    let (_, architectures) = rest.remove(index);
+    let architectures: Vec<_> = architectures.iter().map(|name| escape_name(name)).collect();
     if rest.is_empty() {
         architectures.join(", ")
     } else {
@@ -121,7 +121,9 @@ fn listed_text(listed: &RegionRowDetails<'_>) -> String {
 /// Formats each capability of a label. An architecture is clear without its name.
 pub(crate) fn label_lines(capabilities: &[(&str, Vec<&str>)]) -> Vec<String> {
     let describe = |capability: &(&str, Vec<&str>)| match capability {
-        (ARCHITECTURE, values) if !values.is_empty() => clean(&values.join(", ")).into_owned(),
+        (ARCHITECTURE, values) if !values.is_empty() => {
+            escape_name(&values.join(", ")).into_owned()
+        }
         other => flavor_text(std::slice::from_ref(other)),
     };
     capabilities.iter().map(describe).collect()
@@ -133,10 +135,10 @@ pub(crate) fn flavor_text(flavor_values: &[(&str, Vec<&str>)]) -> String {
         return "all values of all capabilities".to_owned();
     }
     let describe = |(name, values): &(&str, Vec<&str>)| {
-        let values: Vec<_> = values.iter().map(|value| clean(value)).collect();
+        let values: Vec<_> = values.iter().map(|value| escape_name(value)).collect();
         match values.is_empty() {
-            true => format!("{} nothing", clean(name)),
-            false => format!("{} {}", clean(name), values.join(", ")),
+            true => format!("{} nothing", escape_name(name)),
+            false => format!("{} {}", escape_name(name), values.join(", ")),
         }
     };
     let capabilities: Vec<String> = flavor_values.iter().map(describe).collect();
@@ -144,14 +146,14 @@ pub(crate) fn flavor_text(flavor_values: &[(&str, Vec<&str>)]) -> String {
 }
 
 /// Returns a spreadsheet-style label: `a` to `z`, then `aa`.
-pub(crate) fn letter(mut at: usize) -> String {
+pub(crate) fn letter(mut index: usize) -> String {
     let mut letters = Vec::new();
     loop {
-        letters.push(char::from(b'a' + u8::try_from(at % 26).unwrap_or(0)));
-        if at < 26 {
+        letters.push(char::from(b'a' + u8::try_from(index % 26).unwrap_or(0)));
+        if index < 26 {
             return letters.iter().rev().collect();
         }
-        at = at / 26 - 1;
+        index = index / 26 - 1;
     }
 }
 

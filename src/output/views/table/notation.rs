@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use crate::analysis::messages::{format_document, numbered_name, pluralize, truncate_list};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::escape_name as clean;
+use crate::base::sanitize::escape_name;
 use crate::ops::table::{
     ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
 };
@@ -82,8 +82,8 @@ impl TableNotation {
     }
 
     /// Formats a cell as one or more lines.
-    pub(crate) fn cell(&self, mark: &CellValue<'_>) -> Vec<String> {
-        match mark {
+    pub(crate) fn cell(&self, cell: &CellValue<'_>) -> Vec<String> {
+        match cell {
             CellValue::Fits
             | CellValue::Available
             | CellValue::Listed(ArtifactAvailability::Artifact) => {
@@ -110,9 +110,13 @@ impl TableNotation {
                 classification,
                 fit,
             } => {
-                let mut lines = vec![format!("{} {}", clean(version), self.cell(fit).concat())];
+                let mut lines = vec![format!(
+                    "{} {}",
+                    escape_name(version),
+                    self.cell(fit).concat()
+                )];
                 if *classification != Classification::Supported {
-                    lines.push(clean(classification.as_str()).into_owned());
+                    lines.push(escape_name(classification.as_str()).into_owned());
                 }
                 lines
             }
@@ -144,7 +148,7 @@ impl TableNotation {
     ) -> Vec<String> {
         match column.names.len() {
             0 => vec!["all regions".to_owned()],
-            more if more > 1 && table.columns.len() == 1 => vec![format!("all {more} regions")],
+            count if count > 1 && table.columns.len() == 1 => vec![format!("all {count} regions")],
             _ => self.names(column),
         }
     }
@@ -153,7 +157,11 @@ impl TableNotation {
     pub(crate) fn row(&self, row: &TableRow<'_>) -> String {
         if let Some(listed) = &row.listed {
             let names = self.row_names(row);
-            return format!("{} {names} ({})", clean(listed.image), Self::note(row));
+            return format!(
+                "{} {names} ({})",
+                escape_name(listed.image),
+                Self::note(row)
+            );
         }
         let mut text = self.row_names(row);
         if !row.usable {
@@ -173,7 +181,9 @@ impl TableNotation {
 
     /// Formats the names in a row as an abbreviated list or a version range.
     pub(crate) fn row_names(&self, row: &TableRow<'_>) -> String {
-        let name = |at: usize| clean(&numbered_name(row.names[at], row.nth[at])).into_owned();
+        let name = |index: usize| {
+            escape_name(&numbered_name(row.names[index], row.nth[index])).into_owned()
+        };
         if let Some((lowest, highest)) = row.listed.as_ref().and_then(|listed| listed.range) {
             return format!("{} {} {}", name(lowest), self.to, name(highest));
         }
@@ -247,8 +257,8 @@ impl TableNotation {
     pub(crate) fn title(table: &ProfileTable<'_>) -> String {
         format!(
             "{} ({})",
-            clean(&table.subject.name.to_string()),
-            clean(&format_document(table.subject.file, table.subject.document))
+            escape_name(&table.subject.name.to_string()),
+            escape_name(&format_document(table.subject.file, table.subject.document))
         )
     }
 
@@ -293,13 +303,13 @@ impl TableNotation {
     /// Explains the symbols that appear in the table.
     pub(crate) fn legend(&self, table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
         let mut meanings = BTreeSet::new();
-        for mark in table.visible_cells() {
-            meanings.insert(LegendItem::of(mark));
+        for cell in table.visible_cells() {
+            meanings.insert(LegendItem::of(cell));
             if let CellValue::Default {
                 fit,
                 classification,
                 ..
-            } = mark
+            } = cell
             {
                 meanings.insert(LegendItem::of(fit));
                 if *classification == Classification::Expired {
@@ -319,8 +329,8 @@ impl TableNotation {
             legend.push(DefinitionEntry::symbol("#n", text));
         }
         let flavor_values = table.flavors.iter().enumerate();
-        legend.extend(flavor_values.map(|(at, flavor_values)| {
-            DefinitionEntry::symbol(format!("({})", letter(at)), flavor_text(flavor_values))
+        legend.extend(flavor_values.map(|(index, flavor_values)| {
+            DefinitionEntry::symbol(format!("({})", letter(index)), flavor_text(flavor_values))
         }));
         legend
     }
@@ -389,7 +399,7 @@ impl TableNotation {
 
 /// `5 deprecated`, `deprecated`
 fn counted(classification: CurrentClassification<'_>, names: usize) -> String {
-    let classification = clean(classification.as_str());
+    let classification = escape_name(classification.as_str());
     if names > 1 {
         format!("{names} {classification}")
     } else {
@@ -421,8 +431,8 @@ enum LegendItem {
 }
 
 impl LegendItem {
-    fn of(mark: &CellValue<'_>) -> Self {
-        match mark {
+    fn of(cell: &CellValue<'_>) -> Self {
+        match cell {
             CellValue::Unfit => Self::Unfit,
             CellValue::Fits => Self::Fits,
             CellValue::Flavor { documented, .. } if documented.is_empty() => Self::Flavor,
@@ -445,8 +455,8 @@ impl LegendItem {
 }
 
 /// Returns the colour category of a cell.
-pub(crate) fn cell_tone(mark: &CellValue<'_>) -> CellTone {
-    match mark {
+pub(crate) fn cell_tone(cell: &CellValue<'_>) -> CellTone {
+    match cell {
         CellValue::Default { classification, .. }
             if *classification != Classification::Supported =>
         {

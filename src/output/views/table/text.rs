@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::escape_name as clean;
+use crate::base::sanitize::escape_name;
 use crate::ops::table::{CellValue, ProfileTable, TableColumn, TableKind};
 use crate::output::views::table::TableDisplayOptions;
 use crate::output::views::table::names::{group_of, listed_names, notes};
@@ -23,8 +23,8 @@ const PADDING: usize = 2;
 
 pub(crate) fn document(tables: &[ProfileTable<'_>], options: TableDisplayOptions) -> Document {
     let mut out = Document::default();
-    for (at, table) in tables.iter().enumerate() {
-        if at > 0 {
+    for (index, table) in tables.iter().enumerate() {
+        if index > 0 {
             out.blank();
         }
         draw(table, options, &mut out);
@@ -33,15 +33,15 @@ pub(crate) fn document(tables: &[ProfileTable<'_>], options: TableDisplayOptions
 }
 
 fn draw(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut Document) {
-    let words = TableNotation::new(options.ascii);
+    let notation = TableNotation::new(options.ascii);
     out.heading(TableNotation::title(table));
-    out.wrapped(0, words.subtitle(table));
-    let page = TableLayout::new(table, &words, options);
-    for block in page.blocks() {
+    out.wrapped(0, notation.subtitle(table));
+    let layout = TableLayout::new(table, &notation, options);
+    for block in layout.blocks() {
         out.blank();
-        page.block(block, out);
+        layout.block(block, out);
     }
-    for entries in [words.legend(table), notes(table)] {
+    for entries in [notation.legend(table), notes(table)] {
         if !entries.is_empty() {
             out.remark(|out| {
                 out.blank();
@@ -84,16 +84,16 @@ impl<'p, 't> TableLayout<'p, 't> {
     /// Tries successively narrower row names and headings until the table fits.
     fn new(
         table: &'p ProfileTable<'t>,
-        words: &'p TableNotation,
+        notation: &'p TableNotation,
         options: TableDisplayOptions,
     ) -> Self {
         let headings = table
             .columns
             .iter()
-            .map(|column| longest_word(words, column));
-        let versions = table.marks.iter().map(|mark| {
-            if let CellValue::Default { version, .. } = mark {
-                width(&clean(version))
+            .map(|column| longest_word(notation, column));
+        let versions = table.marks.iter().map(|value| {
+            if let CellValue::Default { version, .. } = value {
+                width(&escape_name(version))
             } else {
                 0
             }
@@ -102,7 +102,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         let lay_out = |names: usize, headings: usize| {
             Self::with(
                 table,
-                words,
+                notation,
                 options,
                 names.max(NAMES),
                 headings.max(HEADING),
@@ -113,29 +113,30 @@ impl<'p, 't> TableLayout<'p, 't> {
             (options.width * 2 / 5, HEADING),
             (options.width * 3 / 10, longest),
         ] {
-            let page = lay_out(names, heading);
-            if page.left + page.columns_width(0..page.columns.len()) <= options.width {
-                return page;
+            let layout = lay_out(names, heading);
+            if layout.left + layout.columns_width(0..layout.columns.len()) <= options.width {
+                return layout;
             }
         }
-        let mut page = lay_out(options.width * 3 / 10, HEADING);
-        page.widen();
-        page
+        let mut layout = lay_out(options.width * 3 / 10, HEADING);
+        layout.widen();
+        layout
     }
 
     /// Lays out the table with the given maximum widths for row names and headings.
     fn with(
         table: &'p ProfileTable<'t>,
-        words: &'p TableNotation,
+        notation: &'p TableNotation,
         options: TableDisplayOptions,
         names: usize,
         headings: usize,
     ) -> Self {
         let seconds = second_label_column(table, names);
-        let starts = |at: usize| at == 0 || !table.rows[at].continues(&table.rows[at - 1]);
-        let name = |(at, row)| {
-            if starts(at) {
-                wrap(&words.row(row), names).join("\n")
+        let starts =
+            |index: usize| index == 0 || !table.rows[index].continues(&table.rows[index - 1]);
+        let name = |(index, row)| {
+            if starts(index) {
+                wrap(&notation.row(row), names).join("\n")
             } else {
                 String::new()
             }
@@ -144,12 +145,12 @@ impl<'p, 't> TableLayout<'p, 't> {
         let mut left = widest(names.iter().map(String::as_str))
             .max(width(TableNotation::row_heading(table)))
             + PADDING;
-        if let Some((heading, all)) = &seconds {
-            left += widest(all.iter().map(String::as_str)).max(width(heading)) + PADDING;
+        if let Some((heading, labels)) = &seconds {
+            left += widest(labels.iter().map(String::as_str)).max(width(heading)) + PADDING;
         }
-        let cell = |mark| {
-            words
-                .cell(mark)
+        let cell = |value| {
+            notation
+                .cell(value)
                 .iter()
                 .flat_map(|line| wrap(line, headings))
                 .collect::<Vec<String>>()
@@ -160,11 +161,11 @@ impl<'p, 't> TableLayout<'p, 't> {
         let columns = table
             .columns
             .iter()
-            .map(|column| heading(table, words, column, &widths, headings))
+            .map(|column| heading(table, notation, column, &widths, headings))
             .collect();
         Self {
             table,
-            words,
+            words: notation,
             max_width: options.width,
             names,
             seconds,
@@ -185,16 +186,18 @@ impl<'p, 't> TableLayout<'p, 't> {
         for block in self.blocks() {
             let used = self.columns_width(block.clone());
             let mut spare = self.max_width.saturating_sub(self.left + used);
-            for at in block.clone() {
-                let group = self.table.columns[at].group;
-                let same = |at: usize| block.contains(&at) && self.table.columns[at].group == group;
-                if !same(at + 1) && !at.checked_sub(1).is_some_and(same) {
-                    let more = width(&clean(group))
+            for index in block.clone() {
+                let group = self.table.columns[index].group;
+                let same = |index: usize| {
+                    block.contains(&index) && self.table.columns[index].group == group
+                };
+                if !same(index + 1) && !index.checked_sub(1).is_some_and(same) {
+                    let extra = width(&escape_name(group))
                         .min(HEADING)
-                        .saturating_sub(self.columns[at].width)
+                        .saturating_sub(self.columns[index].width)
                         .min(spare);
-                    self.columns[at].width += more;
-                    spare -= more;
+                    self.columns[index].width += extra;
+                    spare -= extra;
                 }
             }
         }
@@ -204,15 +207,15 @@ impl<'p, 't> TableLayout<'p, 't> {
     fn blocks(&self) -> Vec<Range<usize>> {
         let mut blocks: Vec<Range<usize>> = Vec::new();
         let mut used = usize::MAX;
-        for (at, column) in self.columns.iter().enumerate() {
+        for (index, column) in self.columns.iter().enumerate() {
             let needed = column.width + PADDING;
             match blocks.last_mut() {
                 Some(block) if used + needed <= self.max_width => {
-                    block.end = at + 1;
+                    block.end = index + 1;
                     used += needed;
                 }
                 _ => {
-                    blocks.push(at..at + 1);
+                    blocks.push(index..index + 1);
                     used = self.left + needed;
                 }
             }
@@ -234,12 +237,15 @@ impl<'p, 't> TableLayout<'p, 't> {
             rule: self.words.rule.chars().next(),
             ..DocumentTable::new(self.header(block.clone()), widths)
         };
-        for (at, row) in self.table.rows.iter().enumerate() {
-            let mut line = vec![TableCell::lines(self.names[at].lines(), TextStyle::PLAIN)];
+        for (position, row) in self.table.rows.iter().enumerate() {
+            let mut line = vec![TableCell::lines(
+                self.names[position].lines(),
+                TextStyle::PLAIN,
+            )];
             line.extend(
-                self.seconds
-                    .iter()
-                    .map(|(_, all)| TableCell::lines(all[at].lines(), TextStyle::PLAIN)),
+                self.seconds.iter().map(|(_, labels)| {
+                    TableCell::lines(labels[position].lines(), TextStyle::PLAIN)
+                }),
             );
             line.extend(self.table.columns[block.clone()].iter().map(|column| {
                 let index = self.table.index(row, column);
@@ -316,7 +322,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         columns: usize,
         lines: &mut Vec<String>,
     ) {
-        let mut text = wrap(&clean(group), available - PADDING);
+        let mut text = wrap(&escape_name(group), available - PADDING);
         if let Some(last) = text.last_mut().filter(|_| columns > 1) {
             // A rule shows which columns the name spans.
             let left = (available - PADDING).saturating_sub(width(last) + 1);
@@ -325,13 +331,13 @@ impl<'p, 't> TableLayout<'p, 't> {
                 last.push_str(&self.words.rule.repeat(left));
             }
         }
-        for (at, part) in text.iter().enumerate() {
-            if lines.len() == at {
+        for (index, part) in text.iter().enumerate() {
+            if lines.len() == index {
                 lines.push(String::new());
             }
-            let gap = (start + PADDING / 2).saturating_sub(width(&lines[at]));
-            lines[at].push_str(&" ".repeat(gap));
-            lines[at].push_str(part);
+            let gap = (start + PADDING / 2).saturating_sub(width(&lines[index]));
+            lines[index].push_str(&" ".repeat(gap));
+            lines[index].push_str(part);
         }
     }
 }
@@ -339,7 +345,7 @@ impl<'p, 't> TableLayout<'p, 't> {
 /// Lays out a column heading, wrapping it at `limit`.
 fn heading(
     table: &ProfileTable<'_>,
-    words: &TableNotation,
+    notation: &TableNotation,
     column: &TableColumn<'_>,
     widths: &[usize],
     limit: usize,
@@ -352,9 +358,9 @@ fn heading(
     };
     let names = match table.kind {
         TableKind::Images => vec![group_of(column)],
-        TableKind::Regions => words.regions(table, column),
+        TableKind::Regions => notation.regions(table, column),
         _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
-        _ => words.names(column),
+        _ => notation.names(column),
     };
     let names = wrapped(names);
     let rest = wrapped(
@@ -371,7 +377,7 @@ fn heading(
         .max()
         .unwrap_or(0);
     // A group that has only this column in a block should not break inside a word.
-    let words = group_of(column)
+    let longest_part = group_of(column)
         .split(['-', '.', '/', '_', ' '])
         .map(width)
         .max()
@@ -380,7 +386,7 @@ fn heading(
     let group = if table.kind == TableKind::Regions {
         0
     } else {
-        words.min(width(&group_of(column))).min(HEADING)
+        longest_part.min(width(&group_of(column))).min(HEADING)
     };
     ColumnHeading {
         names,
@@ -406,15 +412,15 @@ fn second_label_column(
             table
                 .rows
                 .iter()
-                .map(|row| clean(row.architecture.unwrap_or("unknown")).into_owned())
+                .map(|row| escape_name(row.architecture.unwrap_or("unknown")).into_owned())
                 .collect(),
         )
     })
 }
 
-fn longest_word(words: &TableNotation, column: &TableColumn<'_>) -> usize {
+fn longest_word(notation: &TableNotation, column: &TableColumn<'_>) -> usize {
     let longest = |text: &str| text.split(' ').map(width).max().unwrap_or(0);
-    let names = words.names(column);
+    let names = notation.names(column);
     names
         .iter()
         .map(|name| longest(name))
@@ -427,8 +433,8 @@ fn widest<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
     lines.flat_map(str::lines).map(width).max().unwrap_or(0)
 }
 
-fn colour(mood: CellTone) -> TextStyle {
-    match mood {
+fn colour(tone: CellTone) -> TextStyle {
+    match tone {
         CellTone::Good => TextStyle::new(Color::Green),
         CellTone::Mixed => TextStyle::new(Color::Yellow),
         CellTone::No => TextStyle::new(Color::Grey),
