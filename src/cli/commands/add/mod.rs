@@ -205,7 +205,7 @@ fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<Path
             ));
         }
     };
-    values::parse_entry(kind, &args.names, "cpcap add image NAME VERSION ", cwd)
+    values::parse_entry(kind, &args.names, "cpcap add image NAME VERSION", cwd)
 }
 
 fn record_edit(
