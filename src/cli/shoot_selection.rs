@@ -19,7 +19,7 @@ pub(super) struct ShootArgs {
     ///
     /// Takes NAMESPACE/NAME, or NAME in any namespace. Both parts may be globs. Takes a
     /// comma-separated list, and can be repeated.
-    #[arg(long = "shoot", value_name = "NAMESPACE/NAME", value_delimiter = ',', value_parser = NamePattern::parse, help_heading = "Filters")]
+    #[arg(long = "shoot", value_name = "NAMESPACE/NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]
     shoots: Vec<NamePattern>,
 }
 

@@ -36,7 +36,7 @@ pub(in crate::cli) struct MatchArgs {
     /// Machine type name or glob.
     ///
     /// Quote globs to protect them from the shell. Can be repeated.
-    #[arg(long = "machine-type", short = 'm', value_name = "NAME", value_parser = NamePattern::parse)]
+    #[arg(long = "machine-type", short = 'm', value_name = "NAME", value_parser = NamePattern::new)]
     pub machine_types: Vec<NamePattern>,
     /// Image name or glob, optionally with :VERSION.
     ///
@@ -46,7 +46,7 @@ pub(in crate::cli) struct MatchArgs {
     /// Image version, version prefix or glob.
     ///
     /// A prefix such as 1592 or 1592.9 selects all versions that start with it. Can be repeated.
-    #[arg(long = "version", value_name = "VERSION", value_parser = VersionPattern::parse)]
+    #[arg(long = "version", value_name = "VERSION", value_parser = VersionPattern::new)]
     pub versions: Vec<VersionPattern>,
     /// Show the machine type and image for a bastion.
     ///

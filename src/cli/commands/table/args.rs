@@ -64,7 +64,7 @@ pub(in crate::cli) struct TableArgs {
     /// Filter by machine type name or glob.
     ///
     /// Takes a comma-separated list. Can be repeated.
-    #[arg(long, short = 'm', value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::parse, help_heading = "Filters")]
+    #[arg(long, short = 'm', value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]
     pub machine_type: Vec<NamePattern>,
     /// Filter by image name or glob, or by NAME:VERSION.
     ///
@@ -74,7 +74,7 @@ pub(in crate::cli) struct TableArgs {
     /// Filter by image version, version prefix or glob.
     ///
     /// Takes a comma-separated list. Can be repeated.
-    #[arg(long, value_name = "VERSION", value_delimiter = ',', value_parser = VersionPattern::parse, help_heading = "Filters")]
+    #[arg(long, value_name = "VERSION", value_delimiter = ',', value_parser = VersionPattern::new, help_heading = "Filters")]
     pub version: Vec<VersionPattern>,
     /// Filter image versions by current classification.
     ///
@@ -84,7 +84,7 @@ pub(in crate::cli) struct TableArgs {
     /// Filter by region name or glob.
     ///
     /// Applies to `--availability` and `--regions`. Takes a comma-separated list. Can be repeated.
-    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::parse, help_heading = "Filters")]
+    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]
     pub region: Vec<NamePattern>,
     /// Filter by architecture.
     #[arg(long, value_name = "ARCH", value_parser = PossibleValuesParser::new(ARCHITECTURES), help_heading = "Filters")]
